@@ -3,6 +3,7 @@
  * evaluated in memory. The product itself has no switches for bugs.
  */
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import path from "node:path";
 import { runInThisContext } from "node:vm";
 import { build } from "esbuild";
@@ -44,5 +45,6 @@ export async function plantIn<Exports>(
       },
     ],
   });
-  return runInThisContext(`(() => { ${built.outputFiles[0]?.text}; return variant; })()`) as Exports;
+  const evaluate = runInThisContext(`(require) => { ${built.outputFiles[0]?.text}; return variant; }`);
+  return evaluate(createRequire(import.meta.url)) as Exports;
 }

@@ -8,6 +8,7 @@ import type { Envelope, Machine, State, Step } from "../../checker/interpreter/i
 import { canonicalText, type ReadingValues } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
+import { isInjected } from "./model/in-flight-messages.ts";
 import type { ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
 
 export interface StepRow {
@@ -100,7 +101,7 @@ function codeText(event: CodeEvent, steps: readonly Step[], machine: Machine): s
   const crash = part ? `, crashes after ${part.performed} of ${part.of} writes and messages` : "";
   const end = `${readingsText(event.readings)}${crash}`;
   const { received, opening, input } = event;
-  const forged = steps[0]?.label.forged === true ? "forged " : "";
+  const forged = steps[0]?.label.forged || (received && isInjected(received)) ? "forged " : "";
   if (received)
     return `receives ${forged}${messageText(received, valueFormatter(machine))} from ${received.from}${end}`;
   return `${opening === "restart" ? "restarts" : inputText(input)}${end}`;

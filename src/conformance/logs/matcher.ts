@@ -211,8 +211,8 @@ export class Matcher {
     const isForgedMessage = pattern !== undefined && isForged(this.#model, state, pattern);
     const forgery = isForgedMessage && parsed.received ? this.views.envelope(parsed.received) : undefined;
     const isReceived = (envelope: Envelope) => (!pattern || pattern.fits(envelope)) && received(envelope);
-    const take = (from: State, action: Action, parameters: Row, envelope: CanReceive = isReceived) =>
-      this.machine.take(from, {
+    const take = (from: State, action: Action, parameters: Row, envelope: CanReceive = isReceived) => {
+      const attempt = this.machine.take(from, {
         action,
         self: action.process ? self : undefined,
         parameters,
@@ -220,6 +220,10 @@ export class Matcher {
         forgeries: forgery ? [forgery] : pattern && !isForgedMessage ? [] : undefined,
         explained,
       });
+      // The attacker can forge a message again at any time, so there is no need to leave the real one in flight.
+      const real = this.#model.attacker && forgery ? attempt.steps.filter(({ label }) => !label.forged) : [];
+      return real.length > 0 ? { ...attempt, steps: real } : attempt;
+    };
     const show = (envelope: Envelope) => this.views.show(envelope);
     const compare = ({ steps, target }: Explanation, shows = explained): readonly Difference[] => [
       ...before,

@@ -73,10 +73,12 @@ export class Expansion<Start extends Path> {
   }
 
   /** Returns a string that is equal only for partial matches with the same continuations. */
-  keyOf({ state, outbox, marks, depth }: PartialMatch<Start>): string {
+  keyOf({ start, state, outbox, marks, depth }: PartialMatch<Start>): string {
     const problem = this.#problem;
     const { machine, before, actions } = problem;
-    let key = `${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
+    // A forged message leaves an equal one in the network.
+    const isForged = start.steps[0]?.label.forged === true;
+    let key = `${isForged} ${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
     if (before.length > 1 || actions.isOpaque) return key + machine.key(state);
     this.#slots ??= this.#writtenSlots();
     for (const [variable, owner] of this.#slots) {

@@ -1,0 +1,92 @@
+/**
+ * Authenticated, reliable messaging through relays. Each link resumes by sequence numbers after a reconnection, as in XMPP
+ * stream management (XEP-0198), and each message is confirmed by its target (XEP-0184).
+ */
+import type { NodeContext, Protocol } from "lockstep";
+import { forgery, messages, shows } from "./abstraction.ts";
+import { output, workload } from "./client.ts";
+import { commands } from "./commands.ts";
+import { contract } from "./contract.ts";
+import { node } from "./node.ts";
+import type { State } from "./state.ts";
+
+type States = ReadonlyMap<string, State>;
+
+/** The requests in lock-step. Each can be repeated, and a message to the node itself is invalid. */
+function inputs({ name, nodes, peers, parameters: { AllPairs, MaxPosts, Values } }: NodeContext) {
+  const targets = AllPairs ? peers : name === "n1" ? nodes.Node!.slice(-1) : [];
+  const posts = [...targets, name].flatMap((target) =>
+    Array.from({ length: MaxPosts }, (_, at) => ({
+      type: "post",
+      id: `${target}/${at}`,
+      target,
+      text: `v${(at % Values) + 1}`,
+    })),
+  );
+  const replays = peers.flatMap((peer) =>
+    [false, true].map((renumber) => ({ type: "replay", id: "", peer, renumber })),
+  );
+  const queries = [
+    { type: "inbox", id: "" },
+    { type: "progress", id: "", target: peers[0] },
+  ];
+  return [...posts, ...replays, ...queries].map((request) => ({ ...request, from: "client" }));
+}
+
+function missing(states: States): string | undefined {
+  for (const [name, { links, flows }] of states) {
+    const [peer] = Object.entries(links).find(([, { queue }]) => queue.length > 0) ?? [];
+    if (peer) return `${name} still has frames for ${peer}`;
+    const [target] = Object.entries(flows).find(([, { posted, confirmed }]) => posted !== confirmed) ?? [];
+    if (target) return `${name} lacks a receipt from ${target}`;
+  }
+  return undefined;
+}
+
+/** The model has the same bound, but it is cheaper to cut these steps before they are compared. */
+const within = (states: States, { MaxNonce }: NodeContext["parameters"]): boolean =>
+  [...states.values()].every(({ nonces }) => nonces <= MaxNonce);
+
+/** Allows each link one handshake in each direction. */
+const oneHandshake = (states: States): boolean =>
+  [...states.values()].every(({ nonces, links }) => nonces <= 2 * Object.keys(links).length);
+
+const channel: Protocol = {
+  model: "models/channel.spec",
+  set: { MaxPosts: 1, Values: 1, MaxNonce: 2, "attacker.active": false, "disconnect.total": 0 },
+  within,
+  searches: {
+    small: { set: { MaxPosts: 2, Backlog: 1 } },
+    // Every packet that the attacker can replay, reflect or redirect, during a message and its receipt.
+    attacker: { set: { "attacker.active": true } },
+    // Two frames in flight, of which either may be lost.
+    loss: { set: { MaxPosts: 2, Values: 2, "loss.total": 1 } },
+    // A connection that breaks at any point, such as between delivery and acknowledgement.
+    reset: { set: { MaxNonce: 3, "disconnect.total": 1 } },
+    crash: { set: { MaxNonce: 3, "crash.total": 1, "loss.total": 1 } },
+    relay: { set: { Nodes: 3, MaxNonce: 4, "disconnect.total": 1 }, within: oneHandshake },
+  },
+  runs: {
+    Nodes: 3,
+    AllPairs: true,
+    Backlog: 32,
+    // Set high because `check conform` restarts every time it has to double a bound.
+    MaxPosts: 1_000_000,
+    MaxNonce: 1_000_000,
+    "attacker.active": true,
+    "disconnect.total": 1,
+    "crash.total": 1,
+    "loss.total": 1,
+  },
+  sizes: [{ Nodes: 2, Backlog: 2 }, { Nodes: 4 }],
+  processes: { Node: { ...node, inputs, shows } },
+  messages,
+  forgery,
+  contract,
+  goal: { missing },
+  output,
+  workload,
+  commands,
+  waits: { retry: [400, 600] },
+};
+export default channel;
