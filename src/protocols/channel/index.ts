@@ -16,7 +16,7 @@ type States = ReadonlyMap<string, State>;
 function inputs({ name, nodes, peers, parameters: { AllPairs, MaxPosts, Values } }: NodeContext) {
   const targets = AllPairs ? peers : name === "n1" ? nodes.Node!.slice(-1) : [];
   const posts = [...targets, name].flatMap((target) =>
-    Array.from({ length: MaxPosts }, (_, at) => ({
+    Array.from({ length: Math.min(MaxPosts, 2) }, (_, at) => ({
       type: "post",
       id: `${target}/${at}`,
       target,

@@ -2,7 +2,7 @@
 import { hmac } from "./hmac.ts";
 
 /** The key that all nodes share. It is an example: a deployment must put its own here. */
-const key = "the example key of the channel protocol";
+export const key = "the example key of the channel protocol";
 
 /** One direction of a link, from one handshake to the next. `first` is the caller's nonce. */
 export interface Session {

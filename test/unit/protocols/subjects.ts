@@ -2,6 +2,7 @@
 import type { Explained, Subject } from "./subject.ts";
 import { byzantineGenerals } from "./subjects/byzantine-generals.ts";
 import { chainReplication } from "./subjects/chain-replication.ts";
+import { channel } from "./subjects/channel.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
 import { failureDetector } from "./subjects/failure-detector.ts";
 import { keyValueStore } from "./subjects/key-value-store.ts";
@@ -33,6 +34,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "multi-paxos": multiPaxos,
   "multi-primary": multiPrimary,
   "primary-backup": primaryBackup,
+  channel,
   "conflict-resolution": conflictResolution,
   "failure-detector": failureDetector,
   "lease-lock": leaseLock,

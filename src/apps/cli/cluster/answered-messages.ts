@@ -15,7 +15,8 @@ const normalKinds: readonly Action["kind"][] = ["action", "step", "handler", "ro
 
 /** `clients` lists the processes of the model that have no implementation. */
 export function isAnsweredInModel(model: Model, clients: readonly string[], type: string): boolean {
-  const machine = createMachine(model);
+  // Forged messages do not count, and there may be too many to enumerate.
+  const machine = createMachine({ ...model, attacker: undefined });
   const actions = model.actions.filter(({ kind }) => normalKinds.includes(kind));
   const stepsOf = (state: State) => machine.expand(state, actions).steps.filter(({ label }) => !label.forged);
   const isClient = (name: string | undefined) => name !== undefined && clients.includes(name);

@@ -10,14 +10,14 @@ export const channel: Subject = {
     loss: 383,
     reset: 345,
     crash: { pairs: 1613, isSlow: true },
-    relay: { pairs: 0, isSlow: true },
+    relay: { pairs: 2682, isSlow: true },
   },
   searches: ["small", "loss", "reset"],
   seeds: 100,
   cluster: {
     script:
       "send n1 n3 hello; flush n1 n3; replay n1 n2; kill n2; start n2; send n1 n3 again; kill n3; kill n1; start n1; start n3; flush n1 n3; inbox n3",
-    answers: /n2 rejects frame 1[^]*^n1: hello\nn1: again\n(?!n1: )/m,
+    answers: /n2 rejects frame 1.*^n1: hello\nn1: again\n(?!n1: )/ms,
   },
   bugs: plantedBugs,
 };
