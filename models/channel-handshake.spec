@@ -74,7 +74,11 @@ process End as e[1..Ends] {
 }
 terminal when True
 
-define partners(e: End) = { p for p in End where p.phase ≠ Unused ∧ p.role ≠ e.role ∧ (p.first, p.second) = (e.first, e.second) }
+define partners(e: End) = {
+  p
+  for p in End
+  where p.phase ≠ Unused ∧ p.role ≠ e.role ∧ (p.first, p.second) = (e.first, e.second)
+}
 define proved = { e for e in End where e.phase = Proved }
 
 invariant Agreement: ∀ e ∈ proved: partners(e) ≠ {}

@@ -15,7 +15,7 @@ param WaitsAfterRestart = True
 param MaxTime = 4
 param MaxRequests = 2
 
-type Time = 0..MaxTime + Skew
+type Time = 0..MaxTime+Skew
 type Nonce = symmetric n[1..MaxRequests]
 type Key = key[1..1] ordered
 type Stamp = { time: Time, nonce: Nonce }
@@ -47,7 +47,7 @@ process Client as client {
 process Server as s[1..Servers] {
   volatile cache: Set<Stamp, MaxRequests> = {}
   /// The earliest timestamp that it accepts.
-  volatile earliest: 0..MaxTime + Skew + 1 = 0
+  volatile earliest: 0..MaxTime+Skew+1 = 0
 
   on Request when msg.tag = Mac(key1, self, msg.stamp) ∧ abs(msg.stamp.time - now) ≤ Skew {
     require msg.stamp.time ≥ earliest ∧ msg.stamp ∉ cache

@@ -71,8 +71,10 @@ process Node as n[1..Nodes] ordered {
   ghost unused: Map<Node, Bool> = { p: False for p in Node }
 
   action post(target in Node, text in Value)
-    when target ≠ self ∧ (AllPairs ∨ (self = n1 ∧ index(target) = Nodes)) ∧ posted[target] < confirmed[target] + Backlog
-    bound posts < MaxPosts {
+      when target ≠ self
+        ∧ (AllPairs ∨ (self = n1 ∧ index(target) = Nodes))
+        ∧ posted[target] < confirmed[target] + Backlog
+      bound posts < MaxPosts {
     posts += 1
     posted[target] += 1
     append text to texts[target]
@@ -120,7 +122,7 @@ process Node as n[1..Nodes] ordered {
 
   procedure release(peer: Node, frames: Count) {
     if frames > acked[peer] {
-      queue[peer] := queue[peer][frames - acked[peer] + 1..len(queue[peer])]
+      queue[peer] := queue[peer][frames-acked[peer]+1..len(queue[peer])]
       acked[peer] := frames
     }
   }
@@ -156,7 +158,16 @@ process Node as n[1..Nodes] ordered {
 }
 
 fair weak restart
-terminal when ∀ p, q ∈ Node: p.queue[q] = [] ∧ p.confirmed[q] = p.posted[q]
+define isSettled = ∀ p, q ∈ Node: p.queue[q] = [] ∧ p.confirmed[q] = p.posted[q]
+define isBusy =
+  inFlight(Hello)
+  ∨ inFlight(Resume)
+  ∨ inFlight(Data)
+  ∨ inFlight(Ack)
+  ∨ inFlight(disconnect)
+  ∨ enabled(Node.connect)
+  ∨ enabled(Node.transmit)
+terminal when isSettled
 
 /// What is delivered is a prefix of what was posted: nothing is lost, repeated, reordered or made up.
 invariant Prefix: ∀ p, q ∈ Node: q.inbox[p] = p.texts[q][1..len(q.inbox[p])]
@@ -168,6 +179,8 @@ invariant BacklogIsBounded: ∀ p, q ∈ Node: p.posted[q] ≤ len(q.inbox[p]) +
 /// and nonces.
 invariant CalledIsAuthentic: ∀ s ∈ opened: opened[s] ≤ answered[s]
 invariant CallerIsAuthentic: ∀ s ∈ used: used[s] ≤ opened[s]
+/// If only connections break, no timeout is needed: the nodes keep working until every message has its receipt.
+invariant NoStall: Timeouts ∨ isBusy ∨ isSettled
 reachable Delivered: ∃ p, q ∈ Node: q.inbox[p] ≠ []
 reachable Confirmed: ∃ p, q ∈ Node: p.confirmed[q] > 0
 
@@ -176,6 +189,6 @@ check small { MaxPosts = 1, Values = 1, InFlight = 1, disconnect.total = 0 } exp
 check oneAtATime { Backlog = 1, Values = 1, disconnect.total = 0 } expect holds
 check bothWays { AllPairs = True, Values = 1, InFlight = 1, disconnect.total = 0 } expect holds
 check crashes { MaxPosts = 1, Values = 1, InFlight = 1, crash.total = 2, disconnect.total = 0 } expect holds
-/// Without an attacker or timeouts, the absence of deadlock shows that every message is delivered and confirmed.
 check relay { Nodes = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False } expect holds
-check deep { Nodes = 3, MaxPosts = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False } expect holds
+check deep { Nodes = 3, MaxPosts = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False }
+  expect holds

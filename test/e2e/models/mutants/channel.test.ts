@@ -49,10 +49,10 @@ brokenRules("channel", [
     "a new session does not resume from the reported count",
     "      release(peer, msg.report.frames)\n",
     "",
-    "deadlocks",
+    "NoStall",
     "relay",
   ],
-  ["a broken connection is not closed", "    outgoing[peer] := Closed\n", "", "deadlocks", "relay"],
+  ["a broken connection is not closed", "    outgoing[peer] := Closed\n", "", "NoStall", "relay"],
   [
     "the backlog is not limited",
     " ∧ posted[target] < confirmed[target] + Backlog",
