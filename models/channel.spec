@@ -190,5 +190,13 @@ check oneAtATime { Backlog = 1, Values = 1, disconnect.total = 0 } expect holds
 check bothWays { AllPairs = True, Values = 1, InFlight = 1, disconnect.total = 0 } expect holds
 check crashes { MaxPosts = 1, Values = 1, InFlight = 1, crash.total = 2, disconnect.total = 0 } expect holds
 check relay { Nodes = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False } expect holds
-check deep { Nodes = 3, MaxPosts = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False }
+check deep {
+  Nodes = 3,
+  Backlog = 3,
+  MaxPosts = 4,
+  MaxNonce = 6,
+  InFlight = 3,
+  Timeouts = False,
+  attacker.active = False
+}
   expect holds
