@@ -1,0 +1,59 @@
+/**
+ * The master's record of a job, and its layout on disk. Input, blocks and result have a disk field each, so that each is
+ * written once.
+ */
+import type { Packed, Status } from "./messages.ts";
+import type { Input, Kind, TaskOutput } from "./program.ts";
+import { programs } from "./programs.ts";
+
+/** The output of the attempt that counts. */
+export type Commit = TaskOutput & { readonly task: number };
+
+interface Header {
+  readonly id: string;
+  readonly program: string;
+  readonly status: Status;
+  /** The last stage whose output is stored completely. */
+  readonly stored: number;
+  readonly error: string | null;
+}
+
+export interface Job extends Header {
+  readonly number: number;
+  readonly kind: Kind;
+  /** `null` after the user has discarded the job. */
+  readonly input: Input | null;
+  /** The output of the stage `stored`. */
+  readonly checkpoint: readonly Commit[];
+  /** The output so far of the next stage to be stored. */
+  readonly commits: readonly Commit[];
+  readonly result: Packed | null;
+}
+
+export interface Disk {
+  readonly jobs: readonly Header[];
+  readonly [input: `input ${string}`]: Input | null;
+  readonly [blocks: `blocks ${string}`]: readonly Commit[];
+  readonly [result: `result ${string}`]: Packed | null;
+}
+
+/** Stored stages alternate between two fields, so the commits of one become the checkpoint without being copied. */
+export const blocksField = (number: number, stage: number) => `blocks ${number} ${Math.ceil(stage / 2) % 2}` as const;
+
+export const headerOf = ({ id, program, status, stored, error }: Job): Header => ({ id, program, status, stored, error });
+
+export const nextStored = ({ kind, stored }: Job): number => stored + (kind === "Batch" ? 1 : 2);
+
+export const jobOf = (header: Header, number: number, disk: Partial<Disk>): Job => ({
+  ...header,
+  number,
+  kind: programs.get(header.program)!.kind,
+  input: disk[`input ${number}`] ?? null,
+  checkpoint: disk[blocksField(number, header.stored)] ?? [],
+  commits: disk[blocksField(number, header.stored + 2)] ?? [],
+  result: disk[`result ${number}`] ?? null,
+});
+
+/** The block that each task of a stage has for one task of the next, in the order of the senders. */
+export const blocksFor = (commits: readonly Commit[], part: (sender: number) => number): readonly string[] =>
+  commits.toSorted((one, other) => one.task - other.task).map(({ task, blocks }) => blocks[part(task) - 1]!);
