@@ -4,7 +4,7 @@
  */
 
 import type { OperationLine } from "../../base/log/index.ts";
-import type { Protocol } from "../protocol/definition/index.ts";
+import type { NodeContext, Protocol } from "../protocol/definition/index.ts";
 import { type ClientAction, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
 import type { EventQueue } from "./event-queue.ts";
 import type { Random } from "./random.ts";
@@ -13,6 +13,7 @@ import type { RunPlan } from "./run-plan.ts";
 interface Connection {
   readonly eventQueue: EventQueue;
   readonly nodes: { readonly [kind: string]: readonly string[] };
+  readonly parameters: NodeContext["parameters"];
   /** The nodes that clients can send requests to. */
   readonly recipients: readonly string[];
   ask(outgoing: Outgoing): void;
@@ -50,7 +51,7 @@ export class Clients {
     this.#plan = plan;
     this.#hasObject = object !== undefined;
     let written = 0;
-    const { nodes, recipients } = connection;
+    const { nodes, parameters, recipients } = connection;
     this.#clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
       const own = random.fork();
       return new WorkloadClient({
@@ -60,6 +61,7 @@ export class Clients {
         object,
         operations: plan.operations,
         nodes,
+        parameters,
         recipients,
         random: () => own.fraction(),
         fresh: () => ++written,

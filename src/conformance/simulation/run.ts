@@ -191,6 +191,7 @@ class Simulation implements NodeEnvironment {
     const connection = {
       eventQueue: this.#eventQueue,
       nodes: config.nodes[0]?.me.nodes ?? {},
+      parameters: config.parameters,
       recipients: this.#nodes.map(({ name }) => name),
       ask: (outgoing: Outgoing) => this.#ask(outgoing),
       record: (line: OperationLine) => this.#recordOperation(line),

@@ -21,7 +21,11 @@ function* ask<Type extends Response["type"]>(
   const isAnswer = (response: Response): response is OfType<Type> =>
     response.type === "refused" || (types.includes(response.type as Type) && matches(response as never));
   for (let waited = 0; waited < patience; waited += timeout)
-    for (let response = yield { to: "master", request, within: timeout }; response; response = yield { within: timeout })
+    for (
+      let response = yield { to: "master", request, within: timeout };
+      response;
+      response = yield { within: timeout }
+    )
       if (isAnswer(response)) return response;
   return undefined;
 }
@@ -41,9 +45,9 @@ export function* submit(id: string, program: string, input: Input, length?: numb
   const pieceAt = uploadOf(id, program, input, length);
   for (let offset = 0; ; ) {
     // The master says where to continue, which is 0 if it has restarted.
-    const isNews = (answer: OfType<"received" | "accepted">) =>
-      "id" in answer && answer.id === id && (answer.type === "accepted" || answer.offset !== offset);
-    const answer = yield* ask(pieceAt(offset), ["received", "accepted"], isNews);
+    const isNews = (answer: Response & { readonly type: "received" | "accepted" }) =>
+      answer.id === id && (answer.type === "accepted" || answer.offset !== offset);
+    const answer: OfType<"received" | "accepted"> | undefined = yield* ask(pieceAt(offset), ["received", "accepted"], isNews);
     if (answer?.type !== "received") return answer;
     offset = answer.offset;
   }

@@ -9,7 +9,9 @@ import { programs } from "./programs.ts";
 const maxSplitLength = 8_000_000;
 const maxPrintedLines = 40;
 
-const usages = [...programs].map(([name, { argument }]) => `${name} FILE${argument ? ` [${argument}]` : ""}`).join(", ");
+const usages = [...programs]
+  .map(([name, { argument }]) => `${name} FILE${argument ? ` [${argument}]` : ""}`)
+  .join(", ");
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 const isNumber = (word: string | undefined): boolean => /^\d{1,9}$/.test(word ?? "");
 

@@ -30,7 +30,9 @@ export function readEdgeList(text: string): Graph {
     const isEdge = !isDimacs || fields.shift() === "a";
     const [from, to, weight = "1"] = fields;
     if (!isEdge || !from || !to || fields.length > 3)
-      throw new InputError(`line ${at + 1}: expected \`${isDimacs ? "a " : ""}FROM TO [WEIGHT]\`, but found ${quoted(line)}`);
+      throw new InputError(
+        `line ${at + 1}: expected \`${isDimacs ? "a " : ""}FROM TO [WEIGHT]\`, but found ${quoted(line)}`,
+      );
     edges[vertex(from)]!.push(vertex(to), weightOf(weight, at + 1));
   }
   return { names: [...numbers.keys()], edges };

@@ -18,7 +18,10 @@ const jobs: Protocol = {
     ...{ Workers: 3, Slots: 2, Tasks: 4, Attempts: 3, BatchJobs: true, GraphJobs: true },
     ...{ "crash.restart": true, "restart.total": 1, "loss.total": 1, "duplication.total": 1 },
   },
-  sizes: [{ Workers: 1, Slots: 1 }, { Workers: 5, Tasks: 2 }],
+  sizes: [
+    { Workers: 1, Slots: 1 },
+    { Workers: 5, Tasks: 2 },
+  ],
   processes: {
     Master: { ...master, inputs: masterInputs },
     Worker: { ...worker, inputs: () => [{ type: "abortAttempt", from: "client" }] },

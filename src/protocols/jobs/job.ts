@@ -32,15 +32,21 @@ export interface Job extends Header {
 
 export interface Disk {
   readonly jobs: readonly Header[];
-  readonly [input: `input ${string}`]: Input | null;
-  readonly [blocks: `blocks ${string}`]: readonly Commit[];
-  readonly [result: `result ${string}`]: Packed | null;
+  /** For job number N: `input N`, `result N`, and two lists of commits. */
+  // biome-ignore lint/suspicious/noExplicitAny: computed keys lose the type of their field
+  readonly [field: string]: any;
 }
 
 /** Stored stages alternate between two fields, so the commits of one become the checkpoint without being copied. */
-export const blocksField = (number: number, stage: number) => `blocks ${number} ${Math.ceil(stage / 2) % 2}` as const;
+export const blocksField = (number: number, stage: number) => `blocks ${number} ${Math.ceil(stage / 2) % 2}`;
 
-export const headerOf = ({ id, program, status, stored, error }: Job): Header => ({ id, program, status, stored, error });
+export const headerOf = ({ id, program, status, stored, error }: Job): Header => ({
+  id,
+  program,
+  status,
+  stored,
+  error,
+});
 
 export const nextStored = ({ kind, stored }: Job): number => stored + (kind === "Batch" ? 1 : 2);
 

@@ -20,7 +20,9 @@ export type MasterKind = WithPayloads<Master<string>>;
 export interface MasterExtensions {
   readonly state: State;
   readonly disk: Disk;
-  readonly inputs: Request | { readonly type: "unanswered" | "overdue"; readonly worker: WorkerName; readonly slot: number };
+  readonly inputs:
+    | Request
+    | { readonly type: "unanswered" | "overdue"; readonly worker: WorkerName; readonly slot: number };
   readonly sends: Response & { readonly to: string };
 }
 

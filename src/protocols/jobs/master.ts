@@ -50,7 +50,10 @@ export const master: Process<MasterKind, MasterExtensions> = {
       if (job && needs(turn.state, job, work)) {
         if (job.kind === "Graph") rememberHome(turn, work, from);
         if (isStored(job.kind, work.stage)) commit(turn, job, { task: work.task, active, blocks });
-        else turn.update({ locations: sorted([...turn.state.locations, { work, worker: from }], (one) => keyOf(one.work)) });
+        else
+          turn.update({
+            locations: sorted([...turn.state.locations, { work, worker: from }], (one) => keyOf(one.work)),
+          });
       }
       schedule(turn);
     },
@@ -62,12 +65,18 @@ export const master: Process<MasterKind, MasterExtensions> = {
       turn.update({ failures: sorted([...state.failures, work], keyOf) });
       vacate(turn, (placement) => placement.worker === from && isSameWork(placement.work, work));
       if (attempt + 1 === me.parameters.Attempts)
-        end(turn, { ...job, status: "Aborted", error: `task ${work.task} of stage ${work.stage} failed in every attempt: ${error}` });
+        end(turn, {
+          ...job,
+          status: "Aborted",
+          error: `task ${work.task} of stage ${work.stage} failed in every attempt: ${error}`,
+        });
       schedule(turn, from);
     },
 
     Lost(turn, { from, work }) {
-      turn.update({ locations: turn.state.locations.filter((one) => one.worker !== from || !isSameWork(one.work, work)) });
+      turn.update({
+        locations: turn.state.locations.filter((one) => one.worker !== from || !isSameWork(one.work, work)),
+      });
       schedule(turn);
     },
 
@@ -82,7 +91,11 @@ export const master: Process<MasterKind, MasterExtensions> = {
       const { suspected, locations, homes } = turn.state;
       if (suspected.includes(worker)) return;
       const isOther = (one: { readonly worker: WorkerName }) => one.worker !== worker;
-      turn.update({ suspected: [...suspected, worker].sort(), locations: locations.filter(isOther), homes: homes.filter(isOther) });
+      turn.update({
+        suspected: [...suspected, worker].sort(),
+        locations: locations.filter(isOther),
+        homes: homes.filter(isOther),
+      });
       turn.later({ type: "suspect", worker, after: null });
       vacate(turn, (placement) => placement.worker === worker);
       schedule(turn);
@@ -121,7 +134,11 @@ function commit(turn: MasterTurn, job: Job, output: Commit): void {
     return;
   }
   if (isComplete) {
-    saveJob(turn, { ...job, stored: stage, checkpoint: commits, commits: [] }, { [blocksField(number, job.stored)]: [] });
+    saveJob(
+      turn,
+      { ...job, stored: stage, checkpoint: commits, commits: [] },
+      { [blocksField(number, job.stored)]: [] },
+    );
     forgetStages(turn, job);
   } else turn.update({ jobs: turn.state.jobs.with(number - 1, { ...job, commits }) });
   turn.append({ [blocksField(number, stage)]: [output] });

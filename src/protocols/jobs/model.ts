@@ -4,51 +4,183 @@ import type { Model, OneOrMany } from "lockstep";
 export interface Master<JobId = unknown> {
   readonly name: "master";
   readonly state: {
-    readonly jobs: readonly ({ readonly id: JobId; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly status: "Running" | "Succeeded" | "Aborted"; readonly stored: number; readonly committed: readonly number[]; readonly active: boolean })[];
-    readonly placements: readonly { readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly worker: Worker["name"]; readonly slot: number }[];
-    readonly locations: readonly { readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly worker: Worker["name"] }[];
+    readonly jobs: readonly {
+      readonly id: JobId;
+      readonly kind: "Batch" | "MapReduce" | "Graph";
+      readonly status: "Running" | "Succeeded" | "Aborted";
+      readonly stored: number;
+      readonly committed: readonly number[];
+      readonly active: boolean;
+    }[];
+    readonly placements: readonly {
+      readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+      readonly worker: Worker["name"];
+      readonly slot: number;
+    }[];
+    readonly locations: readonly {
+      readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+      readonly worker: Worker["name"];
+    }[];
     readonly failures: readonly { readonly job: JobId; readonly stage: number; readonly task: number }[];
     readonly suspected: readonly Worker["name"][];
     readonly turn: number;
   };
   readonly disk: Pick<Master<JobId>["state"], "jobs">;
   readonly inputs:
-    | { readonly type: "Done"; readonly from: Worker["name"]; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly active: boolean }
-    | { readonly type: "Failed"; readonly from: Worker["name"]; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly attempt: number }
-    | { readonly type: "Lost"; readonly from: Worker["name"]; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number } }
+    | {
+        readonly type: "Done";
+        readonly from: Worker["name"];
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly active: boolean;
+      }
+    | {
+        readonly type: "Failed";
+        readonly from: Worker["name"];
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly attempt: number;
+      }
+    | {
+        readonly type: "Lost";
+        readonly from: Worker["name"];
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+      }
     | { readonly type: "Heartbeat"; readonly from: Worker["name"]; readonly held: readonly JobId[] }
-    | { readonly type: "submit"; readonly from: string; readonly id: JobId; readonly kind: "Batch" | "MapReduce" | "Graph" }
-    | { readonly type: "assign"; readonly from: string; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly worker: Worker["name"]; readonly slot: number; readonly cached: boolean }
-    | { readonly type: "backUp"; readonly from: string; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly worker: Worker["name"]; readonly slot: number }
-    | { readonly type: "resend"; readonly from: string; readonly p: { readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly worker: Worker["name"]; readonly slot: number } }
+    | {
+        readonly type: "submit";
+        readonly from: string;
+        readonly id: JobId;
+        readonly kind: "Batch" | "MapReduce" | "Graph";
+      }
+    | {
+        readonly type: "assign";
+        readonly from: string;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly worker: Worker["name"];
+        readonly slot: number;
+        readonly cached: boolean;
+      }
+    | {
+        readonly type: "backUp";
+        readonly from: string;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly worker: Worker["name"];
+        readonly slot: number;
+      }
+    | {
+        readonly type: "resend";
+        readonly from: string;
+        readonly p: {
+          readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+          readonly worker: Worker["name"];
+          readonly slot: number;
+        };
+      }
     | { readonly type: "suspect"; readonly from: string; readonly worker: Worker["name"] };
   readonly sends:
-    | { readonly type: "Assign"; readonly to: OneOrMany<Worker["name"]>; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly slot: number; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly attempt: number; readonly sources: readonly Worker["name"][]; readonly cached: boolean }
+    | {
+        readonly type: "Assign";
+        readonly to: OneOrMany<Worker["name"]>;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly slot: number;
+        readonly kind: "Batch" | "MapReduce" | "Graph";
+        readonly attempt: number;
+        readonly sources: readonly Worker["name"][];
+        readonly cached: boolean;
+      }
     | { readonly type: "Release"; readonly to: OneOrMany<Worker["name"]>; readonly ended: readonly JobId[] };
-  readonly actions: "submit" | "assign" | "backUp" | "resend" | "on Done" | "on Failed" | "suspect" | "on Lost" | "on Heartbeat";
+  readonly actions:
+    | "submit"
+    | "assign"
+    | "backUp"
+    | "resend"
+    | "on Done"
+    | "on Failed"
+    | "suspect"
+    | "on Lost"
+    | "on Heartbeat";
   readonly nodes: { readonly Master: readonly [Master["name"]]; readonly Worker: readonly Worker["name"][] };
 }
 
 export interface Worker<JobId = unknown> {
   readonly name: `w${number}`;
   readonly state: {
-    readonly executions: readonly ({ readonly slot: number; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly attempt: number; readonly missing: readonly number[] })[];
+    readonly executions: readonly {
+      readonly slot: number;
+      readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+      readonly kind: "Batch" | "MapReduce" | "Graph";
+      readonly attempt: number;
+      readonly missing: readonly number[];
+    }[];
     readonly outputs: readonly { readonly job: JobId; readonly stage: number; readonly task: number }[];
     readonly held: readonly JobId[];
   };
   readonly disk: object;
   readonly inputs:
-    | { readonly type: "Assign"; readonly from: Master["name"]; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly slot: number; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly attempt: number; readonly sources: readonly Worker["name"][]; readonly cached: boolean }
-    | { readonly type: "Fetch" | "Data"; readonly from: Worker["name"]; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly part: number }
+    | {
+        readonly type: "Assign";
+        readonly from: Master["name"];
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly slot: number;
+        readonly kind: "Batch" | "MapReduce" | "Graph";
+        readonly attempt: number;
+        readonly sources: readonly Worker["name"][];
+        readonly cached: boolean;
+      }
+    | {
+        readonly type: "Fetch" | "Data";
+        readonly from: Worker["name"];
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly part: number;
+      }
     | { readonly type: "Release"; readonly from: Master["name"]; readonly ended: readonly JobId[] }
-    | { readonly type: "finish"; readonly from: string; readonly e: { readonly slot: number; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly attempt: number; readonly missing: readonly number[] }; readonly active: boolean }
-    | { readonly type: "fail"; readonly from: string; readonly e: { readonly slot: number; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly kind: "Batch" | "MapReduce" | "Graph"; readonly attempt: number; readonly missing: readonly number[] } }
+    | {
+        readonly type: "finish";
+        readonly from: string;
+        readonly e: {
+          readonly slot: number;
+          readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+          readonly kind: "Batch" | "MapReduce" | "Graph";
+          readonly attempt: number;
+          readonly missing: readonly number[];
+        };
+        readonly active: boolean;
+      }
+    | {
+        readonly type: "fail";
+        readonly from: string;
+        readonly e: {
+          readonly slot: number;
+          readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+          readonly kind: "Batch" | "MapReduce" | "Graph";
+          readonly attempt: number;
+          readonly missing: readonly number[];
+        };
+      }
     | { readonly type: "heartbeat"; readonly from: string };
   readonly sends:
-    | { readonly type: "Fetch" | "Data"; readonly to: OneOrMany<Worker["name"]>; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly part: number }
-    | { readonly type: "Done"; readonly to: OneOrMany<Master["name"]>; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly active: boolean }
-    | { readonly type: "Failed"; readonly to: OneOrMany<Master["name"]>; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number }; readonly attempt: number }
-    | { readonly type: "Lost"; readonly to: OneOrMany<Master["name"]>; readonly work: { readonly job: JobId; readonly stage: number; readonly task: number } }
+    | {
+        readonly type: "Fetch" | "Data";
+        readonly to: OneOrMany<Worker["name"]>;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly part: number;
+      }
+    | {
+        readonly type: "Done";
+        readonly to: OneOrMany<Master["name"]>;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly active: boolean;
+      }
+    | {
+        readonly type: "Failed";
+        readonly to: OneOrMany<Master["name"]>;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+        readonly attempt: number;
+      }
+    | {
+        readonly type: "Lost";
+        readonly to: OneOrMany<Master["name"]>;
+        readonly work: { readonly job: JobId; readonly stage: number; readonly task: number };
+      }
     | { readonly type: "Heartbeat"; readonly to: OneOrMany<Master["name"]>; readonly held: readonly JobId[] };
   readonly actions: "on Assign" | "on Fetch" | "on Data" | "finish" | "fail" | "heartbeat" | "on Release";
   readonly nodes: { readonly Master: readonly [Master["name"]]; readonly Worker: readonly Worker["name"][] };

@@ -16,7 +16,8 @@ export function missing(states: States): string | undefined {
   if (!states.has("master")) return "the master is down";
   const running = jobsOf(states).find(({ status }) => status === "Running");
   if (running) return `job ${running.number} has not ended`;
-  const isHolding = ({ executions, outputs, splits }: WorkerState) => executions.length + outputs.length + splits.length > 0;
+  const isHolding = ({ executions, outputs, splits }: WorkerState) =>
+    executions.length + outputs.length + splits.length > 0;
   const holder = [...states].find(([name, state]) => name !== "master" && isHolding(state));
   return holder && `${holder[0]} still has data of a job that has ended`;
 }

@@ -12,7 +12,10 @@ const maxUploads = 16;
 const refuse = ({ send }: MasterTurn, to: string, reason: string): void => send({ type: "refused", to, reason });
 
 /** Returns the job that a request names, or refuses the request. */
-function jobFor(turn: MasterTurn, { from, number }: { readonly from: string; readonly number: number | null }): Job | undefined {
+function jobFor(
+  turn: MasterTurn,
+  { from, number }: { readonly from: string; readonly number: number | null },
+): Job | undefined {
   const { jobs } = turn.state;
   const job = jobs[(number ?? jobs.length) - 1];
   if (!job) refuse(turn, from, number === null ? "no job has been submitted" : `there is no job ${number}`);
@@ -51,9 +54,20 @@ export const requests: Rules<MasterKind, MasterExtensions> = {
     const { state, me } = turn;
     const { number, program, status, error } = job;
     const stage = status === "Succeeded" ? job.stored : stageOf(turn, job);
-    const finished = stage === nextStored(job) ? job.commits : state.locations.filter(({ work }) => work.job === job.id);
+    const finished =
+      stage === nextStored(job) ? job.commits : state.locations.filter(({ work }) => work.job === job.id);
     const workers = me.nodes.Worker.length - state.suspected.length;
-    turn.send({ type: "summary", to: request.from, number, program, status, stage, finished: finished.length, workers, error });
+    turn.send({
+      type: "summary",
+      to: request.from,
+      number,
+      program,
+      status,
+      stage,
+      finished: finished.length,
+      workers,
+      error,
+    });
   },
 
   download(turn, { from, number, offset }) {
@@ -68,7 +82,8 @@ export const requests: Rules<MasterKind, MasterExtensions> = {
     if (!job) return;
     const { number, status, input } = job;
     if (status === "Running") return refuse(turn, request.from, `job ${number} is still running`);
-    if (input) saveJob(turn, { ...job, input: null, result: null }, { [`input ${number}`]: null, [`result ${number}`]: null });
+    if (input)
+      saveJob(turn, { ...job, input: null, result: null }, { [`input ${number}`]: null, [`result ${number}`]: null });
     turn.send({ type: "discarded", to: request.from, number });
   },
 };

@@ -64,7 +64,11 @@ function place(turn: MasterTurn, placement: Placement, cached: boolean): void {
 }
 
 /** An assignment is repeated until its task is done. That also makes the worker repeat its fetches, or its report. */
-export function sendAssignment({ state, send, later }: MasterTurn, { work, worker, slot }: Placement, cached: boolean): void {
+export function sendAssignment(
+  { state, send, later }: MasterTurn,
+  { work, worker, slot }: Placement,
+  cached: boolean,
+): void {
   const { kind, program, input, checkpoint } = runningJob(state, work.job)!;
   send({
     type: "Assign",

@@ -46,7 +46,8 @@ function superstep({ stage, task, tasks, split, blocks }: TaskInput): TaskOutput
   for (let entry = heap.pop(); entry; entry = heap.pop()) {
     const [distance, vertex] = entry;
     const own = edges[vertex]!;
-    if (distance === distances[vertex]) for (let at = 0; at < own.length; at += 2) offer(own[at]!, distance + own[at + 1]!);
+    if (distance === distances[vertex])
+      for (let at = 0; at < own.length; at += 2) offer(own[at]!, distance + own[at + 1]!);
   }
 
   const sent = outboxes.map((outbox) => (outbox.size === 0 ? "" : JSON.stringify([...outbox])));
@@ -64,9 +65,13 @@ export const shortestPaths: Program = {
     if (start < 0) throw new InputError(`the graph has no vertex ${quoted(source!)}`);
     const order = breadthFirst(graph, start);
     const numbers = new Map(order.map((vertex, at) => [vertex, at]));
-    const edges = order.map((vertex) => graph.edges[vertex]!.map((item, at) => (at % 2 === 0 ? numbers.get(item)! : item)));
+    const edges = order.map((vertex) =>
+      graph.edges[vertex]!.map((item, at) => (at % 2 === 0 ? numbers.get(item)! : item)),
+    );
     const size = Math.ceil(order.length / tasks);
-    const partitions = upTo(tasks).map((task): Partition => ({ size, edges: edges.slice((task - 1) * size, task * size) }));
+    const partitions = upTo(tasks).map(
+      (task): Partition => ({ size, edges: edges.slice((task - 1) * size, task * size) }),
+    );
     return {
       splits: partitions.map((partition) => JSON.stringify(partition)),
       context: order.map((vertex) => graph.names[vertex]).join(" "),

@@ -7,7 +7,8 @@ function total(split: string): bigint {
   let result = 0n;
   for (const [at, line] of lines.entries())
     for (const [word] of line.matchAll(/\S+/g)) {
-      if (!/^[-+]?\d+$/.test(word)) throw new InputError(`line ${Number(first) + at}: ${quoted(word)} is not an integer`);
+      if (!/^[-+]?\d+$/.test(word))
+        throw new InputError(`line ${Number(first) + at}: ${quoted(word)} is not an integer`);
       result += BigInt(word);
     }
   return result;

@@ -35,7 +35,9 @@ export const wordcount: Program = {
   kind: "MapReduce",
   split: (text, tasks) => ({ splits: cutText(text, tasks, /\s/), context: "" }),
   run: (input) =>
-    input.stage === 1 ? { blocks: map(input.split, input.tasks), active: false } : resultOnly(input, reduce(input.blocks)),
+    input.stage === 1
+      ? { blocks: map(input.split, input.tasks), active: false }
+      : resultOnly(input, reduce(input.blocks)),
   format: (results) =>
     countsIn(results)
       .toSorted((one, other) => other[1] - one[1] || compareText(one[0], other[0]))

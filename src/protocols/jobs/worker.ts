@@ -34,7 +34,8 @@ type WorkerTurn = Turn<WorkerKind, Extensions>;
 /** The error of an attempt that the input `abortAttempt` ends. It stands for a transient error, such as a lack of memory. */
 export const injectedError = "the attempt was aborted";
 
-const missingOf = ({ blocks }: Execution): readonly number[] => blocks.flatMap((block, at) => (block === null ? at + 1 : []));
+const missingOf = ({ blocks }: Execution): readonly number[] =>
+  blocks.flatMap((block, at) => (block === null ? at + 1 : []));
 const isRunnable = ({ blocks }: Execution): boolean => !blocks.includes(null);
 const outputOf = ({ outputs }: State, work: Work) => outputs.find((output) => isSameWork(output.work, work))?.blocks;
 
@@ -43,11 +44,21 @@ export const worker: Process<WorkerKind, Extensions> = {
 
   shows: {
     executions: ({ executions }) =>
-      executions.map((one) => ({ slot: one.slot, work: one.work, kind: one.kind, attempt: one.attempt, missing: missingOf(one) })),
+      executions.map((one) => ({
+        slot: one.slot,
+        work: one.work,
+        kind: one.kind,
+        attempt: one.attempt,
+        missing: missingOf(one),
+      })),
     outputs: ({ outputs }) => outputs.map(({ work }) => work),
   },
 
-  status: ({ executions, outputs, splits }) => ({ attempts: executions.length, outputs: outputs.length, splits: splits.length }),
+  status: ({ executions, outputs, splits }) => ({
+    attempts: executions.length,
+    outputs: outputs.length,
+    splits: splits.length,
+  }),
 
   step: rules<WorkerKind, Extensions>({
     start: awaitHeartbeat,
@@ -61,10 +72,14 @@ export const worker: Process<WorkerKind, Extensions> = {
       if (cached && !kept) return;
       const split = kept?.text ?? payload.split;
       if (kind === "Graph" && !kept)
-        turn.update({ splits: sorted([...state.splits, { job, task, text: split }], (one) => `${one.job} ${one.task}`) });
+        turn.update({
+          splits: sorted([...state.splits, { job, task, text: split }], (one) => `${one.job} ${one.task}`),
+        });
 
       const earlier = state.executions.find((one) => one.slot === slot && isSameWork(one.work, work));
-      const known = sources.map((_, at) => earlier?.blocks[at] ?? outputOf(state, sourceOf(work, at + 1))?.[task - 1] ?? null);
+      const known = sources.map(
+        (_, at) => earlier?.blocks[at] ?? outputOf(state, sourceOf(work, at + 1))?.[task - 1] ?? null,
+      );
       const execution = { slot, work, kind, attempt, program, split, blocks: [...payload.blocks, ...known] };
       turn.update({ held: [...new Set([...state.held, job])].sort() });
       setExecutions(turn, [...state.executions.filter((one) => one.slot !== slot), execution]);
@@ -81,13 +96,22 @@ export const worker: Process<WorkerKind, Extensions> = {
     Data(turn, { work: source, part, block }) {
       const reader = { job: source.job, stage: source.stage + 1, task: part };
       const fill = (one: Execution) => ({ ...one, blocks: one.blocks.with(source.task - 1, block) });
-      setExecutions(turn, turn.state.executions.map((one) => (isSameWork(one.work, reader) ? fill(one) : one)));
+      setExecutions(
+        turn,
+        turn.state.executions.map((one) => (isSameWork(one.work, reader) ? fill(one) : one)),
+      );
     },
 
     execute(turn) {
       const execution = turn.state.executions.find(isRunnable)!;
       const { work, program, split, blocks } = execution;
-      const input = { stage: work.stage, task: work.task, tasks: turn.me.parameters.Tasks, split, blocks: blocks as string[] };
+      const input = {
+        stage: work.stage,
+        task: work.task,
+        tasks: turn.me.parameters.Tasks,
+        split,
+        blocks: blocks as string[],
+      };
       let output: TaskOutput;
       try {
         output = programs.get(program)!.run(input);
@@ -115,7 +139,10 @@ export const worker: Process<WorkerKind, Extensions> = {
         splits: splits.filter(({ job }) => isLive(job)),
         held: held.filter(isLive),
       });
-      setExecutions(turn, executions.filter(({ work }) => isLive(work.job)));
+      setExecutions(
+        turn,
+        executions.filter(({ work }) => isLive(work.job)),
+      );
     },
   }),
 };
@@ -132,7 +159,10 @@ function setExecutions(turn: WorkerTurn, executions: readonly Execution[]): void
 
 function finish(turn: WorkerTurn, execution: Execution, { blocks, active }: TaskOutput): void {
   const { work, kind } = execution;
-  setExecutions(turn, turn.state.executions.filter(({ slot }) => slot !== execution.slot));
+  setExecutions(
+    turn,
+    turn.state.executions.filter(({ slot }) => slot !== execution.slot),
+  );
   if (isStored(kind, work.stage)) {
     turn.send({ type: "Done", to: "master", work, active, blocks });
     return;
@@ -145,6 +175,9 @@ function finish(turn: WorkerTurn, execution: Execution, { blocks, active }: Task
 }
 
 function fail(turn: WorkerTurn, { slot, work, attempt }: Execution, error: string): void {
-  setExecutions(turn, turn.state.executions.filter((one) => one.slot !== slot));
+  setExecutions(
+    turn,
+    turn.state.executions.filter((one) => one.slot !== slot),
+  );
   turn.send({ type: "Failed", to: "master", work, attempt, error });
 }

@@ -23,7 +23,8 @@ export function* workload(_operation: unknown, { name, nodes, random, parameters
   const input = program.split(randomText(programName, below), parameters.Tasks);
   const accepted = yield* submit(`${name}.${below(2 ** 30)}`, programName, input, 60);
   if (accepted?.type !== "accepted") return undefined;
-  if (below(2) === 0) yield { to: nodes.Worker![below(nodes.Worker!.length)]!, request: { type: "abortAttempt" }, within: 0 };
+  if (below(2) === 0)
+    yield { to: nodes.Worker![below(nodes.Worker!.length)]!, request: { type: "abortAttempt" }, within: 0 };
   const summary = yield* awaitEnd(accepted.number);
   if (summary?.type !== "summary" || summary.status === "Running") return undefined;
   if (summary.status === "Aborted") return summary.error;

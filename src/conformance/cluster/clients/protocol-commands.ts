@@ -121,7 +121,6 @@ export class ProtocolCommands {
       ...context,
       user,
       session,
-      parameters: this.#system.nodes[0]?.me.parameters ?? {},
       now: () => performance.now(),
       print: (line) => this.#printLine(String(line)),
       detach,

@@ -260,6 +260,7 @@ class SystemShell implements Shell {
       workload: workload as never,
       object,
       nodes: system.nodes[0]?.me.nodes ?? {},
+      parameters: system.nodes[0]?.me.parameters ?? {},
       recipients: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
       random: Math.random,
       fresh: () => ++this.#written,

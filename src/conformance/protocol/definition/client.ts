@@ -1,5 +1,6 @@
 /** The types of a protocol's clients: the workload, and the requests that it yields. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { NodeContext } from "./process.ts";
 
 /**
  * A generator that performs one client operation on the protocol's `object`. It yields requests, and each `yield`
@@ -24,6 +25,8 @@ export interface Client {
   readonly operation: number;
   /** The names of all nodes, by process type. */
   readonly nodes: { readonly [kind: string]: readonly string[] };
+  /** The values of the model's parameters. */
+  readonly parameters: NodeContext["parameters"];
   /** Returns a random number in [0, 1), determined by the seed of a simulated run. */
   readonly random: () => number;
   /** What the client remembers between its operations, such as the leader. It starts empty; assign to its fields. */

@@ -42,8 +42,6 @@ export interface CommandClient extends Client {
   readonly user: string | undefined;
   /** An identifier that no other client has, even in another run of the shell. `operation` counts within it. */
   readonly session: string;
-  /** The values of the model's parameters. */
-  readonly parameters: NodeContext["parameters"];
   /** Returns a new sequence number, for a command that performs more than one operation. */
   nextOperation(): number;
   /** The time in milliseconds, on a monotonic clock. */

@@ -13,7 +13,7 @@ import { traceValue } from "./trace-values.ts";
 type ClientCode = (operation: never, client: never) => Iterator<unknown, unknown, never>;
 
 /** The part of a command's `client` that it has in common with a workload's, and its source of sequence numbers. */
-export interface WorkloadContext extends Pick<ClientSettings, "name" | "nodes" | "random"> {
+export interface WorkloadContext extends Pick<ClientSettings, "name" | "nodes" | "parameters" | "random"> {
   readonly operation: number;
   readonly memory: { [name: string]: unknown };
   nextOperation(): number;
@@ -29,6 +29,7 @@ export interface ClientSettings {
   /** The number of operations to perform. */
   readonly operations: number;
   readonly nodes: { readonly [kind: string]: readonly string[] };
+  readonly parameters: { readonly [name: string]: unknown };
   /** The nodes to choose from when a request names no recipient. */
   readonly recipients: readonly string[];
   readonly random: () => number;
@@ -102,9 +103,9 @@ export class WorkloadClient {
     if (this.#left === 0 || this.#running) return { historyLines: [] };
     this.#left--;
     this.#count++;
-    const { workload, nodes, random, isSimulated = false } = this.#settings;
+    const { workload, nodes, parameters, random, isSimulated = false } = this.#settings;
     const operation = this.#draw?.next();
-    const client = { name: this.name, operation: this.#count, nodes, random, memory: this.#memory, isSimulated };
+    const client = { name: this.name, operation: this.#count, nodes, parameters, random, memory: this.#memory, isSimulated };
     const code = this.#guarded(() => workload(operation as never, client as never));
     this.#running = { code, operation, isCommand: false, hasBegun: false };
     return this.#resume(undefined);
@@ -112,9 +113,17 @@ export class WorkloadClient {
 
   /** Starts a shell command instead of an operation. It shares the client's name, sequence numbers and memory. */
   beginCommand(start: (context: WorkloadContext) => Running["code"]): ClientAction {
-    const { nodes, random } = this.#settings;
+    const { nodes, parameters, random } = this.#settings;
     const nextOperation = () => ++this.#count;
-    const context = { name: this.name, operation: nextOperation(), nodes, random, memory: this.#memory, nextOperation };
+    const context = {
+      name: this.name,
+      operation: nextOperation(),
+      nodes,
+      parameters,
+      random,
+      memory: this.#memory,
+      nextOperation,
+    };
     this.#running = { code: start(context), operation: undefined, isCommand: true, hasBegun: false };
     return this.#resume(undefined);
   }
