@@ -25,10 +25,15 @@ param GraphJobs = False
 param Submissions = 1
 param Stages = 2
 /// Bounds the steps that timers cause: heartbeats, retransmissions, backup attempts and false suspicions.
-param Timeouts = 1
+param Timeouts = 0
+/// The assumption for progress: no live worker is suspected, and heartbeats and retransmissions never stop.
+param Steady = False
 /// Bounds the attempts that end with an error.
 param Errors = 0
-param InFlight = 3
+/// The nodes that may crash.
+param MasterCrashes = False
+param WorkersCrash = True
+param InFlight = 2
 
 type JobId = symmetric j[1..Submissions]
 type Kind = Batch | MapReduce | Graph
@@ -53,8 +58,14 @@ type Block = { work: Work, part: Task }
 
 /// `sources` has the holder of each block to fetch. It is empty if the master has the blocks, which then come with the
 /// message. So does the task's split of the job's input, unless the master expects the worker to have it `cached`.
-message Assign { work: Work, slot: Slot, kind: Kind, attempt: Attempt, sources: Seq<Worker, Tasks>, cached: Bool }
-  from Master to Worker
+message Assign {
+  work: Work,
+  slot: Slot,
+  kind: Kind,
+  attempt: Attempt,
+  sources: Seq<Worker, Tasks>,
+  cached: Bool
+} from Master to Worker
 message Fetch { work: Work, part: Task } from Worker to Worker
 message Data { work: Work, part: Task } from Worker to Worker
 message Done { work: Work, active: Bool } from Worker to Master
@@ -94,10 +105,9 @@ process Master as master {
   define lastOfPhase(j: Job) = j.stored + (if j.kind = Batch then 1 else 2)
 
   /// Whether the master still lacks the output of this task.
-  define needs(work: Work) =
-    ∃ j ∈ jobs:
-      ∧ j.id = work.job ∧ j.status = Running
-      ∧ if work.stage = lastOfPhase(j) then work.task ∉ j.committed else work.stage = j.stored + 1 ∧ ¬isLocated(work)
+  define needs(work: Work) = ∃ j ∈ jobs:
+    ∧ j.id = work.job ∧ j.status = Running
+    ∧ if work.stage = lastOfPhase(j) then work.task ∉ j.committed else work.stage = j.stored + 1 ∧ ¬isLocated(work)
 
   /// A stage starts when the previous one is complete. It is the barrier between supersteps.
   define stageOf(j: Job) = if count(l in locations where l.work.job = j.id) = Tasks then j.stored + 2 else j.stored + 1
@@ -129,8 +139,8 @@ process Master as master {
     place(work, worker, slot, False)
   }
 
-  action resend(p in placements) bound timeouts < Timeouts {
-    timeouts += 1
+  action resend(p in placements) bound Steady ∨ timeouts < Timeouts {
+    if ¬Steady { timeouts += 1 }
     place(p.work, p.worker, p.slot, False)
   }
 
@@ -138,7 +148,8 @@ process Master as master {
     let kind = jobs[position(work.job)].kind
     let sources = [
       (choose l in locations where l.work = sourceOf(work, t)).worker
-      for t in Task where mustFetch(kind, work.stage)
+      for t in Task
+      where mustFetch(kind, work.stage)
     ]
     insert { work: work, worker: worker, slot: slot } into placements
     send Assign { work, slot, kind, attempt: failures[work], sources, cached } to worker
@@ -160,7 +171,7 @@ process Master as master {
     if active { insert (work.job, work.stage) into unread }
     if len(jobs[i].committed) < Tasks { return }
     let status = if jobs[i].active then Running else Succeeded
-    jobs[i] := jobs[i] with { status: status, stored: work.stage, committed: [], active: False }
+    jobs[i] := jobs[i] with { status: status, stored: lastOfPhase(jobs[i]), committed: [], active: False }
     forget(work.job)
   }
 
@@ -183,7 +194,9 @@ process Master as master {
   }
 
   /// §3.3: the attempts of a failed worker are rescheduled, and so are its completed map tasks.
-  action suspect(worker in Worker) when worker ∉ suspected bound ¬up(worker) ∨ timeouts < Timeouts {
+  action suspect(worker in Worker)
+      when worker ∉ suspected ∧ (Steady → ¬up(worker))
+      bound ¬up(worker) ∨ timeouts < Timeouts {
     if up(worker) { timeouts += 1 }
     insert worker into suspected
     placements := { p for p in placements where p.worker ≠ worker }
@@ -212,11 +225,13 @@ process Worker as w[1..Workers] {
   /// The jobs for which the worker may have data.
   volatile held: Set<JobId, Submissions> = {}
   ghost fetched: Map<Slot, Set<Block, Tasks + 1>> = { s: {} for s in Slot }
-  ghost hasMisread: Bool = False
 
   /// The master owns the slots, so a new task replaces whatever an earlier master or attempt left in its slot.
   on Assign {
     if msg.work ∈ outputs { reply Done { work: msg.work, active: False }; return }
+    // If the split is not in the cache after all, the retransmission will include it.
+    pick hasSplit in Bool where hasSplit ∨ msg.cached
+    if ¬hasSplit { return }
     let same = { e for e in executions where e.slot = msg.slot ∧ e.work = msg.work }
     let wanted = { t for t in 1..len(msg.sources) where ∀ e ∈ same: t ∈ e.missing }
     let missing = { t for t in wanted where sourceOf(msg.work, t) ∉ outputs }
@@ -228,11 +243,10 @@ process Worker as w[1..Workers] {
     for t in missing { send Fetch { work: sourceOf(msg.work, t), part: msg.work.task } to msg.sources[t] }
   }
 
-  /// The split is not in the cache after all. The retransmission will include it.
-  on Assign when msg.cached { }
-
   on Fetch {
-    if msg.work ∈ outputs { reply Data { work: msg.work, part: msg.part } } else { send Lost { work: msg.work } to master }
+    if msg.work ∈ outputs { reply Data { work: msg.work, part: msg.part } } else {
+      send Lost { work: msg.work } to master
+    }
   }
 
   define awaits(e: Execution, source: Work, part: Task) =
@@ -243,7 +257,8 @@ process Worker as w[1..Workers] {
       insert { work: msg.work, part: msg.part } into fetched[e.slot]
     }
     executions := {
-      if awaits(e, msg.work, msg.part) then e with { missing: e.missing ∖ {msg.work.task} } else e for e in executions
+      if awaits(e, msg.work, msg.part) then e with { missing: e.missing ∖ {msg.work.task} } else e
+      for e in executions
     }
   }
 
@@ -251,7 +266,6 @@ process Worker as w[1..Workers] {
   action finish(e in executions, active in Bool)
       when e.missing = {} ∧ (active → e.kind = Graph ∧ isStored(e.kind, e.work.stage))
       bound active → e.work.stage + 2 ≤ Stages {
-    hasMisread := hasMisread ∨ fetched[e.slot] ≠ blocksFor(e)
     fetched[e.slot] := {}
     insert e.work into computed
     remove e from executions
@@ -267,7 +281,10 @@ process Worker as w[1..Workers] {
     send Failed { work: e.work, attempt: e.attempt } to master
   }
 
-  action heartbeat bound timeouts < Timeouts { timeouts += 1; send Heartbeat { held } to master }
+  action heartbeat bound Steady ∨ timeouts < Timeouts {
+    if ¬Steady { timeouts += 1 }
+    send Heartbeat { held } to master
+  }
 
   on Release {
     executions := { e for e in executions where e.work.job ∉ msg.ended }
@@ -276,16 +293,23 @@ process Worker as w[1..Workers] {
   }
 }
 
-define blocksFor(e: Execution) =
-  { { work: w, part: e.work.task } for w in tasksOf(e.work.job, e.work.stage - 1) where mustFetch(e.kind, e.work.stage) }
+define blocksFor(e: Execution) = {
+  { work: w, part: e.work.task }
+  for w in tasksOf(e.work.job, e.work.stage - 1)
+  where mustFetch(e.kind, e.work.stage)
+}
 
-fault crash { of: Worker, total: 1 }
-fault restart { of: Master, total: 0 }
+fault crash { total: 1 }
 fault loss { total: 0 }
 fault duplication { total: 0 }
+constraint (MasterCrashes ∨ up(master)) ∧ (WorkersCrash ∨ up(Worker) = Worker)
 
-/// Every task read one block from each task of the previous stage, and no other. So no message crosses supersteps.
-invariant ExactInput: ∀ w ∈ Worker: ¬w.hasMisread
+/// A task reads its block from each task of the previous stage, and no other. So no message crosses supersteps.
+invariant ExactInput: ∀ w ∈ Worker: ∀ e ∈ w.executions:
+  w.fetched[e.slot] = { b for b in blocksFor(e) where b.work.task ∉ e.missing }
+
+step invariant CompleteInput: ∀ work ∈ computed ∖ old(computed): ∃ w ∈ Worker: ∃ e ∈ old(w.executions):
+  e.work = work ∧ e.missing = {}
 
 /// One attempt of each task is committed, and only for the stage that it computed.
 invariant CommittedOnce: ∀ j ∈ master.jobs:
@@ -293,10 +317,13 @@ invariant CommittedOnce: ∀ j ∈ master.jobs:
   ∧ ∀ t ∈ j.committed: { job: j.id, stage: master.lastOfPhase(j), task: t } ∈ computed
   ∧ ∀ stage ∈ 1..j.stored: tasksOf(j.id, stage) ⊆ computed
 
-/// A job ends only with no message in flight between its vertices.
-invariant HaltsWhenIdle: ∀ j ∈ master.jobs: j.status = Succeeded → (j.id, j.stored) ∉ master.unread
+/// A job succeeds at the first stored stage that leaves no message in flight between its vertices.
+invariant HaltsWhenIdle: ∀ j ∈ master.jobs: j.stored > 0 → (j.status = Succeeded) = ((j.id, j.stored) ∉ master.unread)
 
-invariant Dependencies: ∀ p ∈ master.placements: p.work.stage > 1 → tasksOf(p.work.job, p.work.stage - 1) ⊆ computed
+/// A task has a slot only while its input exists, as far as the master knows.
+invariant Dependencies: ∀ p ∈ master.placements: ∀ t ∈ Task:
+  ∧ p.work.stage > 1 → sourceOf(p.work, t) ∈ computed
+  ∧ p.work.stage mod 2 = 0 → master.isLocated(sourceOf(p.work, t))
 
 invariant OneTaskPerSlot: ∀ p, q ∈ master.placements: p.worker = q.worker ∧ p.slot = q.slot → p = q
 
@@ -316,11 +343,51 @@ step invariant Durable: ∀ j ∈ old(master.jobs): ∃ k ∈ master.jobs: k.id 
 step invariant KeepsOutput: ∀ w ∈ up(Worker): ∀ o ∈ old(w.outputs) ∖ w.outputs:
   o.job ∉ master.live ∨ ∃ p ∈ w.outputs: p.job = o.job ∧ p.stage > o.stage
 
-fair weak Master, Worker, restart
+fair weak Master.assign, Master.resend, Master.suspect, Worker.finish, Worker.heartbeat, restart
+fair weak deliver Assign, deliver Fetch, deliver Data, deliver Done, deliver Lost, deliver Heartbeat, deliver Release
 
-property Ends: □ ◇ master.live = {}
+/// Every job ends, and the workers free its output. Without `Steady`, the bound on timeouts makes this vacuous.
+property Ends: ◇ □ (master.live = {} ∧ ∀ w ∈ Worker: w.outputs = {})
 
 reachable Succeeds: ∃ j ∈ master.jobs: j.status = Succeeded
-terminal when master.live = {}
+reachable BacksUp: Timeouts = 0 ∨ Workers = 1 ∨ ∃ p, q ∈ master.placements: p ≠ q ∧ p.work = q.work
+reachable Interleaves: Submissions = 1 ∨ 1 ∈ master.overtaken
+reachable GivesUp: Errors < Attempts ∨ ∃ j ∈ master.jobs: j.status = Aborted
 
-check default { } expect holds
+/// One task per stage, with a crash, a timeout and an error.
+check default { Tasks = 1, GraphJobs = True, Timeouts = 1, Errors = 1, Attempts = 1 }
+  checks ExactInput, CommittedOnce, HaltsWhenIdle, Dependencies, AvoidsSuspects, Retries, Durable, KeepsOutput, Succeeds
+  expect holds
+/// Two map and two reduce tasks, without faults.
+check small { crash.total = 0 } expect holds
+/// Map output dies with its worker.
+check lostOutput { crash.restart = False } checks ExactInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds
+/// A worker that was given up for dead, or that has a backup, finishes after all.
+check slowWorker { Tasks = 1, Timeouts = 1, crash.total = 0 } expect holds
+check masterCrash { BatchJobs = True, MapReduceJobs = False, MasterCrashes = True, WorkersCrash = False }
+  checks CommittedOnce, Durable
+  expect holds
+check retries { BatchJobs = True, MapReduceJobs = False, Tasks = 1, Errors = 2, crash.total = 0, duplication.total = 1 }
+  checks Retries, GivesUp
+  expect holds
+/// Two jobs compete for one slot.
+check sharing { BatchJobs = True, MapReduceJobs = False, Submissions = 2, Workers = 1, crash.total = 0 } expect holds
+check supersteps { GraphJobs = True, MapReduceJobs = False, Stages = 4, Workers = 1, crash.total = 0 } expect holds
+/// A block arrives again when its worker has moved on to another task.
+check duplicate { crash.total = 0, duplication.total = 1 } checks ExactInput expect holds
+/// A block or a report arrives again two supersteps later.
+check lateMessage {
+  GraphJobs = True,
+  MapReduceJobs = False,
+  Stages = 4,
+  Tasks = 1,
+  crash.total = 0,
+  duplication.total = 1
+}
+  checks ExactInput, CommittedOnce
+  expect holds
+/// A job ends although a message is lost and either node restarts.
+check progress { Steady = True, Workers = 1, Tasks = 1, MasterCrashes = True, loss.total = 1 } checks Ends expect holds
+/// A job ends although one of two workers crashes.
+check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False } checks Ends expect holds
+check deep { InFlight = 3 } checks ExactInput, CompleteInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds

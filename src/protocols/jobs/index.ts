@@ -10,13 +10,13 @@ import { worker } from "./worker.ts";
 import { masterInputs, workload } from "./workload.ts";
 
 const jobs: Protocol = {
-  model: { ...Jobs, config: "default" },
+  model: { ...Jobs, config: "small" },
   searches: {
     small: {},
   },
   runs: {
     ...{ Workers: 3, Slots: 2, Tasks: 4, Attempts: 3, BatchJobs: true, GraphJobs: true },
-    ...{ "crash.restart": true, "restart.total": 1, "loss.total": 1, "duplication.total": 1 },
+    ...{ MasterCrashes: true, "crash.total": 1, "loss.total": 1, "duplication.total": 1 },
   },
   sizes: [
     { Workers: 1, Slots: 1 },

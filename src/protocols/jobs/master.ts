@@ -45,6 +45,7 @@ export const master: Process<MasterKind, MasterExtensions> = {
     restart: begin,
 
     Done(turn, { from, work, active, blocks }) {
+      turn.action("on Done");
       trust(turn, from);
       const job = runningJob(turn.state, work.job);
       if (job && needs(turn.state, job, work)) {
@@ -59,6 +60,7 @@ export const master: Process<MasterKind, MasterExtensions> = {
     },
 
     Failed(turn, { from, work, attempt, error }) {
+      turn.action("on Failed");
       const { state, me } = turn;
       const job = runningJob(state, work.job);
       if (!job || !needs(state, job, work) || attempt !== attemptOf(state, work)) return;
@@ -74,6 +76,7 @@ export const master: Process<MasterKind, MasterExtensions> = {
     },
 
     Lost(turn, { from, work }) {
+      turn.action("on Lost");
       turn.update({
         locations: turn.state.locations.filter((one) => one.worker !== from || !isSameWork(one.work, work)),
       });
@@ -81,6 +84,7 @@ export const master: Process<MasterKind, MasterExtensions> = {
     },
 
     Heartbeat(turn, { from, held }) {
+      turn.action("on Heartbeat");
       trust(turn, from);
       const ended = held.filter((id) => !runningJob(turn.state, id));
       if (ended.length > 0) turn.send({ type: "Release", to: from, ended });
@@ -90,6 +94,7 @@ export const master: Process<MasterKind, MasterExtensions> = {
     suspect(turn, { worker }) {
       const { suspected, locations, homes } = turn.state;
       if (suspected.includes(worker)) return;
+      turn.action("suspect");
       const isOther = (one: { readonly worker: WorkerName }) => one.worker !== worker;
       turn.update({
         suspected: [...suspected, worker].sort(),
@@ -101,7 +106,11 @@ export const master: Process<MasterKind, MasterExtensions> = {
       schedule(turn);
     },
 
-    unanswered: (turn, slot) => sendAssignment(turn, placementIn(turn.state, slot)!, false),
+    unanswered(turn, slot) {
+      turn.action("resend");
+      sendAssignment(turn, placementIn(turn.state, slot)!, false);
+    },
+
     overdue: (turn, slot) => backUp(turn, placementIn(turn.state, slot)!),
   }),
 };

@@ -42,6 +42,7 @@ export const requests: Rules<MasterKind, MasterExtensions> = {
     const [context, ...splits] = unpack({ lengths, text: received });
     const number = jobs.length + 1;
     const fields = { [`input ${number}`]: { context: context!, splits } };
+    turn.action("submit");
     turn.update({ uploads: others });
     saveJob(turn, jobOf({ id, program, status: "Running", stored: 0, error: null }, number, fields), fields);
     turn.send({ type: "accepted", to: from, id, number });

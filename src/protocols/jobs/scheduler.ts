@@ -43,6 +43,7 @@ export function schedule(turn: MasterTurn, failed?: WorkerName): void {
     const home = state.homes.find(({ job, task }) => job === work.job && task === work.task)?.worker;
     const preferred = free.filter(({ worker }) => worker !== failed);
     const slot = preferred.find(({ worker }) => worker === home) ?? preferred[0] ?? free[0]!;
+    turn.action("assign");
     turn.update({ turn: numberOf(work) });
     place(turn, { work, ...slot }, slot.worker === home && work.stage > 1);
   }
@@ -52,8 +53,10 @@ export function schedule(turn: MasterTurn, failed?: WorkerName): void {
 export function backUp(turn: MasterTurn, { work, worker, slot }: Placement): void {
   const attempts = turn.state.placements.filter((placement) => isSameWork(placement.work, work));
   const spare = freeSlots(turn).find((free) => free.worker !== worker);
-  if (spare && attempts.length === 1) place(turn, { work, ...spare }, false);
   turn.later({ type: "overdue", worker, slot, after: "backup" });
+  if (!spare || attempts.length > 1) return;
+  turn.action("backUp");
+  place(turn, { work, ...spare }, false);
 }
 
 function place(turn: MasterTurn, placement: Placement, cached: boolean): void {
