@@ -47,7 +47,7 @@ export function* submit(id: string, program: string, input: Input, length?: numb
     // The master says where to continue, which is 0 if it has restarted.
     const isNews = (answer: Response & { readonly type: "received" | "accepted" }) =>
       answer.id === id && (answer.type === "accepted" || answer.offset !== offset);
-    const answer: OfType<"received" | "accepted"> | undefined = yield* ask(pieceAt(offset), ["received", "accepted"], isNews);
+    const answer = yield* ask<"received" | "accepted">(pieceAt(offset), ["received", "accepted"], isNews);
     if (answer?.type !== "received") return answer;
     offset = answer.offset;
   }

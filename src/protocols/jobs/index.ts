@@ -9,10 +9,34 @@ import { missing, output } from "./properties.ts";
 import { worker } from "./worker.ts";
 import { masterInputs, workload } from "./workload.ts";
 
+const batch = { BatchJobs: true, MapReduceJobs: false };
+const graph = { GraphJobs: true, MapReduceJobs: false, Stages: 4 };
+const masterCrash = { MasterCrashes: true, WorkersCrash: false, "crash.total": 1 };
+
 const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
   searches: {
     small: {},
+    // A worker fails for good, and takes its map output with it.
+    "lost-output": { set: { "crash.total": 1, "crash.restart": false } },
+    // A worker restarts, perhaps before the master notices.
+    "worker-restart": { set: { Tasks: 1, "crash.total": 1 } },
+    // The master restarts between any two commits.
+    "master-restart": { set: { ...batch, ...masterCrash, "loss.total": 1 } },
+    // Backup attempts, false suspicions and retransmissions.
+    stragglers: { set: { ...batch, Tasks: 1, Timeouts: 2 } },
+    // A timer fires at any point of a graph job, and a heartbeat frees its data.
+    timers: { set: { ...graph, Tasks: 1, Timeouts: 1 } },
+    // Each worker has two slots.
+    slots: { set: { ...batch, Slots: 2 } },
+    // A task fails until its job does, and a report arrives twice.
+    retries: { set: { ...batch, Tasks: 1, Errors: 2, "duplication.total": 1 } },
+    // Two jobs compete for one slot, and one has malformed input.
+    "two-jobs": { set: { ...batch, Submissions: 2, Workers: 1, Errors: 2 } },
+    // Four supersteps, and a message that arrives again in a later one.
+    supersteps: { set: { ...graph, "duplication.total": 1 } },
+    // The only worker loses its cached splits, or the master falls back to its checkpoint.
+    checkpoints: { set: { ...graph, Workers: 1, MasterCrashes: true, "crash.total": 1 } },
   },
   runs: {
     ...{ Workers: 3, Slots: 2, Tasks: 4, Attempts: 3, BatchJobs: true, GraphJobs: true },

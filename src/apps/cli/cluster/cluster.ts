@@ -190,6 +190,7 @@ async function runSession(
     ...(nodes ? { isRunning: (node: string) => nodes.isRunning(node) } : {}),
     log: (line) => records?.add(line),
     traceOf: (client) => records?.traceOf(client),
+    isNew: nodes !== undefined && request.data === undefined,
     played: records?.old ?? [],
     printLine: context.printLine,
     answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,

@@ -149,6 +149,7 @@ async function executeCommand(line: string, session: Session): Promise<CheckOutc
   const { lines, hint } = reply;
   if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);
   for (const line of lines) context.printLine(line);
+  if (reply.isWrongOutput) return { verdict: "violated", rule: "wrong-output", reason: lines.join("; ") };
   return reply.unknown ? { verdict: "undecided", reason: lines.join("; ") } : done;
 }
 

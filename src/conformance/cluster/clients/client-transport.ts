@@ -33,6 +33,8 @@ export interface ClientTransportSettings {
   traceOf(name: string): NodeTrace | undefined;
   /** Receives every incoming message, for any client. */
   hear(outgoing: Outgoing): void;
+  /** Receives every request that is handed to the network. */
+  sent?(outgoing: Outgoing): void;
   /** Milliseconds. A node has at least this long to confirm a request. */
   readonly answerTimeout: number;
 }
@@ -80,6 +82,7 @@ export class ClientTransport {
     const node = system.nodeCalled(to)?.me.name ?? to;
     this.#listen(client);
     if (!this.links.reaches(node)) return false;
+    this.#settings.sent?.({ to, message });
     const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace && system.outside.isMessage(message.type))
       trace.write(trace.stamp([{ action: null, msg: { sent: [this.#viewOf({ to, message })] } }], undefined));

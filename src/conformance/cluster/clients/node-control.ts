@@ -27,6 +27,19 @@ export class NodeControl {
     this.#links.askWhenConnected(node, this.#newName(), request);
   }
 
+  /** Downloads a snapshot of a node's state. `text` is undefined for a Byzantine node. */
+  async stateOf(node: string): Promise<{ readonly text: string | undefined } | Exclude<ControlResult, NodeReport>> {
+    for (let text = ""; ; ) {
+      const result = await this.ask(node, { control: "state", peers: [], offset: text.length });
+      if (typeof result === "string") return result;
+      if (!result.snapshot) return { text: undefined };
+      const { piece, length } = result.snapshot;
+      // A node that has restarted in the meantime has no snapshot.
+      text = piece === "" ? "" : text + piece;
+      if (piece !== "" && text.length >= length) return { text };
+    }
+  }
+
   async ask(node: string, request: ControlRequest): Promise<ControlResult> {
     const links = this.#links;
     const client = this.#newName();

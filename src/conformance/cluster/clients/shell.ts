@@ -39,6 +39,8 @@ export interface Feedback {
   readonly unknown?: boolean;
   /** The command was not sent, because it is incomplete or invalid. */
   readonly mistaken?: boolean;
+  /** A check of the definition's `output` fails. */
+  readonly isWrongOutput?: boolean;
   /** A suggestion for fixing the problem. */
   readonly hint?: string | undefined;
 }

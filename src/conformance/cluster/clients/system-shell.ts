@@ -19,6 +19,7 @@ import { describeLatencies, runLoad } from "./load.ts";
 import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
+import { OutputVerifier } from "./output-verifier.ts";
 import { acceptsCount, type CommandCall, ProtocolCommands } from "./protocol-commands.ts";
 import { requestOf } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
@@ -34,6 +35,8 @@ export interface SystemShellSettings extends ShellSettings {
   kindOf?(type: string): RequestKind;
   /** Milliseconds to wait for the answer to a typed request. */
   readonly answerTimeout?: number | undefined;
+  /** Whether the nodes were started for this shell, without earlier data. */
+  readonly isNew?: boolean;
 }
 
 const defaultClients = 10;
@@ -62,6 +65,8 @@ class SystemShell implements Shell {
   #commandWorkers: readonly Worker[] = [];
   /** For each node that `query` has asked: the client used, and the last answer. */
   readonly #queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
+  /** Set if the definition has an `output`. */
+  readonly #verifier: OutputVerifier | undefined;
   #written = 0;
 
   constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
@@ -72,7 +77,9 @@ class SystemShell implements Shell {
     for (const name of settings.played ?? []) this.#names.take(name);
     const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
-    this.#transport = new ClientTransport({ system, reach, traceOf, hear, answerTimeout });
+    this.#verifier = protocol.output && new OutputVerifier(protocol, system, settings.isNew ?? false);
+    const sent = (outgoing: Outgoing) => this.#verifier?.record("requests", outgoing);
+    this.#transport = new ClientTransport({ system, reach, traceOf, hear, sent, answerTimeout });
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
     this.control = new NodeControl(
       this.#transport.links,
@@ -96,6 +103,9 @@ class SystemShell implements Shell {
         ? [["load OPERATIONS [CLIENTS]", "runs OPERATIONS random operations with CLIENTS concurrent clients"] as const]
         : []),
       ...(workload && !object ? [["run", "runs one client's workload from start to finish"] as const] : []),
+      ...(this.#verifier
+        ? [["verify", "waits for the goal, and checks the final output"] as const].filter(isKept)
+        : []),
       ...system.outside
         .examples()
         .map((line) => [line, "sends this request to a node"] as const)
@@ -119,6 +129,10 @@ class SystemShell implements Shell {
     if (workload && !object && verb === "run" && numbers.length === 0)
       return this.#guarded(() => this.#operate(undefined));
     const request = requestOf(words, this.#system, this.#names.anonymous());
+    if (this.#verifier && words.join(" ") === "verify" && typeof request !== "object") {
+      const timeout = this.#settings.answerTimeout ?? defaultAnswerTimeout;
+      return this.#guarded(() => this.#verifier!.verify(this.control, timeout));
+    }
     if (request === undefined) return undefined;
     if (typeof request === "string") return refuse(request);
     const { from } = request.message;
@@ -272,6 +286,7 @@ class SystemShell implements Shell {
 
   #hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
+    this.#verifier?.record("responses", outgoing);
     this.#workers.find(to)?.hear(outgoing);
     for (const worker of this.#commandWorkers) if (!worker.isRetired) worker.hear(outgoing);
     for (const query of this.#queries.values()) if (query.client === to) query.answer = message;

@@ -1,10 +1,12 @@
 /** The requests with which a shell inspects a node and cuts its links. They never reach the node's code. */
-import { isRecord, modelValueOf, traceValue } from "../../protocol/runtime/index.ts";
-import { list, literal, optional, record, type Shape, text } from "../outside/shape.ts";
+import { isRecord, modelValueOf, textOfState, traceValue } from "../../protocol/runtime/index.ts";
+import { list, literal, natural, optional, record, type Shape, text } from "../outside/shape.ts";
 import type { SystemNode } from "./system.ts";
 
 export interface ControlRequest {
-  readonly control: "status" | "cut" | "heal";
+  readonly control: "status" | "state" | "cut" | "heal";
+  /** For `state`: where the next piece starts. At 0, the node takes a new snapshot. */
+  readonly offset?: number | undefined;
   /** The peers to cut or heal. */
   readonly peers: readonly string[];
 }
@@ -15,24 +17,29 @@ export interface NodeReport {
   readonly connected: readonly string[];
   /** For `status`: each field as a name and the text of its value. */
   readonly fields?: readonly (readonly string[])[] | undefined;
+  /** For `state`: a piece of the snapshot, and its total length. A Byzantine node has none. */
+  readonly snapshot?: { readonly piece: string; readonly length: number } | undefined;
   /** The reason why there are no fields. */
   readonly problem?: string | undefined;
 }
 
 export const controlShape = record({
   client: text,
-  request: record({ control: literal("status", "cut", "heal"), peers: list(text) }),
+  request: record({ control: literal("status", "state", "cut", "heal"), peers: list(text), offset: optional(natural) }),
 });
 
 export const reportShape: Shape<NodeReport> = record({
   cut: list(text),
   connected: list(text),
   fields: optional(list(list(text))),
+  snapshot: optional(record({ piece: text, length: natural })),
   problem: optional(text),
 });
 
 /** The number of characters that all values of a report may have together, so that it fits into a frame. */
 const maxReportLength = 32_000;
+/** JSON text has no control characters, so each of its characters takes at most three bytes in a frame. */
+const maxSnapshotPiece = 80_000;
 
 /** Returns the fields of the code's `status` or, by default, the model's variables. */
 export function statusOf(node: SystemNode, state: unknown): Pick<NodeReport, "fields" | "problem"> {
@@ -45,6 +52,20 @@ export function statusOf(node: SystemNode, state: unknown): Pick<NodeReport, "fi
     return { fields: fields.map(([name, value]) => [name, shorten(textOf(value), maxLength)]) };
   } catch (problem) {
     return { problem: shorten(`\`status\` throws ${String(problem)}`, maxReportLength) };
+  }
+}
+
+/** Serves a snapshot of a node's state in pieces that fit into a frame. */
+export class StateSnapshot {
+  #text = "";
+
+  pieceAt(offset: number, node: SystemNode, state: unknown): Pick<NodeReport, "snapshot"> {
+    if (node.names.parts.length === 0) return {};
+    if (offset === 0) this.#text = textOfState(state);
+    const { length } = this.#text;
+    const piece = this.#text.slice(offset, offset + maxSnapshotPiece);
+    if (offset + piece.length >= length) this.#text = "";
+    return { snapshot: { piece, length } };
   }
 }
 

@@ -22,7 +22,7 @@ import { type Answer, NodeServer } from "../network/node-server.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
 import { ClientRegistry } from "./client-registry.ts";
-import { type ControlRequest, controlShape, type NodeReport, statusOf } from "./control.ts";
+import { type ControlRequest, controlShape, type NodeReport, StateSnapshot, statusOf } from "./control.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
 import { GroupCommit } from "./group-commit.ts";
@@ -58,6 +58,7 @@ export class ProcessNode implements NodeBackend {
   readonly #batch: GroupCommit;
   readonly #clients = new ClientRegistry();
   readonly #requests = new RequestTracker();
+  readonly #snapshot = new StateSnapshot();
   readonly #reported = new Set<string>();
   #end: (failure: Failure | undefined) => void = () => {};
   #fail: (error: unknown) => void = () => {};
@@ -205,7 +206,7 @@ export class ProcessNode implements NodeBackend {
     else report({ problem: step() });
   }
 
-  #onControl(client: string, { control, peers }: ControlRequest, answer: Answer): void {
+  #onControl(client: string, { control, peers, offset = 0 }: ControlRequest, answer: Answer): void {
     const { own, identity } = this.#resources;
     const links = this.#links;
     for (const peer of identity.nodes.filter((node) => node !== this.#name && peers.includes(node))) {
@@ -215,7 +216,8 @@ export class ProcessNode implements NodeBackend {
       this.#entrance.dropPeer(peer);
     }
     const status = control === "status" ? statusOf(own, this.#live.state) : {};
-    const report: NodeReport = { cut: links.cutPeers, connected: links.connectedPeers, ...status };
+    const snapshot = control === "state" ? this.#snapshot.pieceAt(offset, own, this.#live.state) : {};
+    const report: NodeReport = { cut: links.cutPeers, connected: links.connectedPeers, ...status, ...snapshot };
     this.#batch.send(() => answer({ client, answer: { report } }));
   }
 

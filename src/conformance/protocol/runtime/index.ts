@@ -10,6 +10,7 @@ export { type Projections, projectFields } from "./projections.ts";
 export type * from "./reading-types.ts";
 export * from "./readings.ts";
 export { isSame } from "./same-data.ts";
+export { stateOfText, textOfState } from "./state-text.ts";
 export * from "./step-parts.ts";
 export * from "./trace-note.ts";
 export * from "./trace-values.ts";

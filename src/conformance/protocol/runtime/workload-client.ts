@@ -105,7 +105,15 @@ export class WorkloadClient {
     this.#count++;
     const { workload, nodes, parameters, random, isSimulated = false } = this.#settings;
     const operation = this.#draw?.next();
-    const client = { name: this.name, operation: this.#count, nodes, parameters, random, memory: this.#memory, isSimulated };
+    const client = {
+      name: this.name,
+      operation: this.#count,
+      nodes,
+      parameters,
+      random,
+      memory: this.#memory,
+      isSimulated,
+    };
     const code = this.#guarded(() => workload(operation as never, client as never));
     this.#running = { code, operation, isCommand: false, hasBegun: false };
     return this.#resume(undefined);
