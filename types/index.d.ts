@@ -339,12 +339,16 @@ export interface Client {
   readonly nodes: {
     readonly [kind: string]: readonly string[];
   };
+  /** The values of the model's parameters. */
+  readonly parameters: NodeContext["parameters"];
   /** Returns a random number in [0, 1), determined by the seed of a simulated run. */
   readonly random: () => number;
   /** What the client remembers between its operations, such as the leader. It starts empty; assign to its fields. */
   readonly memory: {
     [name: string]: any;
   };
+  /** Whether this is a simulation, in which a workload may add disturbances that a real user would not want. */
+  readonly isSimulated?: boolean;
 }
 /**
  * A shell command that a protocol defines.
@@ -378,8 +382,6 @@ export interface CommandClient extends Client {
   readonly user: string | undefined;
   /** An identifier that no other client has, even in another run of the shell. `operation` counts within it. */
   readonly session: string;
-  /** The values of the model's parameters. */
-  readonly parameters: NodeContext["parameters"];
   /** Returns a new sequence number, for a command that performs more than one operation. */
   nextOperation(): number;
   /** The time in milliseconds, on a monotonic clock. */

@@ -5,6 +5,7 @@ import { chainReplication } from "./subjects/chain-replication.ts";
 import { channel } from "./subjects/channel.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
 import { failureDetector } from "./subjects/failure-detector.ts";
+import { jobs } from "./subjects/jobs.ts";
 import { keyValueStore } from "./subjects/key-value-store.ts";
 import { leaseLock } from "./subjects/lease-lock.ts";
 import { multiPaxos } from "./subjects/multi-paxos.ts";
@@ -37,6 +38,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   channel,
   "conflict-resolution": conflictResolution,
   "failure-detector": failureDetector,
+  jobs,
   "lease-lock": leaseLock,
   "optimistic-transactions": optimisticTransactions,
   paxos,
