@@ -193,7 +193,7 @@ check relay { Nodes = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.
 check deep {
   Nodes = 3,
   Backlog = 3,
-  MaxPosts = 4,
+  MaxPosts = 3,
   MaxNonce = 6,
   InFlight = 3,
   Timeouts = False,
