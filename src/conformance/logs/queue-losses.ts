@@ -33,13 +33,17 @@ export function blockingMessage(
   return queue.findIndex((envelope) => isSameEnvelope(envelope, wanted)) > 0 ? queue[0] : undefined;
 }
 
-/** Whether losses can be deferred: all networks are FIFO, and messages affect nothing but their own logged delivery. */
+/**
+ * Whether losses can be deferred: all networks are FIFO, no attacker can overtake a queue, and messages affect nothing
+ * but their own logged delivery.
+ */
 export const canDeferLosses = (
-  { networks, actions }: Model,
+  { networks, actions, attacker }: Model,
   { logged }: HeaderLine,
   silent: readonly Action[],
 ): boolean =>
   logged.msg &&
+  !attacker &&
   networks.every(({ discipline }) => discipline === "fifo") &&
   !silent.some(({ receives }) => receives) &&
   !actions.some(

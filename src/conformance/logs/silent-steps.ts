@@ -27,7 +27,10 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
     ({ name, kind }) => kind === "tick" || kind === "drift" || (declared.has(name) && !isFault(kind)),
   );
   const faults = new Map<string, number | undefined>();
-  const inOrder = model.networks.some(({ discipline }) => discipline === "fifo");
+  // A lost message matters only if it blocks a queue, and the attacker can deliver copies of the messages behind it.
+  const canBeOvertaken = model.messages.every(({ id, isNotice }) => isNotice || model.attacker?.forgeries.has(id));
+  const isBlockable = !model.attacker || !canBeOvertaken || !observesResets(survey);
+  const inOrder = isBlockable && model.networks.some(({ discipline }) => discipline === "fifo");
   if (inOrder && isAlwaysLogged("loss", survey) && losses.length > 0) faults.set("loss", losses.length);
   for (const [kind, total] of budgets) {
     if (["partition", "pause", "byzantine", "attacker", "drift"].includes(kind)) continue;
@@ -72,7 +75,8 @@ export function validateLosses(matcher: Matcher, survey: Survey, { state }: Sear
     const inFlight = model.networks.flatMap(({ id }) => state.envelopes(id));
     const found = inFlight.find(({ envelope }) => envelopeKey(matcher.machine, envelope) === text);
     const message = model.messages.find(({ name }) => text.startsWith(`${name} `));
-    if (!message || !isUnordered(model, message)) continue;
+    // A copy that the attacker delivered is matched with the original, even if that was lost.
+    if (!message || !isUnordered(model, message) || model.attacker?.forgeries.has(message.id)) continue;
     if ((found?.count ?? 0) < count)
       return `the log records ${count === 1 ? "a loss" : `${count} losses`} of ${text}, but only ${found?.count ?? 0} can have been lost`;
   }
