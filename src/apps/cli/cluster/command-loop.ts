@@ -129,15 +129,10 @@ async function executeCommand(line: string, session: Session): Promise<CheckOutc
     await sleep(1000 * seconds, undefined, { signal: shutdown.signal }).catch(() => {});
     return done;
   }
-  // Otherwise, the shell would take a faulty command for a misspelt request.
-  const isForNodes =
-    nodeCommandCalled(words[0] ?? "") !== undefined &&
-    !shell.commands.some(([usage]) =>
-      usage
-        .split(" ")
-        .slice(0, 2)
-        .includes(words[0] ?? ""),
-    );
+  // Without this, the shell would take a command with wrong arguments for a misspelt or incomplete request.
+  const [verb = ""] = words;
+  const isRequestType = shell.commands.some(([usage]) => usage.split(" ").slice(0, 2).includes(verb));
+  const isForNodes = nodeCommandCalled(verb) !== undefined && (!isRequestType || isMembershipChange(verb, session));
   const reply = await (performNodeCommand(words, session) ??
     performLegacy(words, { nodes: names, legacy }, shell, context) ??
     (isForNodes ? undefined : shell.perform(words)));
@@ -175,6 +170,9 @@ function yieldsToRequest(verb: string, [node = ""]: readonly string[], { shell, 
   if (verb === "wipe") return nodes?.isRunning(node) ?? true;
   return ["status", "cut", "heal", "mend"].includes(verb);
 }
+
+const isMembershipChange = (verb: string, { shell }: Session): boolean =>
+  (verb === "join" || verb === "leave") && shell.changeMembership !== undefined;
 
 const nodeCommandCalled = (verb: string) => nodeCommands.find(({ usage }) => usage.split(" ")[0] === verb);
 

@@ -23,21 +23,21 @@ export const raftCompaction: Subject = {
     "four-servers": 1586,
   },
   searches: [
-    [{ Servers: 2, "restart.total": 1 }, 234, s2ElectsS1],
+    [{ Servers: 2, "restart.total": 1 }, 274, s2ElectsS1],
     // In the next three searches s3 lags behind: with a crash, with an entry after the snapshot, and as a candidate in
     // the next term.
-    [{ "restart.total": 1 }, 384, perServer(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
-    [{ MaxLog: 2 }, 761, perServer(leads, acknowledges, (s3) => !s3.votedFor)],
+    [{ "restart.total": 1 }, 558, perServer(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
+    [{ MaxLog: 2 }, 969, perServer(leads, acknowledges, (s3) => !s3.votedFor)],
     [
       { MaxElections: 2, "loss.total": 0 },
-      123,
+      164,
       perServer(leads, acknowledges, (s3) => s3.log.length === 0 && (!s3.votedFor || s3.currentTerm === 2)),
     ],
-    [{ MaxLog: 2, MaxElections: 2, "loss.total": 0 }, 386, overwritten(1)],
+    [{ MaxLog: 2, MaxElections: 2, "loss.total": 0 }, 628, overwritten(1)],
     // s3 has applied more entries than the snapshot covers, and s1 has not learned this.
     [
       { MaxLog: 2 },
-      214,
+      251,
       perServer(
         (s1) => inTurn(s1) && s1.matchIndex.s3 === 0,
         (s2) => inTurn(s2) && s2.log.length !== 1 && s2.commitIndex === 0,

@@ -26,18 +26,18 @@ export const raftMembership: Subject = {
     "four-servers": { pairs: 606, isSlow: true },
   },
   searches: [
-    [{ MaxLog: 1 }, 104, s2ElectsS1],
+    [{ MaxLog: 1 }, 112, s2ElectsS1],
     [{ Founders: 1, "loss.total": 0 }, 192, s2ElectsS1],
-    [{ ...joint, "loss.total": 0 }, 422, s2ElectsS1],
+    [{ ...joint, "loss.total": 0 }, 453, s2ElectsS1],
     [
       { ...joint, MaxLog: 1, MaxElections: 2, "restart.total": 1 },
-      931,
+      1084,
       perServer(
         () => true,
         (s2) => s2.role === "Follower",
       ),
     ],
-    [{ ...joint, Servers: 3, Founders: 3, MaxLog: 1, MaxElections: 2, "loss.total": 0 }, 710, overwritten(0)],
+    [{ ...joint, Servers: 3, Founders: 3, MaxLog: 1, MaxElections: 2, "loss.total": 0 }, 1143, overwritten(0)],
   ],
   seeds: 100,
   runs: [{ ...joint, Servers: 5 }, { "crash.total": 1 }],

@@ -22,10 +22,10 @@ export const raft: Subject = {
     "five-servers": { pairs: 4838, isSlow: true },
   },
   searches: [
-    [{ MaxElections: 1 }, 298],
+    [{ MaxElections: 1 }, 356],
     "small",
-    [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...noFaults }, 2015],
-    [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...noFaults }, 481, overwritten(0)],
+    [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...noFaults }, 2089],
+    [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...noFaults }, 878, overwritten(0)],
     // Vote requests are reordered.
     [
       { InFlight: 2, ...noFaults },
