@@ -34,7 +34,12 @@ import { MessageViews } from "./message-views.ts";
 import { isIgnored, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
 import { matchNamedActions, nearMissesOfNamed } from "./named-actions.ts";
-import { compatibleParameters, loggedParameters, type RequestedAction } from "./requested-action.ts";
+import {
+  compatibleParameters,
+  loggedParameters,
+  outOfRangeParameters,
+  type RequestedAction,
+} from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
 
 /** A step sequence that the model can take but that differs from the logged event. */
@@ -249,9 +254,12 @@ export class Matcher {
       maxStates: this.#mapping.maxMatchStates ?? defaultMaxMatchStates,
       maxUnobserved: Math.max(defaultMaxUnobserved, this.#mapping.silentAtMost ?? 0),
     });
-    const { sequence, followUps, args } = parsed;
+    const { sequence, followUps, args, asked } = parsed;
+    const parametersOf = (action: Action) =>
+      !asked ? loggedParameters(this.#values, action, args) : action.name === asked.name ? asked.parameters : new Map();
+    if (!followUps) for (const action of sequence.flat()) refusals.push(...outOfRangeParameters(action, self, asked));
     if (!followUps && (explained ? sequence.length > maxEnumeratedActions : isOpen(parsed))) {
-      const event = { ...context((action) => loggedParameters(this.#values, action, args)), sequence, take };
+      const event = { ...context(parametersOf), sequence, take };
       const matches = matchNamedActions(this.machine, event);
       if (explained && matches.explanations.length === 0) filterMatching(nearMissesOfNamed(this.machine, event));
       return { ...matches, mismatches, refusals };
@@ -261,7 +269,7 @@ export class Matcher {
       const follow = (envelope: CanReceive) =>
         before.flatMap(({ steps, target }) =>
           actions.flatMap((action) => {
-            const attempt = take(target, action, loggedParameters(this.#values, action, args), envelope);
+            const attempt = take(target, action, parametersOf(action), envelope);
             refusals.push(...attempt.refusals);
             return attempt.steps.map((step) => ({ steps: [...steps, step], target: step.target }));
           }),
@@ -350,7 +358,9 @@ export class Matcher {
         if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${kind.name} in the model`);
         return found;
       }) ?? (isStep && !event.msg?.received ? [] : [this.#candidateActions(kind, event)]);
-    for (const name of isStep ? [] : Object.keys(event.args ?? {}))
+    // The `args` of a step of code are the fields of its input, which may be more than the action's parameters.
+    const isRequested = logged.steps === true && event.input !== undefined && names?.includes(event.input) === true;
+    for (const name of isStep || isRequested ? [] : Object.keys(event.args ?? {}))
       if (sequence.length > 0 && !sequence.some((found) => found.some((action) => hasParameter(action, name))))
         throw new ConversionError(
           `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
@@ -362,7 +372,8 @@ export class Matcher {
       ...(event.msg?.received ? { received: event.msg.received } : {}),
       ...(sent ? { sent } : {}),
       ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
-      ...(isStep ? { followUps: this.#followUps(kind, event.node, event), asked: this.#asked(kind, event) } : {}),
+      ...(isStep ? { followUps: this.#followUps(kind, event.node, event) } : {}),
+      ...(isStep || isRequested ? { asked: this.#asked(kind, event) } : {}),
     };
   }
 

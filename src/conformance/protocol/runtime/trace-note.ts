@@ -90,7 +90,8 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
     ...(sent.length > 0 ? { sent } : {}),
   };
   // Without an action name, log validation infers the action, including one that only consumes a message.
-  const args = !cause || received || named !== undefined ? {} : fieldsOf(cause.input);
+  const mayBeRequested = named === undefined || [named].flat().includes(cause?.input.type ?? "");
+  const args = cause && !received && mayBeRequested ? fieldsOf(cause.input) : {};
   return {
     node,
     action: named ?? null,
