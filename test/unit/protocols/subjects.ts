@@ -6,6 +6,7 @@ import { channel } from "./subjects/channel.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
 import { failureDetector } from "./subjects/failure-detector.ts";
 import { jobs } from "./subjects/jobs.ts";
+import { gateway } from "./subjects/gateway.ts";
 import { keyValueStore } from "./subjects/key-value-store.ts";
 import { leaseLock } from "./subjects/lease-lock.ts";
 import { multiPaxos } from "./subjects/multi-paxos.ts";
@@ -40,6 +41,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "failure-detector": failureDetector,
   jobs,
   "lease-lock": leaseLock,
+  gateway,
   "optimistic-transactions": optimisticTransactions,
   paxos,
   pbft,

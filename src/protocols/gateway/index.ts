@@ -1,0 +1,110 @@
+/**
+ * A gateway with load balancing, health checks, retries, circuit breakers, fallbacks and auto-scaling, in front of
+ * stateless backends and a store that holds a counter.
+ */
+import type { NodeContext, Protocol } from "lockstep";
+import { backend } from "./backend.ts";
+import { commands, workload } from "./clients.ts";
+import { contract } from "./contract.ts";
+import { gateway } from "./gateway.ts";
+import { Gateway } from "./model.ts";
+import type { State } from "./state.ts";
+import { store } from "./store.ts";
+
+/** The requests in lock-step. The first operation of the first session is a read, and all others add. */
+const inputs = ({ parameters: { Sessions, MaxSequence } }: NodeContext) =>
+  Array.from({ length: Sessions * MaxSequence }, (_, at) => ({
+    type: "request",
+    from: "client",
+    session: `u${(at % Sessions) + 1}`,
+    sequence: Math.floor(at / Sessions) + 1,
+    operation: at === 0 ? { kind: "read" } : { kind: "add", value: 1 },
+  }));
+
+/** A whole window has passed without load, and the gateway and the backends agree on which of them run. */
+function missing(states: ReadonlyMap<string, unknown>): string | undefined {
+  const { requests, upstreams, peak } = states.get("gateway") as State;
+  if (requests.length > 0 || peak > 0) return "the gateway has not become idle";
+  const wrong = upstreams.find(
+    ({ name, status }) => status !== ((states.get(name) as { isRunning: boolean }).isRunning ? "Ready" : "Stopped"),
+  );
+  return (
+    wrong &&
+    `${wrong.name} is ${wrong.status} at the gateway, but ${wrong.status === "Stopped" ? "still runs" : "does not serve"}`
+  );
+}
+
+const unmanaged = { Managed: false };
+
+/** Excludes failures, results, and a second start of a backend. */
+const onlyScaling: Protocol["within"] = (states, { MaxId }) => {
+  const { upstreams, issued, cached } = states.get("gateway") as State;
+  return (
+    issued <= MaxId &&
+    cached === null &&
+    upstreams.every(({ breaker, instance }, at) => breaker === "Closed" && instance <= at + 1)
+  );
+};
+
+const balancing = (Policy: string, set: object) => ({
+  set: { ...unmanaged, Policy, Backends: 2, Threshold: 3, ...set },
+});
+
+const protocol: Protocol = {
+  model: { ...Gateway, config: "small" },
+  set: { Sessions: 1, "crash.total": 0 },
+  searches: {
+    small: {},
+    // Two requests that overlap at one backend: late results, and a single probe.
+    breaker: { set: { ...unmanaged, Sessions: 2, Attempts: 1, InFlight: 2 } },
+    // Retries at another backend until the budget is used up.
+    retries: { set: { ...unmanaged, Backends: 2, Attempts: 3, Threshold: 2, InFlight: 2 } },
+    // Keys that are repeated, and that arrive after their successor; load shedding.
+    keys: { set: { ...unmanaged, MaxSequence: 2, Threshold: 3, Capacity: 1, IdBlock: 2 } },
+    // A crash of the gateway, a backend or the store.
+    crash: { set: { "crash.total": 1, MinScale: 1, Attempts: 1 } },
+    // An ejected backend is replaced and returns. Its replacement is drained, and taken back.
+    scaling: { set: { Backends: 2, MaxId: 3, Attempts: 1, InFlight: 2 }, within: onlyScaling },
+    "least-connections": balancing("LeastConnections", { Sessions: 2, Attempts: 1 }),
+    weighted: balancing("Weighted", { MaxId: 3 }),
+    hashing: balancing("Hashing", { Sessions: 2, MaxId: 1 }),
+  },
+  runs: {
+    Backends: 3,
+    Capacity: 32,
+    Attempts: 3,
+    Budget: 50,
+    RetryCost: 5,
+    Threshold: 3,
+    Target: 2,
+    IdBlock: 1000,
+    // Set high because `check conform` restarts every time it has to double a bound.
+    MaxId: 100_000_000,
+    "crash.total": 1,
+    "partition.total": 1,
+  },
+  sizes: [
+    { Backends: 4, Policy: "LeastConnections", Target: 1 },
+    { Backends: 3, Policy: "Weighted", MinScale: 3 },
+    { Backends: 5, Policy: "Hashing", Managed: false },
+    { Backends: 1, Capacity: 2, Budget: 5 },
+  ],
+  processes: { Gateway: { ...gateway, inputs }, Backend: backend, Store: store },
+  messages: {
+    Forward: ({ operation: _operation, ...key }) => key,
+    Apply: ({ operation: _operation, ...key }) => key,
+    Applied: ({ id }) => ({ id }),
+    Reply: ({ id, isOk }) => ({ id, isOk }),
+  },
+  waits: { timeout: [600, 600], interval: [350, 400], cooldown: [800, 1000], window: [1500, 1500] },
+  contract,
+  goal: {
+    requests: [{ type: "request", to: "gateway", ...{ session: "last", sequence: 1, operation: { kind: "read" } } }],
+    isAnswer: ({ isFallback }) => !isFallback,
+    missing,
+  },
+  workload,
+  commands,
+  object: "counter",
+};
+export default protocol;

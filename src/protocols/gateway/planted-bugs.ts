@@ -1,0 +1,74 @@
+/** Planted bugs for the gateway. */
+
+export const plantedBugs = {
+  "a backend gets requests before it is healthy": {
+    rule: "only ready backends get requests",
+    edits: [["gateway.ts", 'upstream.status === "Ready"', 'upstream.status !== "Stopped"']],
+    shows: "does not allow",
+  },
+  "a retry is applied again": {
+    rule: "one effect per idempotency key",
+    edits: [["store.ts", "last.sequence < sequence", "last.sequence <= sequence"]],
+    shows: "store.effects",
+    search: "keys",
+    by: "both",
+  },
+  "the store forgets its keys in a crash": {
+    rule: "the effect and its key are one atomic write",
+    edits: [["store.ts", "turn.store({ [", "turn.update({ ["]],
+    shows: "store.latest on disk",
+  },
+  "ids are reused after a crash": {
+    rule: "a late reply must not answer another request",
+    edits: [["gateway.ts", "issued: reserved", "issued: 0"]],
+    shows: "gateway.issued",
+    search: "crash",
+  },
+  "a fallback is not marked": {
+    rule: "fallbacks are marked",
+    edits: [["gateway.ts", "isFallback: true", "isFallback: false"]],
+    shows: "marked fallback",
+    by: "both",
+  },
+  "retries ignore the budget": {
+    rule: "retries must not sustain an overload",
+    edits: [["gateway.ts", " || turn.state.tokens < RetryCost", ""]],
+    shows: "gateway.tokens",
+    search: "retries",
+  },
+  "the back-off has no jitter": {
+    rule: "requests that failed together must not return together",
+    edits: [["gateway.ts", "jitter * firstBackoff", "firstBackoff"]],
+    shows: "the back-off is random",
+    search: "retries",
+  },
+  "a retry goes to the backend that has just failed": {
+    rule: "a retry avoids the last backend",
+    edits: [["balancer.ts", "name !== request.failedAt", "name === request.failedAt"]],
+    shows: "a retry avoids the one that failed",
+    search: "retries",
+  },
+  "a late success closes an open breaker": {
+    rule: "only the probe closes a breaker",
+    edits: [["breaker.ts", "&& !isProbe) return", "&& !isProbe && !isOk) return"]],
+    shows: "gateway.breaker",
+    search: "breaker",
+  },
+  "a breaker stays open": {
+    rule: "an open breaker becomes half open after its cooldown",
+    edits: [["breaker.ts", 'turn.later({ type: "cooldown", backend, after: "cooldown" });', ""]],
+    shows: "a timer runs for each",
+    search: "breaker",
+  },
+  "a request fails instead of waiting for a cold start": {
+    rule: "requests are held while a backend starts",
+    edits: [["gateway.ts", 'status === "Starting"', 'status === "Ready"']],
+    shows: "given up needlessly",
+  },
+  "a backend stops with requests in flight": {
+    rule: "a backend is drained before it stops",
+    edits: [["scaler.ts", "requestsAt(turn.state, name).length === 0", "requestsAt(turn.state, name).length >= 0"]],
+    shows: "gateway.status",
+    search: "scaling",
+  },
+} as const;

@@ -1,0 +1,27 @@
+/** Test settings for the gateway. */
+import { plantedBugs } from "../../../../src/protocols/gateway/planted-bugs.ts";
+import type { Subject } from "../subject.ts";
+
+export const gateway: Subject = {
+  code: ["gateway.ts", "balancer.ts", "breaker.ts", "health.ts", "scaler.ts", "state.ts", "backend.ts", "store.ts"],
+  named: {
+    small: 262,
+    breaker: 612,
+    retries: 90,
+    keys: 101,
+    crash: { pairs: 836, isSlow: true },
+    scaling: 3237,
+    "least-connections": { pairs: 181, isSlow: true },
+    weighted: { pairs: 91, isSlow: true },
+    hashing: { pairs: 27, isSlow: true },
+  },
+  searches: ["small"],
+  seeds: 100,
+  traced: [1, 3],
+  cluster: {
+    options: ["--set", "Backends=2"],
+    script: "add 3; kill b1; add 4; kill store; kill gateway; start store; start gateway; read",
+    answers: /^7$/m,
+  },
+  bugs: plantedBugs,
+};
