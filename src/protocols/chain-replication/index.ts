@@ -6,6 +6,7 @@ import { ChainReplication } from "./model.ts";
 import type { Update } from "./objects.ts";
 import { missing, properties } from "./properties.ts";
 import { type Answer, server } from "./server.ts";
+import { masterStatus, serverStatus } from "./status.ts";
 import { workload } from "./workload.ts";
 
 /** The first would fail if it were executed twice, and the second succeeds only after the first. */
@@ -49,8 +50,8 @@ const chainReplication: Protocol = {
   runs: { "restart.total": 1 },
   sizes: [{ Servers: 2 }, { Servers: 4 }, { Servers: 5, Founders: 2 }],
   processes: {
-    Master: { ...master, inputs: () => [{ type: "announce", from: "master" }] },
-    Server: { ...server, inputs },
+    Master: { ...master, status: masterStatus, inputs: () => [{ type: "announce", from: "master" }] },
+    Server: { ...server, inputs, status: serverStatus },
   },
   values: { Update: updateOf },
   contract,

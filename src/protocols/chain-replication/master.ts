@@ -19,8 +19,6 @@ export const master: Process<Master, Own> = {
     return { epoch: 0, chain, extending: false, incarnations, ...disk };
   },
 
-  status: ({ epoch, chain, extending }) => ({ role: "master", epoch, chain, extending }),
-
   detector: (server) => ({ type: "notice", server }),
 
   step: rules<Master, Own>({

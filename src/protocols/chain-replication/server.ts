@@ -36,12 +36,6 @@ export const server: Process<Server, Own> = {
     return { hist, acked, incarnation, epoch: 0, chain, phase, objects: replay(hist), copied: 0 };
   },
 
-  status({ phase, chain, epoch, hist, acked }, { name }) {
-    const ends = [chain[0] === name && "head", chain.at(-1) === name && "tail"].filter(Boolean);
-    const role = phase === "Serving" ? ends.join("-") || "middle" : phase.toLowerCase();
-    return { role, epoch, chain, updates: hist.length, acked };
-  },
-
   step: rules<Server, Own>({
     /** Query processing. */
     query(turn, { from, sequence, key }) {

@@ -7,6 +7,7 @@ import { node } from "./node.ts";
 import { properties } from "./properties.ts";
 import { searches } from "./searches.ts";
 import type { Answer, Node, State } from "./state.ts";
+import { status } from "./status.ts";
 import { workload } from "./workload.ts";
 
 /** Lock-step inputs. The nth command goes to the nth server, any number of times. */
@@ -42,7 +43,7 @@ const multiPaxos: Protocol = {
     { Servers: 4, Acceptors: 4 },
     { Servers: 5, Acceptors: 5, Window: 2, Batch: 2 },
   ],
-  processes: { Server: { ...node, inputs } },
+  processes: { Server: { ...node, inputs, status } },
   values: { Command: (n) => commandOf(`c${n}`) },
   contract,
   goal,

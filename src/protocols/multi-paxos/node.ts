@@ -19,10 +19,4 @@ export const node: Node = {
     return { ...noBallot, quorum, round, promised, accepted, log, tallies: persistentMap(), executed, store };
   },
   step: rules({ ...proposer, ...acceptor, ...learner }),
-  status({ phase, promised, log, executed }, { nodes, names }) {
-    // The owner of the highest number that this node has promised.
-    const leader = nodes.Server[(promised - 1) % nodes.Server.length] ?? null;
-    const role = leader !== names.Server ? "follower" : phase === "Leading" ? "leader" : "candidate";
-    return { role, leader, promised, chosen: log.size, executed };
-  },
 };

@@ -23,8 +23,6 @@ export interface Client extends Node {
 export const client: Process<Client> = {
   recover: ({ outcomes = [] }) => ({ believed: persistentMap(outcomes.map((one) => [one[0], one])), open: {} }),
 
-  status: ({ believed, open }) => ({ role: "client", answered: believed.size, open: Object.keys(open).length }),
-
   step: rules<Client>({
     start: resend,
     restart: resend,

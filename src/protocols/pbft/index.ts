@@ -13,6 +13,7 @@ import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { searches } from "./searches.ts";
 import { requestOf } from "./service.ts";
+import { clientStatus, replicaStatus } from "./status.ts";
 
 /** An application. It retries, because the client node may have crashed. */
 const workload: Workload = function* (operation, { name, operation: timestamp }) {
@@ -34,6 +35,7 @@ const pbft: Protocol = {
   processes: {
     Replica: {
       ...replica,
+      status: replicaStatus,
       shows,
       inputs: ({ name: from }) => [
         { type: "resend", from },
@@ -42,6 +44,7 @@ const pbft: Protocol = {
     },
     Client: {
       ...client,
+      status: clientStatus,
       shows: { results: ({ believed }: Client["state"]) => believed.map(([, sequence]) => sequence) },
       inputs: ({ name: from, parameters }) => [
         { type: "resend", from },

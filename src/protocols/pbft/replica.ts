@@ -4,7 +4,6 @@
  */
 import { type Process, type Rules, rules, type Step } from "lockstep";
 import { checkpoints, serviceAt, stabilize } from "./checkpoints.ts";
-import { primaryOf } from "./log.ts";
 import { commit, execute, ordering, prePrepare, prepare } from "./ordering.ts";
 import type { Disk, Replica, Turning } from "./types.ts";
 import { awaited, follow, startView, viewChange } from "./view-change.ts";
@@ -83,15 +82,6 @@ export const replica = {
       waited: 0,
     };
   },
-
-  status: ({ view, active, executed, checkpoint, pending }, me) => ({
-    role: !active ? "changing-view" : primaryOf(view, me) === me.name ? "primary" : "backup",
-    view,
-    primary: primaryOf(view, me),
-    executed,
-    checkpoint: checkpoint.sequence,
-    pending: pending.length,
-  }),
 
   step(before, input, me) {
     // The handlers never write to disk themselves, so each input results in one step with at most one write.

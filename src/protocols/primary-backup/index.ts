@@ -6,6 +6,7 @@ import { PrimaryBackup } from "./model.ts";
 import { missing, properties } from "./properties.ts";
 import { type Answer, replica, type State } from "./replica.ts";
 import type { Request } from "./service.ts";
+import { managerStatus, replicaStatus } from "./status.ts";
 import { workload } from "./workload.ts";
 
 /** The first would fail if it were executed twice, and the results of the others depend on the order. */
@@ -57,8 +58,8 @@ const primaryBackup: Protocol = {
   runs: { Replicas: 3, "restart.total": 1 },
   sizes: [{ Replicas: 2 }, { Replicas: 4, Founders: 2 }, { Replicas: 5 }],
   processes: {
-    Manager: { ...manager, inputs: () => [{ type: "announce", from: "manager" }] },
-    Replica: { ...replica, inputs },
+    Manager: { ...manager, status: managerStatus, inputs: () => [{ type: "announce", from: "manager" }] },
+    Replica: { ...replica, inputs, status: replicaStatus },
   },
   values: { Request: requestOf },
   contract,

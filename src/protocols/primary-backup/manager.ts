@@ -19,8 +19,6 @@ export function firstConfiguration({ nodes, parameters }: NodeContext): Configur
 export const manager: Process<Manager, Own> = {
   recover: (disk, me) => ({ config: disk.config ?? firstConfiguration(me) }),
 
-  status: ({ config }) => ({ role: "manager", ...config }),
-
   step: rules<Manager, Own>({
     Propose(turn, { config }) {
       if (config.version !== turn.state.config.version + 1) return;

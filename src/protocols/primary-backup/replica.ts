@@ -30,13 +30,6 @@ export const replica: Process<Replica, Own> = {
     return { ...first, ...disk, prepared, committed, service, acked: nothingFrom(me.nodes.Replica) };
   },
 
-  status: ({ config, prepared, committed }, { name }) => ({
-    role: config.primary === name ? "primary" : config.backups.includes(name) ? "backup" : "candidate",
-    ...config,
-    prepared: prepared.length,
-    committed,
-  }),
-
   step: rules<Replica, Own>({
     /** §2.1. A retried request does not get a second serial number, even at a new primary. */
     request(turn, { request }) {

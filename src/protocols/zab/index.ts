@@ -9,6 +9,7 @@ import { Zab } from "./model.ts";
 import { properties } from "./properties.ts";
 import { searches } from "./searches.ts";
 import { server } from "./server.ts";
+import { status } from "./status.ts";
 import type { Command } from "./store.ts";
 import { workload } from "./workload.ts";
 
@@ -29,7 +30,7 @@ const zab: Protocol = {
   searches,
   runs: { Servers: 3 },
   sizes: [{ Servers: 4 }, { Servers: 5 }],
-  processes: { Server: server },
+  processes: { Server: { ...server, status } },
   values: { Value: command },
   contract,
   goal,

@@ -25,14 +25,6 @@ export const server: Process = {
     leadership: null,
   }),
   step: rules({ ...election, ...heartbeats, ...discovery, ...synchronization, ...broadcast }),
-  status: ({ leader, phase, currentEpoch, history, delivered }, { name }) => ({
-    role: leader === null ? "looking" : leader === name ? "leader" : "follower",
-    leader,
-    phase: phase.toLowerCase(),
-    epoch: currentEpoch,
-    transactions: history.length,
-    delivered,
-  }),
   shows: {
     heard: ({ leadership }) => Object.keys(leadership?.promises ?? {}),
     highestEpoch: ({ leadership }) => (leadership ? Math.max(...Object.values(leadership.promises)) : 0),
