@@ -51,7 +51,8 @@ type Content = Option<Value>
 /// A member without a service has not registered yet, or has left.
 type Member = { generation: Generation, service: Offer, failed: Bool }
 type Members = Map<Agent, Member>
-type Operation = Put(key: Key, value: Value) | Cas(key: Key, expected: Content, value: Value) | Permit(subject: User, allowed: Bool)
+type Operation =
+  Put(key: Key, value: Value) | Cas(key: Key, expected: Content, value: Value) | Permit(subject: User, allowed: Bool)
 /// `None` is the administrator.
 type Author = Option<User>
 type Request = { client: Client, sequence: Sequence, user: Author, operation: Operation }
@@ -113,7 +114,8 @@ process Server {
     submitted += 1
     propose(Noop)
   }
-  action commitEarlierTerms when role = Leader ∧ commitIndex < lastLogIndex ∧ termAt(lastLogIndex) < currentTerm
+  action commitEarlierTerms
+      when role = Leader ∧ commitIndex < lastLogIndex ∧ termAt(lastLogIndex) < currentTerm
       bound lastLogIndex < MaxLog {
     propose(Noop)
   }
@@ -125,10 +127,12 @@ process Server {
     entryAt(i).command is Update ∧ entryAt(i).command.agent = agent
   define live = { a for a in Agent where machine.members[a].service ≠ None ∧ ¬machine.members[a].failed }
   define overdue = { a for a in silent ∩ live where ¬isChanging(a) }
-  define isNews(agent: Agent, generation: Generation) = generation > machine.members[agent].generation ∨ machine.members[agent].failed
+  define isNews(agent: Agent, generation: Generation) =
+    generation > machine.members[agent].generation ∨ machine.members[agent].failed
 
   /// A heartbeat renews a lease. It also registers an agent, removes it, or brings it back after a failure.
-  on Heartbeat from agent bound role = Leader ∧ isNews(agent, msg.generation) ∧ ¬isChanging(agent) → lastLogIndex < MaxLog {
+  on Heartbeat from agent
+      bound role = Leader ∧ isNews(agent, msg.generation) ∧ ¬isChanging(agent) → lastLogIndex < MaxLog {
     if role = Leader ∧ msg.generation ≥ machine.members[agent].generation {
       remove agent from silent
       insert agent into heard
@@ -159,17 +163,24 @@ process Server {
   // ------------------------------------------------------------------------------- configuration and access control
 
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Value)
-      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
+      when role = Leader
+      bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
   action cas(client in Client, sequence in Sequence, user in Author, key in Key, expected in Content, value in Value)
-      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
+      when role = Leader
+      bound submitted < MaxRequests
+        ∧ lastLogIndex < MaxLog
+        ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
 
   action permit(client in Client, sequence in Sequence, user in Author, subject in User, allowed in Bool)
-      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
+      when role = Leader
+      bound submitted < MaxRequests
+        ∧ lastLogIndex < MaxLog
+        ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
 
@@ -227,7 +238,7 @@ process Server {
   /// When the list of events is full, its older half is discarded.
   procedure record(command: Command, outcome: Outcome) {
     machine.revision += 1
-    if len(events) = Retain { events := events[(Retain + 1) div 2 + 1..Retain] }
+    if len(events) = Retain { events := events[(Retain + 1) div 2+1..Retain] }
     append { command: command, outcome: outcome } to events
     audit := if machine.revision > len(audit) then audit + [last(events)] else audit
   }
@@ -312,13 +323,16 @@ define memberAt(revision: Int, a: Agent): Member =
   if lastUpdate(revision, a) = 0 then unregistered else audit[lastUpdate(revision, a)].command.member
 define operationAt(r: Int) = audit[r].command.request.operation
 define isDone(r: Int) = audit[r].command is Execute ∧ audit[r].outcome = Done
-define lastWrite(revision: Int, key: Key) =
-  max({0} ∪ { r for r in 1..revision where isDone(r) ∧ ¬(operationAt(r) is Permit) ∧ operationAt(r).key = key })
+define lastWrite(revision: Int, key: Key) = max(
+  {0} ∪ { r for r in 1..revision where isDone(r) ∧ ¬(operationAt(r) is Permit) ∧ operationAt(r).key = key }
+)
 define settingAt(revision: Int, key: Key): Content =
   if lastWrite(revision, key) = 0 then None else Some(operationAt(lastWrite(revision, key)).value)
-define lastPermit(revision: Int, user: User) =
-  max({0} ∪ { r for r in 1..revision where isDone(r) ∧ operationAt(r) is Permit ∧ operationAt(r).subject = user })
-define isWriterAt(revision: Int, user: User) = lastPermit(revision, user) > 0 ∧ operationAt(lastPermit(revision, user)).allowed
+define lastPermit(revision: Int, user: User) = max(
+  {0} ∪ { r for r in 1..revision where isDone(r) ∧ operationAt(r) is Permit ∧ operationAt(r).subject = user }
+)
+define isWriterAt(revision: Int, user: User) =
+  lastPermit(revision, user) > 0 ∧ operationAt(lastPermit(revision, user)).allowed
 
 /// The properties of single events examine the latest, because every event is the latest in some state.
 define latest = len(audit)
@@ -341,19 +355,24 @@ invariant ExecutedOnce: endsWithRequest → ∀ r ∈ 1..latest-1: audit[r].comm
 invariant ChangesOnce: endsWithUpdate → audit[latest].command.member ≠ memberAt(latest - 1, audit[latest].command.agent)
 
 /// A request is denied exactly if its user lacks the right at the previous revision, whatever held when it was sent.
-invariant JudgedAtApply: endsWithRequest →
-  (audit[latest].outcome = Denied ≡ author ≠ None ∧ (operationAt(latest) is Permit ∨ ¬isWriterAt(latest - 1, author.value)))
+invariant JudgedAtApply:
+  endsWithRequest
+    → (audit[latest].outcome = Denied
+         ≡ author ≠ None ∧ (operationAt(latest) is Permit ∨ ¬isWriterAt(latest - 1, author.value)))
 
-invariant ComparesAndSets: endsWithRequest ∧ audit[latest].outcome ≠ Denied →
-  (audit[latest].outcome = Conflict
-    ≡ operationAt(latest) is Cas ∧ operationAt(latest).expected ≠ settingAt(latest - 1, operationAt(latest).key))
+invariant ComparesAndSets:
+  endsWithRequest ∧ audit[latest].outcome ≠ Denied
+    → (audit[latest].outcome = Conflict
+         ≡ operationAt(latest) is Cas ∧ operationAt(latest).expected ≠ settingAt(latest - 1, operationAt(latest).key))
 
 /// Neither a late heartbeat nor the expiry of an earlier lease undoes a registration.
-invariant NewestRegistration: endsWithUpdate →
-  audit[latest].command.member.generation ≥ memberAt(latest - 1, audit[latest].command.agent).generation
+invariant NewestRegistration:
+  endsWithUpdate
+    → audit[latest].command.member.generation ≥ memberAt(latest - 1, audit[latest].command.agent).generation
 
 /// A member that renews its lease in every interval never fails, whichever servers lead. Nor does one that has left.
-invariant RenewingStay: ∀ s ∈ Server, a ∈ Agent: s.machine.members[a].failed → a ∈ lapsed ∧ s.machine.members[a].service ≠ None
+invariant RenewingStay: ∀ s ∈ Server, a ∈ Agent:
+  s.machine.members[a].failed → a ∈ lapsed ∧ s.machine.members[a].service ≠ None
 
 /// A watcher's view is exactly the membership at its revision, and that revision never decreases.
 invariant NoSilentGap: ∀ w ∈ Watcher, a ∈ Agent: w.revision ≤ latest ∧ w.view[a] = memberAt(w.revision, a)
@@ -369,7 +388,8 @@ fair strong deliver Reset for each from, to
 /// Under a stable leader, an agent that stays silent is marked as failed, unless it has left. That includes an agent
 /// whose registration only an earlier leader has applied.
 property DeadMembersFail: ∀ s ∈ Server, a ∈ Agent:
-  ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a)) → ◇ □ (memberAt(latest, a).service = None ∨ memberAt(latest, a).failed)
+  ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a))
+    → ◇ □ (memberAt(latest, a).service = None ∨ memberAt(latest, a).failed)
 /// Every lasting failure raises an alarm at every watcher.
 property FailuresRaiseAlarms: ∀ w ∈ Watcher, a ∈ Agent: ◇ □ memberAt(latest, a).failed → ◇ □ a ∈ w.alarms
 
@@ -379,11 +399,13 @@ reachable BehindCompaction: inFlight(Reset)
 reachable Returned: endsWithUpdate ∧ memberAt(latest - 1, audit[latest].command.agent).failed
 reachable Left: ∃ a ∈ Agent: memberAt(latest, a).generation > 0 ∧ memberAt(latest, a).service = None
 reachable UserWrites: endsWithRequest ∧ isDone(latest) ∧ author ≠ None
-reachable Revoked: endsWithRequest ∧ audit[latest].outcome = Denied ∧ ∃ u ∈ User: isWriterAt(1, u) ∧ ¬isWriterAt(latest, u)
+reachable Revoked:
+  endsWithRequest ∧ audit[latest].outcome = Denied ∧ ∃ u ∈ User: isWriterAt(1, u) ∧ ¬isWriterAt(latest, u)
 reachable Read: ∃ s ∈ Server: s.lastApplied > s.machine.revision
 
 // Raft's own properties stay, in terms of this state machine.
-replace define has(s: Server, i: Slot, entry: Entry) = i ≤ s.snapshot.lastIndex ∨ (i ≤ s.lastLogIndex ∧ s.entryAt(i) = entry)
+replace define has(s: Server, i: Slot, entry: Entry) =
+  i ≤ s.snapshot.lastIndex ∨ (i ≤ s.lastLogIndex ∧ s.entryAt(i) = entry)
 replace invariant SnapshotIsCommitted: ∀ s ∈ Server:
   s.snapshot.state.index = s.snapshot.lastIndex ∧ (s.snapshot.lastIndex > 0 → committed[s.snapshot.lastIndex] ≠ None)
 replace invariant MachineFollowsTheLog: ∀ s ∈ Server:
@@ -413,7 +435,9 @@ check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1,
   checks OneSequence, ChangesOnce, RenewingStay, LeaderCompleteness, StateMachineSafety
   expect holds
 /// A new leader finishes what its predecessor began.
-check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False } checks DeadMembersFail expect holds
+check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False }
+  checks DeadMembersFail
+  expect holds
 /// A follower's view arrives after the leader's newer one.
 check lagging { MaxLog = 3, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds
 /// A notification carries several events.
