@@ -29,8 +29,9 @@ param Values = 1
 param MaxSequence = 3
 param MaxGeneration = 2
 param HeartbeatsInFlight = 1
-/// These four parameters turn parts of the system off, so that each check can explore the others in depth.
+/// These five parameters turn parts of the system off, so that each check can explore the others in depth.
 param MaxRequests = 0
+param Swaps = True
 param Leases = True
 param Watches = True
 param Snapshots = True
@@ -51,8 +52,11 @@ type Content = Option<Value>
 /// A member without a service has not registered yet, or has left.
 type Member = { generation: Generation, service: Offer, failed: Bool }
 type Members = Map<Agent, Member>
+/// A put of `None` deletes a setting.
 type Operation =
-  Put(key: Key, value: Value) | Cas(key: Key, expected: Content, value: Value) | Permit(subject: User, allowed: Bool)
+  | Put(key: Key, content: Content)
+  | Cas(key: Key, expected: Content, value: Value)
+  | Permit(subject: User, allowed: Bool)
 /// `None` is the administrator.
 type Author = Option<User>
 type Request = { client: Client, sequence: Sequence, user: Author, operation: Operation }
@@ -162,7 +166,7 @@ process Server {
 
   // ------------------------------------------------------------------------------- configuration and access control
 
-  action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Value)
+  action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Content)
       when role = Leader
       bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
@@ -172,6 +176,7 @@ process Server {
       when role = Leader
       bound submitted < MaxRequests
         ∧ lastLogIndex < MaxLog
+        ∧ Swaps
         ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
@@ -218,10 +223,10 @@ process Server {
     insert { client: request.client, sequence: request.sequence } into machine.sessions
     if ¬isAllowed(request) { record(Execute(request), Denied); return }
     match request.operation {
-      Put(key, value) { write(key, value) }
+      Put(key, content) { write(key, content) }
       Cas(key, expected, value) {
         if valueOf(key) ≠ expected { record(Execute(request), Conflict); return }
-        write(key, value)
+        write(key, Some(value))
       }
       Permit(subject, allowed) {
         if allowed { insert subject into machine.writers } else { remove subject from machine.writers }
@@ -230,9 +235,9 @@ process Server {
     record(Execute(request), Done)
   }
 
-  procedure write(key: Key, value: Value) {
+  procedure write(key: Key, content: Content) {
     machine.settings := { s for s in machine.settings where s.key ≠ key }
-    insert { key: key, value: value } into machine.settings
+    if content ≠ None { insert { key: key, value: content.value } into machine.settings }
   }
 
   /// When the list of events is full, its older half is discarded.
@@ -326,13 +331,16 @@ define isDone(r: Int) = audit[r].command is Execute ∧ audit[r].outcome = Done
 define lastWrite(revision: Int, key: Key) = max(
   {0} ∪ { r for r in 1..revision where isDone(r) ∧ ¬(operationAt(r) is Permit) ∧ operationAt(r).key = key }
 )
+define contentAt(r: Int): Content = if operationAt(r) is Put then operationAt(r).content else Some(operationAt(r).value)
 define settingAt(revision: Int, key: Key): Content =
-  if lastWrite(revision, key) = 0 then None else Some(operationAt(lastWrite(revision, key)).value)
+  if lastWrite(revision, key) = 0 then None else contentAt(lastWrite(revision, key))
 define lastPermit(revision: Int, user: User) = max(
   {0} ∪ { r for r in 1..revision where isDone(r) ∧ operationAt(r) is Permit ∧ operationAt(r).subject = user }
 )
 define isWriterAt(revision: Int, user: User) =
   lastPermit(revision, user) > 0 ∧ operationAt(lastPermit(revision, user)).allowed
+define writtenKeys = { operationAt(r).key for r in 1..len(audit) where isDone(r) ∧ ¬(operationAt(r) is Permit) }
+define subjects = { operationAt(r).subject for r in 1..len(audit) where isDone(r) ∧ operationAt(r) is Permit }
 
 /// The properties of single events examine the latest, because every event is the latest in some state.
 define latest = len(audit)
@@ -347,8 +355,8 @@ invariant OneSequence: ∀ s ∈ Server:
 /// Every effect has an event and every event has its effect: the audit log explains the whole state of each server.
 invariant Audited: ∀ s ∈ Server:
   ∧ ∀ a ∈ Agent: s.machine.members[a] = memberAt(s.machine.revision, a)
-  ∧ ∀ key ∈ Key: s.valueOf(key) = settingAt(s.machine.revision, key)
-  ∧ ∀ user ∈ User: user ∈ s.machine.writers ≡ isWriterAt(s.machine.revision, user)
+  ∧ ∀ key ∈ writtenKeys ∪ { x.key for x in s.machine.settings }: s.valueOf(key) = settingAt(s.machine.revision, key)
+  ∧ ∀ user ∈ subjects ∪ s.machine.writers: user ∈ s.machine.writers ≡ isWriterAt(s.machine.revision, user)
 
 /// A retried request has no second event, and neither has a membership change.
 invariant ExecutedOnce: endsWithRequest → ∀ r ∈ 1..latest-1: audit[r].command ≠ audit[latest].command
@@ -443,8 +451,12 @@ check lagging { MaxLog = 3, MaxGeneration = 1, Snapshots = False } checks NoSile
 /// A notification carries several events.
 check notified { Retain = 2, MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms, NoSilentGap expect holds
 /// A right is granted and revoked while requests are in the log, and requests are retried.
-check requests { MaxLog = 3, MaxRequests = 3, Leases = False, Watches = False, Snapshots = False }
-  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, UserWrites, Revoked, Read
+check rights { MaxLog = 3, MaxRequests = 3, Swaps = False, Leases = False, Watches = False, Snapshots = False }
+  checks Audited, ExecutedOnce, JudgedAtApply, UserWrites, Revoked
+  expect holds
+/// Two clients write, delete and swap two values.
+check settings { Clients = 2, Values = 2, MaxRequests = 2, Leases = False, Watches = False, Snapshots = False }
+  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, Read
   expect holds
 /// A server restarts from its snapshot, or gets the leader's.
 check snapshots { Servers = 3, MaxLog = 1, MaxGeneration = 1, Watches = False, restart.total = 1 }

@@ -56,7 +56,7 @@ function* change(client: CommandClient, operation: Operation): Call<string> {
 }
 
 const newValueOf = (word: string, client: CommandClient): Value =>
-  parseValue(word) ?? client.reject("a setting cannot be set to null", "null stands for a setting that has no value");
+  parseValue(word) ?? client.reject("a setting cannot be set to null", "`delete KEY` removes a setting");
 
 /** Asks an agent to offer a service or to leave, and waits until the registry has recorded that. */
 function* offer(client: CommandClient, agent: string, service: string | null): Call<string> {
@@ -161,6 +161,11 @@ export const commands: Protocol["commands"] = {
   },
   set,
   put: { ...set, usage: "put KEY VALUE", help: "the same as `set`" },
+  delete: {
+    usage: "delete KEY",
+    help: "remove a setting",
+    run: ([key], client) => change(client, { type: "put", key: key!, value: null }),
+  },
   cas: {
     usage: "cas KEY EXPECTED VALUE",
     help: "write a setting if it has the expected value, which may be null",

@@ -43,7 +43,7 @@ function answersOf(call: Call) {
 }
 
 export const obligations: typeof raft = {
-  messages: (call) => [...raft.messages(call), ...answersOf(call)],
+  messages: (call) => raft.messages(call).concat(answersOf(call)),
   timers(call) {
     const { before, input, after } = call;
     const sweeps = after.role === "Leader" && (before?.role !== "Leader" || input.type === "sweep");

@@ -24,6 +24,9 @@ const registry: Protocol = {
     Servers: 3,
     Agents: 3,
     Retain: 1000,
+    // These bounds are set high because `check conform` restarts every time it has to raise one.
+    MaxLog: 128,
+    MaxSequence: 1_000_000,
     "crash.total": 1,
     "restart.total": 1,
     "loss.total": 1,

@@ -17,7 +17,8 @@ export interface Member {
 export type Members = { readonly [agent: string]: Member };
 
 export type Operation =
-  | { readonly type: "put"; readonly key: string; readonly value: Value }
+  /** A value of null deletes the setting. */
+  | { readonly type: "put"; readonly key: string; readonly value: Value | null }
   /** Sets the value if it is `expected`; null stands for no value. */
   | { readonly type: "cas"; readonly key: string; readonly expected: Value | null; readonly value: Value }
   /** Grants or revokes the right to write settings. */
@@ -102,9 +103,11 @@ function judge(machine: Machine, request: Request): Outcome {
 }
 
 function perform(values: Machine["values"], operation: Operation): Machine["values"] {
-  if (operation.type !== "permit") return values.set(`setting/${operation.key}`, operation.value);
-  const key = `writer/${operation.subject}`;
-  return operation.allowed ? values.set(key, true) : values.delete(key);
+  const [key, value] =
+    operation.type === "permit"
+      ? [`writer/${operation.subject}`, operation.allowed || null]
+      : [`setting/${operation.key}`, operation.value];
+  return value === null ? values.delete(key) : values.set(key, value);
 }
 
 /** When the audit log is full, its older half is discarded. */

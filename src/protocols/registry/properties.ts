@@ -19,9 +19,13 @@ export const properties: Protocol["properties"] = ({ Agents }) => {
   /** The membership at each revision, as on the first server to reach it. */
   const memberships = new Map<number, Members>();
   const checked = new WeakSet<Members>();
+  let known: readonly object[] = [];
   return {
-    /** All of Raft's properties in one, so that the servers are selected once. */
+    /** All of Raft's properties in one, which skips the many steps that change no server. */
     Raft(states) {
+      const current = [...states.values()].filter((state) => "log" in state);
+      if (current.length === known.length && current.every((state, at) => state === known[at])) return undefined;
+      known = current;
       const servers = having<ServerState>("log", states);
       for (const [name, property] of ofRaft) {
         const why = property(servers as never);

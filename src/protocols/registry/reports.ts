@@ -20,6 +20,7 @@ function changeText(change: Change): string {
   if (change.type === "update") return memberText(change.agent, change.member);
   const user = textOf(change.user ?? "admin");
   if (change.type === "permit") return `${user}: ${change.allowed ? "grant" : "revoke"} ${textOf(change.subject)}`;
+  if (change.value === null) return `${user}: delete ${textOf(change.key)}`;
   const values = change.type === "cas" ? [change.key, change.expected, change.value] : [change.key, change.value];
   return `${user}: ${change.type === "cas" ? "cas" : "set"} ${values.map(textOf).join(" ")}`;
 }

@@ -12,9 +12,9 @@ export const lease = 1000;
 export const waits = {
   ...raftWaits,
   lease: [lease, lease],
-  /** A member survives the loss of three heartbeats in a row. */
-  heartbeat: [200, 240],
-  subscription: [400, 500],
+  /** A member survives the loss of two heartbeats in a row. */
+  heartbeat: [280, 320],
+  subscription: [900, 1000],
   /** How long a watcher keeps notifying a client that it has not heard from. */
   follower: [3000, 3000],
 } as const;
