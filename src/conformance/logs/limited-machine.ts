@@ -2,13 +2,35 @@
  * Wraps the interpreter so that a single step can neither exceed the time limit nor exhaust memory by enumerating
  * parameter values.
  */
-import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
+import { spanText } from "../../base/source/index.ts";
+import {
+  type Attempt,
+  createMachine,
+  type Machine,
+  type Refusal,
+  type StepFilter,
+} from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 
 const workBetweenCheckpoints = 4096;
 
 /** Thrown if trying an action would enumerate more than `maxInstances` combinations of values. */
 export class TooManyInstances extends Error {}
+
+/** Without bounds, a step is cut only if `fresh` has no value left. Reporting that as a failure makes the type grow. */
+function withExhaustionAsFailure(attempt: Attempt, { action, self }: StepFilter): Attempt {
+  const span = attempt.cuts?.[0]?.formula?.span;
+  if (!span || action.bound) return attempt;
+  const reason = `${spanText(span)} has no value left`;
+  const refusal: Refusal = {
+    label: { action, self, parameters: [], picks: [], forged: false },
+    reason,
+    span,
+    values: [],
+    failure: { kind: "error", rule: "capacity", message: reason, span, values: [] },
+  };
+  return { ...attempt, refusals: [...attempt.refusals, refusal] };
+}
 
 export function limitedMachine(model: Model, checkpoint: (() => void) | undefined, maxInstances = Infinity): Machine {
   let work = 0;
@@ -32,7 +54,7 @@ export function limitedMachine(model: Model, checkpoint: (() => void) | undefine
       instances = 0;
       action = wanted.action.name;
       try {
-        return machine.take(state, wanted);
+        return withExhaustionAsFailure(machine.take(state, wanted), wanted);
       } finally {
         action = undefined;
       }

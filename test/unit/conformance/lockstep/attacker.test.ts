@@ -91,3 +91,11 @@ it.each([
   const text = [header, event].map((line) => `${JSON.stringify(line)}\n`).join("");
   expect(verdictOf(checkLog("test/unit/conformance/lockstep/door.spec", text))).toBe(verdict);
 });
+
+it("a log may draw more fresh values than the model has, even if it does not show them", () => {
+  const logged = { variables: [], args: true, msg: false, pre: false, faults: true };
+  const header = { trace: "lockstep/1", model: "Tickets", constants: {}, nodes: ["office"], logged, order: [] };
+  const events = [1, 2, 3].map((i) => ({ node: "office", i, action: "issue" }));
+  const text = [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join("");
+  expect(verdictOf(checkLog("test/unit/conformance/lockstep/tickets.spec", text))).toBe("accepted");
+});

@@ -1,11 +1,5 @@
-/// Issues each id once.
+/// Draws fresh values that no variable records.
 model Tickets
-type Id = symmetric id[1..2]
-message Ticket { id: Id } from Issuer to Reader
-network set
-process Issuer as issuer {
-  volatile last: Option<Id> = None
-  action issue { pick id in Id where ¬sent(Ticket { id: id }); last := Some(id); send Ticket { id } to reader }
-}
-process Reader as reader { on Ticket { } }
-terminal when True
+param Tickets = 2
+type Ticket = symmetric t[1..Tickets]
+process Office as office { action issue { pick ticket in fresh(Ticket) } }

@@ -52,7 +52,7 @@ describe("hover", () => {
 
   it("explains every keyword and built-in function", () => {
     expect([...allKeywords()].filter((word) => !keywordEntries.get(word)?.doc)).toEqual([]);
-    expect(builtIn.functions.map(({ name }) => name)).toEqual([...builtinNames, "inFlight"]);
+    expect(builtIn.functions.map(({ name }) => name)).toEqual([...builtinNames, "fresh", "known", "inFlight"]);
   });
 });
 
