@@ -129,6 +129,14 @@ describe("implementation steps", () => {
     expect(verdict(writes("put", 3))).toBe("accepted");
   });
 
+  it("must also match their input if they name its action, and may have more arguments than it", () => {
+    const writes = (next: number) => [
+      { node: "v1", action: ["write"], input: "write", args: { next, payload: "x" }, set: { mark: 2 } },
+    ];
+    expect(verdict(writes(2))).toBe("accepted");
+    expect(verdict(writes(3))).toBe("rejected");
+  });
+
   it("may resend a message that the network keeps", () => {
     const repeats = { node: "v1", msg: { sent: [yes("v1")] } };
     expect(verdict([votes("v1"), repeats, one], kept)).toBe("accepted");
