@@ -61,8 +61,12 @@ object Sequencer {
     return indexOf(order, command)
   }
 }
+/// A client may send its next request before the last is answered, so each request has its own caller in the history.
+/// Four callers for each client are enough for Sequences ≤ 4, and keep the history small when a long log is validated.
+type Caller = { client: Client, lane: 0..3 }
+define callerOf(client: Client, sequence: Sequence): Caller = { client: client, lane: sequence mod 4 }
 /// Shards are independent, so the history covers the first. An operation spans from an execution to the next reply.
-history ops: Sequencer by Request
+history ops: Sequencer by Caller
 /// The highest version that a reply has revealed.
 ghost revealed: Map<Shard, Version> = { s: 0 for s in Shard }
 
@@ -112,12 +116,12 @@ process Node as n[1..Nodes] {
   /// Reads are commands too, so a primary that has been replaced cannot answer them. A retry is not executed again.
   action request(client in Client, sequence in Sequence, shard in Shard) when isPrimary(shard) {
     if ∀ session ∈ data[shard].sessions: session.client = client → session.sequence < sequence {
-      let called = { client: client, sequence: sequence }
-      if shard = 1 ∧ idle(ops, called) { invoke ops.execute(called) by called }
+      let caller = callerOf(client, sequence)
+      if shard = 1 ∧ idle(ops, caller) { invoke ops.execute({ client: client, sequence: sequence }) by caller }
       apply(shard, client, sequence)
       send Replicate { shard, epoch: roles[shard].epoch, version: data[shard].version, client, sequence } to others(shard)
     }
-    answer(shard)
+    answer(shard, (choose session in data[shard].sessions where session.client = client).version)
   }
 
   on Replicate when serves(msg.shard, msg.epoch) ∧ msg.version = data[msg.shard].version + 1 {
@@ -126,8 +130,9 @@ process Node as n[1..Nodes] {
   }
 
   on Ack from backup when serves(msg.shard, msg.epoch) ∧ msg.version > acked[msg.shard][backup] {
+    let first = acked[msg.shard][backup] + 1
     acked[msg.shard][backup] := msg.version
-    answer(msg.shard)
+    answer(msg.shard, first)
   }
 
   procedure apply(shard: Shard, client: Client, sequence: Sequence) {
@@ -136,14 +141,14 @@ process Node as n[1..Nodes] {
     data[shard] := { version: version, sessions: kept ∪ {{ client: client, sequence: sequence, version: version }} }
   }
 
-  /// Replies to the commands that every replica has applied.
-  procedure answer(shard: Shard) {
+  /// Replies to the commands from version `first` on that every replica has applied.
+  procedure answer(shard: Shard, first: Int) {
     let committed = min({data[shard].version} ∪ { acked[shard][backup] for backup in others(shard) })
     revealed[shard] := max(revealed[shard], committed)
-    for version in 1..committed where shard = 1 {
+    for version in first..committed where shard = 1 {
       for session in data[shard].sessions where session.version = version {
-        let called = { client: session.client, sequence: session.sequence }
-        if ¬idle(ops, called) { respond ops with version by called }
+        let caller = callerOf(session.client, session.sequence)
+        if ¬idle(ops, caller) { respond ops with version by caller }
       }
     }
   }
@@ -222,7 +227,7 @@ check twoCommands { } expect holds
 /// A move is replaced, or the shard moves away and back.
 check twoMoves { Epochs = 3, Sequences = 1 } expect holds
 check restarts { Sequences = 1, restart.total = 1 } expect holds
-/// The primary waits for two backups, and the controller for three filled nodes.
-check threeReplicas { Nodes = 3, Replicas = 3, Epochs = 1 } checks NothingLost, Settles expect holds
+/// The primary waits for two backups, of which only one may have a command when the shard moves.
+check threeReplicas { Nodes = 3, Replicas = 3, Sequences = 1 } checks NothingLost expect holds
 check twoShards { Shards = 2, Epochs = 1, Sequences = 1 } checks NothingLost, Settles expect holds
-check deep { Epochs = 3, restart.total = 1 } checks Linearizable, NothingLost, OneOwner expect holds
+check deep { Epochs = 3, restart.total = 2 } checks Linearizable, NothingLost, OneOwner expect holds

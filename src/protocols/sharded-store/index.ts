@@ -11,11 +11,14 @@ import type { Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 import { workload } from "./workload.ts";
 
-/** The first would fail if it were executed twice. With two shards, the keys are in different ones. */
+/**
+ * Two operations for each client. The first would fail if it were executed twice, and the second causes a checkpoint.
+ * With two shards, the keys are in different ones.
+ */
 const operations: readonly Operation[] = [
   { kind: "cas", key: "x", expected: null, value: 1 },
-  { kind: "put", key: "y", value: 2 },
   { kind: "get", key: "x" },
+  { kind: "put", key: "y", value: 2 },
   { kind: "cas", key: "y", expected: 1, value: 3 },
 ];
 
@@ -62,7 +65,7 @@ const shardedStore: Protocol = {
   },
   workload,
   object: "kv",
-  waits: { heartbeat: [300, 400], silence: [1000, 1200], startup: [2500, 3000], resend: [300, 400] },
+  waits: { heartbeat: [450, 550], silence: [1200, 1400], startup: [2500, 3000], resend: [450, 550] },
   properties,
   commands,
   membership,

@@ -37,6 +37,6 @@ export const searches: Protocol["searches"] = {
   "away-and-back": { set: { Replicas: 1, Epochs: 3, Sequences: 2 }, within: only({ left: "n1" }) },
   // The source, the recipient or the controller restarts during a move.
   "interrupted-move": { set: { Replicas: 1, "restart.total": 1 }, within: only({ left: "n1" }) },
-  // Two shards are created at the same time, and each gets one of a client's commands.
-  "two-shards": { set: { Replicas: 1, Shards: 2, Epochs: 1, Sequences: 2 }, within: only() },
+  // Two shards are created at the same time, and each gets a command.
+  "two-shards": { set: { Replicas: 1, Shards: 2, Epochs: 1, Clients: 2 }, within: only() },
 };

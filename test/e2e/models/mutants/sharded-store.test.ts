@@ -35,7 +35,7 @@ without("sharded-store", [
     "twoMoves",
   ],
   ["an old copy is installed", "on Copy when msg.epoch >", "on Copy when msg.epoch ≥", "NothingLost"],
-  ["an old request to hand over is obeyed", "on HandOver when msg.epoch >", "on HandOver when msg.epoch ≠", "Settles"],
+  ["an old request to hand over is obeyed", "on HandOver when msg.epoch >", "on HandOver when msg.epoch ≠", "NothingLost"],
   ["a copy does not replace the replica", "    data[msg.shard] := msg.data\n", "", "NothingLost"],
   ["an old configuration is followed", " where roles[shard].epoch ≤ msg.placements[shard].epoch", "", "NothingLost"],
   ["a removed replica is kept", "if phase = Absent { data[shard] := empty }", "", "Settles"],
@@ -57,6 +57,7 @@ without("sharded-store", [
     "when serves(msg.shard, msg.epoch) ∧ msg.version > acked",
     "when isPrimary(msg.shard) ∧ msg.version > acked",
     "NothingLost",
+    "threeReplicas",
   ],
   [
     "the primary waits for one backup only",
