@@ -216,6 +216,7 @@ fair weak Controller.announce, deliver Configure, deliver HandOver, deliver Repo
 property Settles: ◇ □ ∀ s ∈ Shard: isSettled(s)
 
 reachable Executed: ∃ s ∈ Shard, n ∈ Node: isSettled(s) ∧ n.data[s].version > 0
+reachable Acknowledged: ∃ s ∈ Shard, n, backup ∈ Node: n.acked[s][backup] > 0
 reachable Moved: ∃ s ∈ Shard, n ∈ Node: n.roles[s].phase = Frozen ∧ n.data[s].version > 0 ∧ n ∉ controller.placements[s].group
 terminal when True
 

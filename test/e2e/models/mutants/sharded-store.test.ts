@@ -35,7 +35,12 @@ without("sharded-store", [
     "twoMoves",
   ],
   ["an old copy is installed", "on Copy when msg.epoch >", "on Copy when msg.epoch ≥", "NothingLost"],
-  ["an old request to hand over is obeyed", "on HandOver when msg.epoch >", "on HandOver when msg.epoch ≠", "NothingLost"],
+  [
+    "an old request to hand over is obeyed",
+    "on HandOver when msg.epoch >",
+    "on HandOver when msg.epoch ≠",
+    "NothingLost",
+  ],
   ["a copy does not replace the replica", "    data[msg.shard] := msg.data\n", "", "NothingLost"],
   ["an old configuration is followed", " where roles[shard].epoch ≤ msg.placements[shard].epoch", "", "NothingLost"],
   ["a removed replica is kept", "if phase = Absent { data[shard] := empty }", "", "Settles"],

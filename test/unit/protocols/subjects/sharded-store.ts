@@ -8,7 +8,7 @@ export const shardedStore: Subject = {
     small: 144,
     membership: { pairs: 2340, isSlow: true },
     sessions: 318,
-    replication: 459,
+    replication: 493,
     "three-replicas": 338,
     failover: 255,
     "new-replica": { pairs: 744, isSlow: true },
