@@ -85,7 +85,7 @@ process Replica as r[1..Replicas] ordered {
   durable truncated: Position = 0
   durable log: List = []
   durable committed: Position = 0
-  /// Whether the log is known to be a prefix of the current primary's.
+  /// Whether the log is known to be a prefix of the current primary's, with every record that earlier epochs committed.
   durable verified: Bool = True
   /// For each part received so far, the position of the checkpoint that it belongs to.
   volatile staged: Seq<Position, Parts> = []
@@ -261,7 +261,7 @@ process Replica as r[1..Replicas] ordered {
   on Install when disk ≠ None ∧ msg.config.epoch > epoch {
     config := msg.config
     proposal := None
-    verified := isPrimary ∨ end = committed
+    verified := isPrimary ∨ (isMember ∧ end = committed)
     staged := []
     acked := { r: 0 for r in Replica }
     if isPrimary { commit() }
@@ -337,4 +337,6 @@ check twoRecords { Requests = 2, Epochs = 1 } checks Durable, ExactState, NoRoll
 check rivals { Requests = 2, Wipes = 0, Parts = 1 } checks Durable, ExactState expect holds
 /// A former primary that was removed returns with a record that was never committed.
 check returns { Requests = 2, Wipes = 0, Copies = 1, Parts = 1, Interval = 1 } checks ExactState expect holds
+/// A new primary admits a disk before it has learnt what its predecessor committed.
+check readmits { Epochs = 3, Parts = 1, Interval = 1 } checks Durable expect holds
 check deep { Requests = 2, Parts = 1 } checks Durable, Survives, ExactState, BoundedReplay expect holds

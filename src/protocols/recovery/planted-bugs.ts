@@ -63,6 +63,12 @@ export const plantedBugs = {
     shows: "r2 input wipe",
     search: "lost-standby",
   },
+  "an empty log counts as verified, although the new primary's commit point may lag": {
+    rule: "verification before serving",
+    edits: [["replica.ts", "isMember(turn) && endOf", "endOf"]],
+    shows: "r2.verified",
+    search: "lost-standby",
+  },
   "a new disk is admitted before it is filled": {
     rule: "verification before serving",
     edits: [["replication.ts", "position >= committed && !proposal", "!proposal"]],
@@ -109,7 +115,7 @@ export const plantedBugs = {
   },
   "a former primary keeps a record that was never committed": {
     rule: "the old primary's return",
-    edits: [["replica.ts", "isPrimary(turn) || endOf(state) === state.committed", "true"]],
+    edits: [["replica.ts", "isPrimary(turn) || (isMember(turn) && endOf(state) === state.committed)", "true"]],
     shows: "r1.verified",
   },
   "a former primary applies its own record at the new primary's commit point": {

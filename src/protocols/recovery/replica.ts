@@ -27,7 +27,8 @@ export const replica: Process<Replica, Extensions> = {
       const { state, me } = turn;
       if (state.disk === null || config.epoch <= state.config.epoch) return;
       turn.keep({ config, proposal: null });
-      turn.keep({ verified: isPrimary(turn) || endOf(state) === state.committed });
+      // Only a member is sure to have what earlier epochs committed, which the new primary's commit point may not cover.
+      turn.keep({ verified: isPrimary(turn) || (isMember(turn) && endOf(state) === state.committed) });
       turn.update({ staged: [], acked: forEachReplica(me, 0) });
       if (isPrimary(turn)) commit(turn);
       report(turn);

@@ -28,6 +28,7 @@ without("recovery", [
     "Fenced",
     "default",
   ],
+  ["an empty log counts as verified", "isMember ∧ end = committed", "end = committed", "Durable", "readmits"],
   ["a checkpoint is empty", "    image := store\n", "", "Durable", "default"],
   [
     "the log is truncated beyond the checkpoint",
@@ -74,7 +75,13 @@ without("recovery", [
     "spare",
   ],
   ["an acknowledgement from an earlier epoch counts", "isPrimary ∧ given = epoch", "isPrimary", "Fenced", "spare"],
-  ["a former primary keeps its uncommitted records", "isPrimary ∨ end = committed", "True", "Durable", "rivals"],
+  [
+    "a former primary keeps its uncommitted records",
+    "isPrimary ∨ (isMember ∧ end = committed)",
+    "True",
+    "Durable",
+    "rivals",
+  ],
   [
     "a replica acknowledges before it is verified",
     "if verified { acknowledge() }",
@@ -91,7 +98,7 @@ without("recovery", [
   ],
   [
     "a former primary discards its uncommitted records at once",
-    "    verified := isPrimary ∨ end = committed\n",
+    "    verified := isPrimary ∨ (isMember ∧ end = committed)\n",
     "    if ¬isPrimary { log := records(truncated, committed) }\n",
     "Durable",
     "default",
