@@ -114,8 +114,8 @@ describe.runIf(isFull)("in a cluster", () => {
 
   it("gives the sequential answers while workers and the master are killed", async () => {
     const random = createRandom(3);
-    const text = randomText(random, includesSlow ? 1_000_000 : 300_000);
-    const edges = includesSlow ? randomEdges(random, 50_000, 250_000) : randomEdges(random, 5000, 20_000);
+    const text = randomText(random, includesSlow ? 1_000_000 : 100_000);
+    const edges = includesSlow ? randomEdges(random, 50_000, 250_000) : randomEdges(random, 2000, 8000);
     // Neither job can end before the kills, because its first stage has a task on the paused worker.
     const script = [
       "pause w1; submit wordcount words.txt; submit shortest-paths graph.txt; wait 0.3",

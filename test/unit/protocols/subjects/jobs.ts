@@ -17,7 +17,7 @@ export const jobs: Subject = {
     supersteps: { pairs: 954, isSlow: true },
     checkpoints: { pairs: 762, isSlow: true },
   },
-  searches: ["small"],
+  searches: ["small", "retries", "timers", "worker-restart"],
   seeds: 100,
   traced: [1],
   cluster: {
