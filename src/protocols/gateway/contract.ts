@@ -123,6 +123,7 @@ export const contract = {
     const request = requestsOf(call).find((one) => hasKey(one, input))!;
     const upstreams = before.upstreams.map((one: Upstream) => ({ ...one, status: upstreamOf(after, one.name).status }));
     const eligible = eligibleIn({ ...before, upstreams });
+    if (eligible.length === 0) return `${forward.to} gets a request although no backend is eligible`;
     const candidates = eligible.length > 1 ? eligible.filter(({ name }) => name !== request.failedAt) : eligible;
     const chosen = expectedBackend(call, candidates, request);
     const weightOf = ({ name }: Upstream) => me.nodes.Backend.indexOf(name) + 1;

@@ -21,7 +21,7 @@ export const plantedBugs = {
   "ids are reused after a crash": {
     rule: "a late reply must not answer another request",
     edits: [["gateway.ts", "issued: reserved", "issued: 0"]],
-    shows: "gateway.issued",
+    shows: "starts, crashes after 1",
     search: "crash",
   },
   "a fallback is not marked": {
@@ -68,7 +68,7 @@ export const plantedBugs = {
   "a backend stops with requests in flight": {
     rule: "a backend is drained before it stops",
     edits: [["scaler.ts", "requestsAt(turn.state, name).length === 0", "requestsAt(turn.state, name).length >= 0"]],
-    shows: "gateway.status",
+    shows: "on window",
     search: "scaling",
   },
 } as const;
