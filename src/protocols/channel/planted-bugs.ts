@@ -73,6 +73,7 @@ export const plantedBugs = {
       ["receiver.ts", "!isSameSession(connections[from]?.incoming, frame.session)", "!connections[from]?.incoming"],
     ],
     shows: "n2.received",
+    search: "attacker",
   },
   "the sender never calls again": {
     rule: "§5: unacknowledged stanzas are sent again",

@@ -88,7 +88,7 @@ it.each([
   const header = { trace: "lockstep/1", model: "Door", constants: {}, nodes: ["lock", "owner"], logged, order: ["vc"] };
   const msg = { type: "Challenge", from: "lock", to: "owner", nonce };
   const event = { node: "owner", i: 1, action: "on Challenge", msg, vc: { owner: 1 } };
-  const text = [header, event].map((line) => `${JSON.stringify(line)}\n`).join("");
+  const text = [header, event, { end: { owner: 1, lock: 0 } }].map((line) => `${JSON.stringify(line)}\n`).join("");
   expect(verdictOf(checkLog("test/unit/conformance/lockstep/door.spec", text))).toBe(verdict);
 });
 
@@ -96,6 +96,6 @@ it("a log may draw more fresh values than the model has, even if it does not sho
   const logged = { variables: [], args: true, msg: false, pre: false, faults: true };
   const header = { trace: "lockstep/1", model: "Tickets", constants: {}, nodes: ["office"], logged, order: [] };
   const events = [1, 2, 3].map((i) => ({ node: "office", i, action: "issue" }));
-  const text = [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join("");
+  const text = [header, ...events, { end: { office: 3 } }].map((line) => `${JSON.stringify(line)}\n`).join("");
   expect(verdictOf(checkLog("test/unit/conformance/lockstep/tickets.spec", text))).toBe("accepted");
 });
