@@ -237,7 +237,7 @@ $ check lockstep two-phase
 !            failure-detector, gateway, key-value-store, lease-lock, multi-paxos,
 !            multi-primary, optimistic-transactions, paxos, pbft, pn-counter,
 !            primary-backup, quorum-replication, raft, raft-compaction,
-!            raft-membership, recovery, registry, saga, sharded-store,
+!            raft-membership, recovery, registry, saga, sharded-store, stream,
 !            three-phase-commit, two-phase-commit, vector-clocks, zab
 exit 151
 $ check lockstep two-phase-commit --model nowhere.spec

@@ -24,6 +24,7 @@ import { recovery } from "./subjects/recovery.ts";
 import { registry } from "./subjects/registry.ts";
 import { saga } from "./subjects/saga.ts";
 import { shardedStore } from "./subjects/sharded-store.ts";
+import { stream } from "./subjects/stream.ts";
 import { threePhaseCommit } from "./subjects/three-phase-commit.ts";
 import { twoPhaseCommit } from "./subjects/two-phase-commit.ts";
 import { vectorClocks } from "./subjects/vector-clocks.ts";
@@ -52,6 +53,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   registry,
   saga,
   "sharded-store": shardedStore,
+  stream,
   "three-phase-commit": threePhaseCommit,
   "raft-compaction": raftCompaction,
   "raft-membership": raftMembership,

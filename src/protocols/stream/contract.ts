@@ -1,0 +1,51 @@
+/** Postconditions that the model does not cover. It has no clients, timers or keys, and lets a source wait. */
+import { type Call, effectsOf, isSame } from "lockstep";
+
+const answers: { readonly [request: string]: readonly string[] } = {
+  append: ["appended", "refused"],
+  close: ["described"],
+  describe: ["described"],
+  merge: ["job"],
+  progress: ["job"],
+  fetch: ["page"],
+};
+
+const isSource = ({ me }: Call): boolean => "Source" in me.names;
+
+export const contract = {
+  "every request of a client gets one answer": (call: Call) => {
+    const expected = answers[call.input?.type];
+    const count = effectsOf(call).sent.filter(
+      ({ type, to }) => expected?.includes(type) && to === call.input.from,
+    ).length;
+    return !expected || count === 1 ? undefined : `${call.me.name} sends ${count} answers to ${call.input.type}`;
+  },
+
+  "a source sends the events of its log": (call: Call) => {
+    const wrong = effectsOf(call).sent.find(
+      ({ type, offset, window, time, key }) =>
+        type === "Record" &&
+        !(
+          isSame(call.after.log[offset - 1], { time, key }) &&
+          window === Math.floor(time / call.me.parameters.WindowSize)
+        ),
+    );
+    return wrong && `${call.me.name} sends another event for offset ${wrong.offset}`;
+  },
+
+  "a source appends each batch of a producer once": (call: Call) => {
+    const { before, input, after } = call;
+    if (input?.type !== "append") return undefined;
+    const isAccepted = effectsOf(call).sent.some(({ type }) => type === "appended");
+    const isRetry = (new Map<string, number>(before.producers).get(input.producer) ?? 0) >= input.sequence;
+    const added = isAccepted && !isRetry ? input.events : [];
+    return isSame(after.log.slice(before.log.length), added) ? undefined : `${call.me.name} appends the wrong events`;
+  },
+
+  "a quiet source reports that it is idle": (call: Call) => {
+    if (!call.input || !isSource(call)) return undefined;
+    const { attempt, isPaused, isQuiet, offset, log, reported } = call.after;
+    const isDue = attempt > 0 && !isPaused && isQuiet && offset === log.length;
+    return isDue && reported === "Active" ? `${call.me.name} holds back the watermark` : undefined;
+  },
+};

@@ -1,0 +1,96 @@
+/**
+ * Stream processing with exactly-once output: event-time windows (Akidau et al., "The Dataflow Model", VLDB 2015), and
+ * aligned checkpoints with a transactional sink (Carbone et al., "State Management in Apache Flink", VLDB 2017).
+ */
+import type { NodeContext, Protocol } from "lockstep";
+import { workload } from "./client.ts";
+import { commands } from "./commands.ts";
+import { contract } from "./contract.ts";
+import { coordinator } from "./coordinator.ts";
+import { Stream } from "./model.ts";
+import { operator } from "./operator.ts";
+import { output, unfinished } from "./output.ts";
+import { type SourceState, source } from "./source.ts";
+import { abstractCheckpoint } from "./windows.ts";
+
+const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at);
+
+/** Lock-step requests for a source: every sequence of single events, retries of them, and a batch without events. */
+const sourceInputs = ({ parameters: { Events, Windows, WindowSize } }: NodeContext) => {
+  const batch = { type: "append", from: "client", producer: "client" };
+  const events = (window: number) => [{ time: window * WindowSize, key: "a" }];
+  return [
+    ...upTo(Events).flatMap((at) =>
+      upTo(Windows).map((window) => ({ ...batch, sequence: at + 1, events: events(window) })),
+    ),
+    { ...batch, sequence: 1, events: [] },
+    { type: "close", from: "client" },
+    { type: "describe", from: "client" },
+  ];
+};
+
+const coordinatorInputs = ({ nodes: { Source: all }, parameters }: NodeContext) => [
+  { type: "progress", from: "client" },
+  ...(parameters.Merges > 0 ? [[], all.slice(0, 1), all] : []).map((selected) => ({
+    type: "merge",
+    from: "client",
+    selected,
+  })),
+];
+
+const withoutKeys = ({ checkpoint, ...rest }: { readonly checkpoint: Parameters<typeof abstractCheckpoint>[0] }) => ({
+  ...rest,
+  checkpoint: abstractCheckpoint(checkpoint),
+});
+
+type States = ReadonlyMap<string, SourceState>;
+
+/** Limits a search to the states in which these sources are open, and those in `empty` also have no events. */
+const whileOpen =
+  (open: readonly string[], empty: readonly string[] = []) =>
+  (states: States): boolean =>
+    open.every((name) => !states.get(name)?.isClosed) && empty.every((name) => !states.get(name)?.log.length);
+
+const stream: Protocol = {
+  model: Stream,
+  set: { Sources: 1, Events: 1, Windows: 1, Buffer: 100, DetectsIdle: false, Restarts: 0, Resets: 0 },
+  searches: {
+    small: {},
+    // A restart of the source, the operator or the coordinator.
+    restart: { set: { Restarts: 1 } },
+    // A reset of any connection.
+    reset: { set: { Resets: 1 } },
+    // Two windows, a late event, a retried batch, and flow control.
+    late: { set: { Events: 2, Windows: 2, Buffer: 1 } },
+    // Barrier alignment, and a watermark that waits for the slower source.
+    "two-sources": { set: { Sources: 2, Windows: 2 }, within: whileOpen(["s2"]) },
+    // A source that becomes idle while another has an event.
+    idle: { set: { Sources: 2, Windows: 2, DetectsIdle: true }, within: whileOpen(["s1", "s2"], ["s2"]) },
+    // An idle source across a reset.
+    "idle-reset": { set: { DetectsIdle: true, Resets: 1 }, within: whileOpen(["s1"], ["s1"]) },
+    // A source that is left out of the merge.
+    merge: { set: { Sources: 2, Merges: 1 }, within: whileOpen(["s1", "s2"], ["s1"]) },
+  },
+  runs: { Sources: 2, Buffer: 64, DetectsIdle: true, Restarts: 1, Resets: 1, Merges: 1 },
+  sizes: [
+    { Sources: 3, Buffer: 2, DetectsIdle: false },
+    { Sources: 1, Buffer: 3, Delay: 1, DetectsIdle: false },
+  ],
+  processes: {
+    Coordinator: { ...coordinator, inputs: coordinatorInputs },
+    Source: { ...source, inputs: sourceInputs },
+    Operator: { ...operator, inputs: () => [{ type: "fetch", from: "client", first: 0 }] },
+  },
+  messages: {
+    Record: ({ attempt, offset, window }) => ({ attempt, offset, window }),
+    Restore: withoutKeys,
+    Snapshot: withoutKeys,
+  },
+  waits: { checkpoint: [100, 150], idle: [1000, 1000] },
+  contract,
+  goal: { requests: [{ type: "close", to: "Source", once: true }], missing: unfinished },
+  output,
+  workload,
+  commands,
+};
+export default stream;

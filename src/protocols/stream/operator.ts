@@ -1,0 +1,192 @@
+/**
+ * The operator, which merges the sources and counts events by window and key. It contains the transactional sink
+ * (Carbone et al., §4.3): results are written to disk at a barrier, and published when that checkpoint is complete.
+ */
+import { type Process, rules, type Turn } from "lockstep";
+import type { Operator, Source } from "./model.ts";
+import {
+  abstractCheckpoint,
+  abstractResult,
+  blankCheckpoint,
+  type Checkpoint,
+  type Result,
+  type StreamEvent,
+  totalOf,
+  watermarkOf,
+  withEvent,
+} from "./windows.ts";
+
+interface Disk {
+  readonly prepared: readonly Result[];
+  /** The published results. This list only grows. */
+  readonly output: readonly Result[];
+}
+
+export interface OperatorState extends Disk {
+  readonly attempt: number;
+  readonly sources: readonly Source["name"][];
+  readonly job: Checkpoint;
+  readonly idle: readonly string[];
+  readonly aligned: readonly string[];
+  readonly pending: readonly Result[];
+}
+
+/** A part of the output, beginning at index `first`. `transaction` is that of the last published result. */
+export interface Page {
+  readonly type: "page";
+  readonly first: number;
+  readonly results: readonly Result[];
+  readonly length: number;
+  readonly transaction: number;
+}
+
+interface Own {
+  readonly state: OperatorState;
+  readonly disk: Disk;
+  readonly inputs: { readonly type: "fetch"; readonly first: number };
+  readonly sends:
+    | (Page & { readonly to: string })
+    | {
+        readonly type: "Snapshot";
+        readonly to: "coordinator";
+        readonly attempt: number;
+        readonly checkpoint: Checkpoint;
+      };
+}
+
+const pageSize = 50;
+
+const adding = (names: readonly string[], name: string): readonly string[] => [...new Set([...names, name])].sort();
+
+export const operator: Process<Operator, Own> = {
+  recover: (disk, { nodes }) => ({
+    ...{ attempt: 0, sources: [], job: blankCheckpoint(nodes.Source), idle: [], aligned: [], pending: [] },
+    ...{ prepared: [], output: [], ...disk },
+  }),
+
+  shows: {
+    job: ({ job }) => abstractCheckpoint(job),
+    pending: ({ pending }) => pending.map(abstractResult),
+    prepared: ({ prepared }) => prepared.map(abstractResult),
+    published: ({ output }) => output.reduce((sum, result) => sum + totalOf(result), 0),
+  },
+
+  status: ({ attempt, job, idle, prepared, output }) => ({
+    attempt,
+    watermark: job.watermark,
+    open: job.open.length,
+    idle,
+    prepared: prepared.length,
+    published: output.length,
+  }),
+
+  step: rules<Operator, Own>({
+    restart: ({ send }) => send({ type: "Failed", to: "coordinator" }),
+
+    // Events may have been lost, so nothing more of this attempt may reach a checkpoint.
+    disconnect({ state, update, send }, { from }) {
+      if (from === "coordinator" || state.attempt === 0) return;
+      update({ attempt: 0 });
+      send({ type: "Failed", to: "coordinator" });
+    },
+
+    Restore(turn, { attempt, sources: selected, checkpoint }) {
+      const job = checkpoint as unknown as Checkpoint;
+      const sources = [...selected];
+      // The checkpoint is complete even if its `Commit` was lost. Later transactions are aborted.
+      commit(turn, job.transaction);
+      if (turn.state.prepared.length > 0) turn.keep({ prepared: [] });
+      turn.update({ attempt, sources, job, idle: [], aligned: [], pending: [] });
+      advance(turn);
+      for (const to of sources) turn.send({ type: "Start", to, attempt, offset: job.offsets[to]! });
+    },
+
+    Record(turn, record) {
+      const { from, attempt, offset, window, time, key } = record as typeof record & StreamEvent;
+      const { job, idle, pending } = turn.state;
+      const { Delay, Buffer } = turn.me.parameters;
+      if (attempt !== turn.state.attempt) return;
+      // Comparing with the source's own watermark makes the result independent of how the sources interleave.
+      const isLate = window < Math.max(job.watermark, job.marks[from]!);
+      const marks = { ...job.marks, [from]: Math.max(job.marks[from]!, window - Delay) };
+      const late: Result = {
+        transaction: job.transaction + 1,
+        window,
+        counts: [[key, 1]],
+        late: { source: from, time, key },
+      };
+      turn.update({
+        job: { ...job, marks, open: isLate ? job.open : withEvent(job.open, window, key) },
+        pending: isLate ? [...pending, late] : pending,
+        idle: idle.filter((source) => source !== from),
+      });
+      advance(turn);
+      if (offset % Buffer === 0) turn.send({ type: "Credit", to: from });
+    },
+
+    Idle(turn, { from, attempt }) {
+      if (attempt !== turn.state.attempt) return;
+      turn.update({ idle: adding(turn.state.idle, from) });
+      advance(turn);
+    },
+
+    End(turn, { from, attempt }) {
+      const { job } = turn.state;
+      if (attempt !== turn.state.attempt) return;
+      turn.update({ job: { ...job, ended: adding(job.ended, from) } });
+      advance(turn);
+    },
+
+    Barrier(turn, { from, attempt, offset }) {
+      const { job, aligned, sources } = turn.state;
+      if (attempt !== turn.state.attempt) return;
+      turn.update({ job: { ...job, offsets: { ...job.offsets, [from]: offset } }, aligned: adding(aligned, from) });
+      if (turn.state.aligned.length === sources.length) snapshot(turn);
+    },
+
+    Commit: (turn, { transaction }) => commit(turn, transaction),
+
+    fetch({ state: { output }, send }, { from, first }) {
+      const results = output.slice(first, first + pageSize);
+      send({
+        type: "page",
+        to: from,
+        first,
+        results,
+        length: output.length,
+        transaction: output.at(-1)?.transaction ?? 0,
+      });
+    },
+  }),
+};
+
+/** Advances the watermark, and turns the windows below it into results. */
+function advance({ state: { job, sources, idle, pending }, update }: Turn<Operator, Own>): void {
+  const watermark = watermarkOf(job, sources, idle);
+  const complete = job.open.filter(({ window }) => window < watermark);
+  update({
+    job: { ...job, watermark, open: job.open.slice(complete.length) },
+    pending: [...pending, ...complete.map((pane) => ({ transaction: job.transaction + 1, ...pane, late: null }))],
+  });
+}
+
+/** Prepares the pending results as a transaction, and then reports the checkpoint that depends on it. */
+function snapshot(turn: Turn<Operator, Own>): void {
+  const { attempt, sources, job, prepared, pending } = turn.state;
+  if (pending.length > 0) {
+    turn.keep({ prepared: [...prepared, ...pending] });
+    turn.update({ job: { ...job, transaction: job.transaction + 1 } });
+  }
+  turn.update({ aligned: [], pending: [] });
+  turn.send({ type: "Snapshot", to: "coordinator", attempt, checkpoint: turn.state.job });
+  turn.send({ type: "Resume", to: sources });
+}
+
+/** Publishes all prepared transactions up to this one, in one atomic write. */
+function commit({ state: { prepared, output }, keep, append, update }: Turn<Operator, Own>, upTo: number): void {
+  const due = prepared.filter(({ transaction }) => transaction <= upTo);
+  if (due.length === 0) return;
+  keep({ prepared: prepared.slice(due.length) });
+  append({ output: due });
+  update({ output: [...output, ...due] });
+}

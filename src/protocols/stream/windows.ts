@@ -1,0 +1,83 @@
+/**
+ * Event-time windows and watermarks (Akidau et al., "The Dataflow Model", VLDB 2015), as pure functions of the operator's
+ * state. Windows have a fixed size and are numbered from 0. A watermark is the number of the first incomplete window.
+ */
+
+export interface StreamEvent {
+  readonly time: number;
+  readonly key: string;
+}
+
+/** The number of events for each key, sorted by key. */
+export type Counts = readonly (readonly [key: string, count: number])[];
+
+export interface Pane {
+  readonly window: number;
+  readonly counts: Counts;
+}
+
+/** The counts of a complete window, or a single event that arrived after its window was complete. */
+export interface Result extends Pane {
+  readonly transaction: number;
+  readonly late: (StreamEvent & { readonly source: string }) | null;
+}
+
+/** Everything that determines the future output, given the rest of the input. */
+export interface Checkpoint {
+  readonly offsets: { readonly [source: string]: number };
+  /** The watermark of each source. */
+  readonly marks: { readonly [source: string]: number };
+  readonly ended: readonly string[];
+  readonly watermark: number;
+  /** The incomplete windows, in order. */
+  readonly open: readonly Pane[];
+  /** The number of the sink's last prepared transaction. */
+  readonly transaction: number;
+}
+
+export function blankCheckpoint(sources: readonly string[]): Checkpoint {
+  const zeros = Object.fromEntries(sources.map((source) => [source, 0]));
+  return { offsets: zeros, marks: zeros, ended: [], watermark: 0, open: [], transaction: 0 };
+}
+
+export const windowOf = (time: number, size: number): number => Math.floor(time / size);
+
+export const totalOf = ({ counts }: Pane): number => counts.reduce((sum, [, count]) => sum + count, 0);
+
+/** Counts an event in its window. */
+export function withEvent(open: readonly Pane[], window: number, key: string): readonly Pane[] {
+  const counts = open.find((pane) => pane.window === window)?.counts ?? [];
+  const count = counts.find(([other]) => other === key)?.[1] ?? 0;
+  const before = counts.filter(([other]) => other < key);
+  const after = counts.filter(([other]) => other > key);
+  return [
+    ...open.filter((pane) => pane.window < window),
+    { window, counts: [...before, [key, count + 1], ...after] },
+    ...open.filter((pane) => pane.window > window),
+  ];
+}
+
+/**
+ * Returns the watermark of the merged sources. It is that of the slowest source that is neither idle nor at its end, and
+ * it never goes back.
+ */
+export function watermarkOf(job: Checkpoint, sources: readonly string[], idle: readonly string[]): number {
+  const live = sources.filter((source) => !job.ended.includes(source));
+  const active = live.filter((source) => !idle.includes(source));
+  const marksOf = (some: readonly string[]) => some.map((source) => job.marks[source]!);
+  if (live.length === 0) return Math.max(job.watermark, (job.open.at(-1)?.window ?? -1) + 1);
+  return Math.max(job.watermark, active.length === 0 ? Math.max(...marksOf(sources)) : Math.min(...marksOf(active)));
+}
+
+/** A checkpoint as the model sees it, without keys. */
+export const abstractCheckpoint = (job: Checkpoint) => ({
+  ...job,
+  open: job.open.map((pane) => ({ window: pane.window, count: totalOf(pane) })),
+});
+
+export const abstractResult = (result: Result) => ({
+  transaction: result.transaction,
+  window: result.window,
+  count: totalOf(result),
+  isLate: result.late !== null,
+});

@@ -1,0 +1,3 @@
+import { trial } from "./trial.ts";
+
+await trial("stream");

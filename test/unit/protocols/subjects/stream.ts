@@ -1,0 +1,25 @@
+/** Test settings for stream processing. */
+import { plantedBugs } from "../../../../src/protocols/stream/planted-bugs.ts";
+import type { Subject } from "../subject.ts";
+
+export const stream: Subject = {
+  code: ["coordinator.ts", "source.ts", "operator.ts", "windows.ts"],
+  named: {
+    small: 137,
+    restart: { pairs: 3427, isSlow: true },
+    reset: 3218,
+    late: { pairs: 1475, isSlow: true },
+    "two-sources": { pairs: 5336, isSlow: true },
+    idle: { pairs: 3557, isSlow: true },
+    "idle-reset": { pairs: 900, isSlow: true },
+    merge: 1662,
+  },
+  searches: ["small", [{ Buffer: 1, DetectsIdle: true }, 556]],
+  seeds: 100,
+  cluster: {
+    options: ["--set", "DetectsIdle=False"],
+    script: "emit s1 12 a; emit s2 3 b; kill operator; start operator; emit s1 4 c; close; windows; late",
+    answers: /^0\.\.9 b=1$[\s\S]*^10\.\.19 a=1$[\s\S]*^s1 4 c$/m,
+  },
+  bugs: plantedBugs,
+};
