@@ -46,7 +46,9 @@ it.runIf(isFull)("publishes each window and each late event once, although every
     return `ingest part${at}.txt & wait 0.05; kill ${node}; start ${node}; wait`;
   });
   const script = [...steps, "close; windows windows.txt; late late.txt"].join("; ");
-  const { exit, errors } = await runProgram(["cluster", "stream", "--set", "DetectsIdle=False", "--do", script], { cwd });
+  const { exit, errors } = await runProgram(["cluster", "stream", "--set", "DetectsIdle=False", "--do", script], {
+    cwd,
+  });
   expect(exit, errors).toBe(0);
   const linesOf = (file: string) => readFileSync(path.join(cwd, file), "utf8").trimEnd().split("\n");
   expect({ windows: linesOf("windows.txt"), late: linesOf("late.txt").sort() }).toEqual(countSequentially(events));
