@@ -72,7 +72,7 @@ export const plantedBugs = {
     edits: [
       ["receiver.ts", "!isSameSession(connections[from]?.incoming, frame.session)", "!connections[from]?.incoming"],
     ],
-    shows: "n2.received",
+    shows: "n1.queue",
     search: "attacker",
   },
   "the sender never calls again": {
