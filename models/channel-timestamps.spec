@@ -19,6 +19,7 @@ type Time = 0..MaxTime+Skew
 type Nonce = symmetric n[1..MaxRequests]
 type Key = key[1..1] ordered
 type Stamp = { time: Time, nonce: Nonce }
+type Event = { server: Server, time: 0..MaxTime }
 type Tag = Mac(key: Key, server: Server, stamp: Stamp)
 
 message Request { stamp: Stamp, tag: Tag } from Client to Server
@@ -27,11 +28,9 @@ fault attacker { secrets: Key, hashes: Tag }
 fault restart { of: Server, total: 1 }
 
 state now: 0..MaxTime = 0
-/// When, and for which server, the client made each request.
-ghost made: Map<Nonce, Option<{ server: Server, time: 0..MaxTime }>> = { n: None for n in Nonce }
-ghost executed: Map<Nonce, 0..2> = { n: 0 for n in Nonce }
-ghost isMisplaced: Bool = False
-ghost isLate: Bool = False
+/// When and for which server the client made each request, and when and where it was executed.
+ghost made: Map<Nonce, Option<Event>> = { n: None for n in Nonce }
+ghost executed: Map<Nonce, Seq<Event, 2>> = { n: [] for n in Nonce }
 
 action wait bound now < MaxTime { now += 1 }
 
@@ -52,9 +51,7 @@ process Server as s[1..Servers] {
   on Request when msg.tag = Mac(key1, self, msg.stamp) ∧ abs(msg.stamp.time - now) ≤ Skew {
     require msg.stamp.time ≥ earliest ∧ msg.stamp ∉ cache
     cache := { stamp for stamp in cache where stamp.time + Skew ≥ now } ∪ {msg.stamp}
-    executed[msg.stamp.nonce] += 1
-    isMisplaced := isMisplaced ∨ ∀ time ∈ 0..MaxTime: made[msg.stamp.nonce] ≠ Some({ server: self, time: time })
-    isLate := isLate ∨ (made[msg.stamp.nonce] ≠ None ∧ now > made[msg.stamp.nonce].value.time + 2 * Skew)
+    append { server: self, time: now } to executed[msg.stamp.nonce]
   }
 
   /// A request that was accepted just before the restart may be stamped as late as `now + Skew`.
@@ -62,10 +59,10 @@ process Server as s[1..Servers] {
 }
 terminal when True
 
-invariant AtMostOnce: ∀ n ∈ Nonce: executed[n] ≤ 1
+invariant AtMostOnce: ∀ n ∈ Nonce: len(executed[n]) ≤ 1
 /// A server executes only requests that the client made for it, and only recent ones.
-invariant Authentic: ¬isMisplaced
-invariant Recent: ¬isLate
+invariant Authentic: ∀ n ∈ Nonce: ∀ e ∈ executed[n]: made[n] ≠ None ∧ e.server = made[n].value.server
+invariant Recent: ∀ n ∈ Nonce: ∀ e ∈ executed[n]: made[n] ≠ None → e.time ≤ made[n].value.time + 2 * Skew
 reachable ServesAfterRestart: ∃ s ∈ Server: s.earliest > 0 ∧ s.cache ≠ {}
 
 check default { } expect holds

@@ -181,6 +181,7 @@ invariant CalledIsAuthentic: ∀ s ∈ opened: opened[s] ≤ answered[s]
 invariant CallerIsAuthentic: ∀ s ∈ used: used[s] ≤ opened[s]
 /// If only connections break, no timeout is needed: the nodes keep working until every message has its receipt.
 invariant NoStall: Timeouts ∨ isBusy ∨ isSettled
+reachable Authenticated: used ≠ {}
 reachable Delivered: ∃ p, q ∈ Node: q.inbox[p] ≠ []
 reachable Confirmed: ∃ p, q ∈ Node: p.confirmed[q] > 0
 
