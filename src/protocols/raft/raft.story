@@ -4,9 +4,9 @@
 $ check lockstep raft --set MaxElections=1
 | ✓ raft conforms to Raft (small) for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
-|   restart ≤ 1, loss, network ≤ 1 (within bounds: 378 steps cut)
-|   298 product states · 368 steps of the code · 0.0 s
-|   steps cut: 232 by MaxElections = 1, 84 by InFlight = 1, 62 by MaxLog = 1
+|   restart ≤ 1, loss, network ≤ 1 (within bounds: 484 steps cut)
+|   356 product states · 438 steps of the code · 0.0 s
+|   steps cut: 290 by MaxElections = 1, 108 by InFlight = 1, 86 by MaxLog = 1
 |   never reached by the code: SecondLeader
 exit 0
 
@@ -106,7 +106,7 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 | ✗ raft does not conform to NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342
 |   steps cut)
-|   380 product states · 393 steps of the code · 0.0 s
+|   383 product states · 393 steps of the code · 0.0 s
 exit 12
 
 # A model with a common bug: a server forgets its vote when it crashes, so it can vote twice in a term. The code

@@ -51,6 +51,7 @@ export const raft: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "server.ts serverOf: drop field 3": { kind: "missed", why: "only the shell of a cluster calls `status`" },
     "commitment.ts commitment.apply: drop early return 2": {
       kind: "missed",
       why: "entries without a command exist only with membership changes",
