@@ -339,4 +339,6 @@ check rivals { Requests = 2, Wipes = 0, Parts = 1 } checks Durable, ExactState e
 check returns { Requests = 2, Wipes = 0, Copies = 1, Parts = 1, Interval = 1 } checks ExactState expect holds
 /// A new primary admits a disk before it has learnt what its predecessor committed.
 check readmits { Epochs = 3, Parts = 1, Interval = 1 } checks Durable expect holds
-check deep { Requests = 2, Parts = 1 } checks Durable, Survives, ExactState, BoundedReplay expect holds
+check deep { Requests = 2, Parts = 1, restart.total = 1 }
+  checks Durable, Survives, ExactState, BoundedReplay
+  expect holds

@@ -7,13 +7,13 @@ export const recovery: Subject = {
   named: {
     small: 306,
     "lost-standby": 994,
-    "lost-primary": { pairs: 1071, isSlow: true },
-    restarts: { pairs: 1898, isSlow: true },
+    "lost-primary": { pairs: 1046, isSlow: true },
+    restarts: { pairs: 1908, isSlow: true },
     "second-checkpoint": 348,
-    "old-primary": { pairs: 1261, isSlow: true },
-    joining: { pairs: 1827, isSlow: true },
+    "old-primary": { pairs: 1564, isSlow: true },
+    joining: { pairs: 1704, isSlow: true },
     "source-dies": 212,
-    "three-replicas": { pairs: 1801, isSlow: true },
+    "three-replicas": { pairs: 2021, isSlow: true },
   },
   // The second has restarts around a checkpoint.
   searches: ["small", [{ Epochs: 1, "restart.total": 1 }, 147]],
