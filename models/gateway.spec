@@ -72,7 +72,9 @@ process Gateway as gateway {
   ghost openedAt: Map<Backend, Id> = { b: 0 for b in Backend }
   ghost firstAttempts: Id = 0
   ghost retries: Id = 0
-  ghost isHonest: Bool = True
+  ghost hasReinstated: Bool = False
+  /// The origin of the last answer that was not marked as a fallback.
+  ghost origin: NoAnswer | FromStore | Invented = NoAnswer
 
   define attemptsAt(b: Backend) = {
     r.current.value
@@ -129,7 +131,7 @@ process Gateway as gateway {
   }
   procedure answer(r: Request, isFallback: Bool) {
     remove r from requests
-    isHonest := isHonest ∧ (isFallback ∨ store.hasSeen(r.session, r.sequence))
+    if ¬isFallback { origin := if store.hasSeen(r.session, r.sequence) then FromStore else Invented }
   }
   on restart { firstAttempts := 0; retries := 0 }
 
@@ -161,7 +163,10 @@ process Gateway as gateway {
     send Check { instance: issued } to b
   }
   action drain(b in Backend) when Managed ∧ status[b] = Ready ∧ scale > desired { status[b] := Draining }
-  action reinstate(b in Backend) when status[b] = Draining ∧ scale < desired { status[b] := Ready }
+  action reinstate(b in Backend) when status[b] = Draining ∧ scale < desired {
+    status[b] := Ready
+    hasReinstated := True
+  }
   define isSurplus(b: Backend) = match status[b] {
     Draining: attemptsAt(b) = {},
     Starting: scale > desired,
@@ -207,7 +212,7 @@ step invariant OneEffectPerKey:
   ∧ store.effects > old(store.effects) → store.latest ≠ old(store.latest)
   ∧ ∀ s ∈ Session: old(store.latest)[s] ≠ None → store.hasSeen(s, old(store.latest)[s].value)
 /// An answer that is not marked as a fallback comes from the store.
-invariant FallbacksAreMarked: gateway.isHonest
+invariant FallbacksAreMarked: gateway.origin ≠ Invented
 invariant BoundedAttempts: ∀ r ∈ gateway.requests: r.attempts + (if r.current = None then 1 else 0) ≤ Attempts
 /// Retries add at most a fixed share to the load, so they cannot sustain an overload.
 invariant BoundedRetries: gateway.retries * RetryCost ≤ Budget + gateway.firstAttempts
@@ -234,10 +239,14 @@ property ScalesToZero:
 invariant Answerable: canReach(gateway.requests = {})
 
 reachable Served: store.effects > 0 ∧ ∃ b ∈ Backend: inFlight(Reply { isOk: True } from b)
+reachable Answered: gateway.origin = FromStore
 reachable Retried: gateway.retries > 0
 reachable Probed: ∃ b ∈ Backend: ∃ a ∈ gateway.attemptsAt(b): a.isProbe
 reachable Replaced: ∃ a, b ∈ Backend: gateway.status[a] = Ejected ∧ gateway.status[b] = Ready
-possible Reinstated: ◇ taken(Gateway.reinstate)
+reachable Stopping: ∃ b ∈ Backend: b.isRunning ∧ inFlight(Check { instance: 0 } to b)
+/// A request that was held for a cold start has got a fallback.
+reachable GivenUp: gateway.requests = {} ∧ gateway.issued > 0 ∧ gateway.firstAttempts = 0
+reachable Reinstated: gateway.hasReinstated
 
 check default { Sessions = 1, crash.total = 0 } expect holds
 check small { Backends = 1, MaxId = 2 }
@@ -248,7 +257,7 @@ check breaker { Managed = False, Backends = 1, InFlight = 2, Threshold = 2, MaxI
   checks OneEffectPerKey, FallbacksAreMarked, BoundedAttempts, BoundedRetries, OneProbe, ClosedByProbe, Probed
   expect holds
 /// Replies and retries that outlive a crash.
-check crashes { Managed = False, Backends = 1, InFlight = 2, MaxSequence = 2, MaxId = 2 }
+check crashes { Managed = False, Backends = 1, InFlight = 2, MaxSequence = 2, MaxId = 2, Budget = 3, RetryCost = 3 }
   checks OneEffectPerKey, FallbacksAreMarked, BoundedRetries
   expect holds
 /// A backend is stopped and started again while the answer to an old health check is in flight.

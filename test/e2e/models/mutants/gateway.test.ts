@@ -34,7 +34,7 @@ brokenRules("gateway", [
   ["a backend stops without draining", "Draining: attemptsAt(b) = {}", "Draining: True", "Drained", "default"],
   ["an answer from an earlier start counts", "msg.instance = instance[b] ∧ ", "", "Drained", "restarted"],
   ["a backend that is needed is drained", "Ready ∧ scale > desired", "Ready ∧ scale ≥ desired", "Settles", "default"],
-  ["an ejected backend never stops", "Ejected: desired = 0, ", "", "ScalesToZero", "default"],
+  ["an ejected backend never stops", "Ejected: desired = 0", "Ejected: False", "ScalesToZero", "default"],
 ]);
 
 brokenRules("as-written/node-selection", [
