@@ -72,8 +72,9 @@ class SeenMarks {
 const isRuledOut = ({ guard }: Action, seen: SeenMarks) => conjunctsOf(guard).some((part) => seen.rulesOut(part));
 
 function neverReceived(model: Model, seen: SeenMarks): readonly Diagnostic[] {
-  /** Whether the parameters disable all handlers of the message. */
+  /** Whether the parameters disable all handlers of the message, or the fault that sends it. */
   const isDisabledByParameters = (message: Model["messages"][number]) => {
+    if (message.isNotice && !model.faults.some(({ kind }) => kind === "disconnect")) return true;
     const handlers = model.actions.filter(({ receives }) => receives?.message === message);
     return handlers.length > 0 && handlers.every((handler) => isRuledOut(handler, seen));
   };

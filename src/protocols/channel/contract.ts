@@ -29,7 +29,7 @@ export const contract = {
 
   "a recorded frame is rejected, also if it is renumbered": (call: Call) => {
     const accepted = effectsOf(call).sent.find(
-      ({ type, sequence, rejected }) => type === "replayed" && sequence && !rejected,
+      ({ type, sequence, rejected }) => type === "replayed" && sequence && typeof rejected !== "string",
     );
     return accepted && `frame ${accepted.sequence} would be accepted`;
   },
