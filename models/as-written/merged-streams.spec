@@ -23,6 +23,7 @@ message Request { stream: 0..1, after: Position, upTo: Position } from Collector
 message Next { stream: 0..1, item: Item } from Node to Collector
 network fifo capacity Items + 2 each
 
+// Fix 1 of 4: ask for no more items than the buffer holds.
 define limit(taken: Position) = if Fixed then min(taken + BufferSize, Items) else Items
 
 process Collector as collector {
@@ -39,16 +40,19 @@ process Collector as collector {
     for node in Node { request(node) }  // create_node_stream, line 499
   }
   on Next from node { if msg.stream = streams[node] { received[node] := msg.item } }
-  // select_all, line 503: any stream that is ready. Fix: only one whose next item is the smallest.
-  action yield(node in Node)
-      when received[node] > yielded[node] ∧ (Fixed → ∀ other ∈ Node: yielded[other] ≥ yielded[node]) {
+  // Fix 2 of 4: the stream's next item must be the smallest.
+  define isNext(node: Node) = Fixed → ∀ other ∈ Node: yielded[other] ≥ yielded[node]
+  // select_all, line 503: any stream that is ready
+  action yield(node in Node) when received[node] > yielded[node] ∧ isNext(node) {
     yielded[node] += 1
+    // Fix 3 of 4: the buffer has room again.
     if Fixed { request(node) }
   }
-  // select_all, line 503, drops a stream that has ended. Fix: open a new one.
+  // select_all, line 503, drops a stream that has ended.
   on disconnect from node {
     if ¬isOpen { return }
     streams[node] := 1
+    // Fix 4 of 4: open a new stream at the last item received.
     if Fixed { request(node) }
   }
 

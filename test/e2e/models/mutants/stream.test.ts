@@ -61,8 +61,8 @@ brokenRules("stream", [
 brokenRules("as-written/merged-streams", [
   [
     "the collector does not ask for more items",
-    "yielded[node] += 1\n    if Fixed { request(node) }",
-    "yielded[node] += 1",
+    "room again.\n    if Fixed { request(node) }",
+    "room again.",
     "Complete",
     "twin",
   ],
