@@ -29,8 +29,9 @@ param Values = 1
 param MaxSequence = 3
 param MaxGeneration = 2
 param HeartbeatsInFlight = 1
-/// These five parameters turn parts of the system off, so that each check can explore the others in depth.
+/// These six parameters turn parts of the system off, so that each check can explore the others in depth.
 param MaxRequests = 0
+param Writes = True
 param Swaps = True
 param Leases = True
 param Watches = True
@@ -197,8 +198,10 @@ process Server {
 
   /// The search explores new requests, numbered by their position, and retries of those in the log.
   define isNewOrRetry(client: Client, sequence: Sequence, user: Author, operation: Operation) =
-    sequence = lastLogIndex + 1
-    ∨ ∃ entry ∈ log: entry.command = Execute({ client: client, sequence: sequence, user: user, operation: operation })
+    Writes
+    ∧ (sequence = lastLogIndex + 1
+       ∨ ∃ entry ∈ log:
+           entry.command = Execute({ client: client, sequence: sequence, user: user, operation: operation }))
 
   // ------------------------------------------------------------------------------------------------ state machine
 
@@ -386,8 +389,9 @@ invariant RenewingStay: ∀ s ∈ Server, a ∈ Agent:
 invariant NoSilentGap: ∀ w ∈ Watcher, a ∈ Agent: w.revision ≤ latest ∧ w.view[a] = memberAt(w.revision, a)
 step invariant WatchesAdvance: ∀ w ∈ Watcher: w.revision ≥ old(w.revision)
 
-fair weak Server.sweep, Server.commitEarlierTerms
-fair strong Watcher.subscribe for each server
+fair weak Server.sweep when Leases
+fair weak Server.commitEarlierTerms
+fair strong Watcher.subscribe when Watches for each server
 fair strong Server.notify for each watcher
 fair strong deliver Watch for each from, to
 fair strong deliver Changes for each from, to
@@ -404,11 +408,13 @@ property FailuresRaiseAlarms: ∀ w ∈ Watcher, a ∈ Agent: ◇ □ memberAt(l
 reachable Recorded: ∃ s ∈ Server: s.machine.revision > 0
 reachable Alarm: ∃ w ∈ Watcher: w.alarms ≠ {}
 reachable BehindCompaction: inFlight(Reset)
+reachable Renewed: ∃ s ∈ Server: s.heard ∩ s.live ≠ {}
 reachable Returned: endsWithUpdate ∧ memberAt(latest - 1, audit[latest].command.agent).failed
 reachable Left: ∃ a ∈ Agent: memberAt(latest, a).generation > 0 ∧ memberAt(latest, a).service = None
 reachable UserWrites: endsWithRequest ∧ isDone(latest) ∧ author ≠ None
 reachable Revoked:
   endsWithRequest ∧ audit[latest].outcome = Denied ∧ ∃ u ∈ User: isWriterAt(1, u) ∧ ¬isWriterAt(latest, u)
+reachable Swapped: endsWithRequest ∧ isDone(latest) ∧ operationAt(latest) is Cas
 reachable Read: ∃ s ∈ Server: s.lastApplied > s.machine.revision
 
 // Raft's own properties stay, in terms of this state machine.
@@ -422,10 +428,7 @@ remove satisfies Consensus because "RaftCompaction checks it, and it does not de
 remove refines ReplicatedLog because "RaftCompaction checks it, and it does not depend on the commands"
 remove proposed because "only Consensus reads it"
 
-remove EveryoneApplied because "RaftCompaction reaches it"
-remove TwoLeaders because "RaftCompaction reaches it"
 remove SnapshotAndLog because "RaftCompaction reaches it"
-remove StableLeaderBringsUpToDate because "RaftCompaction checks it"
 
 /// An agent registers, fails or leaves, and a watcher follows it through a compaction.
 check default { Snapshots = False }
@@ -436,11 +439,11 @@ check small { Snapshots = False, MaxGeneration = 1 }
   expect holds
 /// Late heartbeats, and changes of a member that wait in the log.
 check registrations { MaxLog = 3, MaxGeneration = 3, HeartbeatsInFlight = 2, Watches = False, Snapshots = False }
-  checks Audited, ChangesOnce, NewestRegistration, RenewingStay, Returned
+  checks Audited, ChangesOnce, NewestRegistration, RenewingStay, Renewed, Returned
   expect holds
 /// The leader changes twice while a lease runs.
 check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1, Watches = False, Snapshots = False }
-  checks OneSequence, ChangesOnce, RenewingStay, LeaderCompleteness, StateMachineSafety
+  checks OneSequence, ChangesOnce, RenewingStay, ElectionSafety, LeaderCompleteness, StateMachineSafety, TwoLeaders
   expect holds
 /// A new leader finishes what its predecessor began.
 check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False }
@@ -448,6 +451,8 @@ check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = Fals
   expect holds
 /// A follower's view arrives after the leader's newer one.
 check lagging { MaxLog = 3, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds
+/// A watcher behind a compaction still gets its alarm.
+check compacted { MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms expect holds
 /// A notification carries several events.
 check notified { Retain = 2, MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms, NoSilentGap expect holds
 /// A right is granted and revoked while requests are in the log, and requests are retried.
@@ -456,13 +461,17 @@ check rights { MaxLog = 3, MaxRequests = 3, Swaps = False, Leases = False, Watch
   expect holds
 /// Two clients write, delete and swap two values.
 check settings { Clients = 2, Values = 2, MaxRequests = 2, Leases = False, Watches = False, Snapshots = False }
-  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, Read
+  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, Swapped, Read, EveryoneApplied
   expect holds
 /// A server restarts from its snapshot, or gets the leader's.
 check snapshots { Servers = 3, MaxLog = 1, MaxGeneration = 1, Watches = False, restart.total = 1 }
   checks OneSequence, Audited, SnapshotIsCommitted, MachineFollowsTheLog, SnapshotInstalled
   expect holds
-/// Leases, watches and snapshots under two leaders.
-check deep { MaxElections = 2, MaxGeneration = 1 }
+/// A follower catches up from a snapshot and the entries after it.
+check catchUp { Servers = 3, MaxRequests = 2, Writes = False, Leases = False, Watches = False }
+  checks StableLeaderBringsUpToDate
+  expect holds
+/// Leases, watches and snapshots together, with heartbeats that overtake each other.
+check deep { HeartbeatsInFlight = 2 }
   checks OneSequence, Audited, ChangesOnce, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance
   expect holds

@@ -80,6 +80,15 @@ const serverContract: Contract = {
       ? `${me.name} has uncommitted entries but appends none of its own term`
       : undefined,
 
+  /** The model cannot tell a lost renewal from a renewal followed by a sweep. */
+  "a current heartbeat renews its lease, and a late one does not": ({ me, before, input, after }) => {
+    if (input?.type !== "Heartbeat" || !before.silent.includes(input.from)) return undefined;
+    const isCurrent = input.generation >= memberOf(before.store, input.from).generation;
+    return isCurrent === after.silent.includes(input.from)
+      ? `${me.name} ${isCurrent ? "does not renew" : "renews"} the lease of ${input.from}`
+      : undefined;
+  },
+
   "a sweep ends the lease of each silent member": ({ me, before, input, after }) => {
     if (input?.type !== "sweep" || after.role !== "Leader") return undefined;
     const live = me.nodes.Agent!.filter((agent: string) => isLive(memberOf(after.store, agent)));

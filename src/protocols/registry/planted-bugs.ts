@@ -3,7 +3,7 @@ export const plantedBugs = {
   "a heartbeat does not renew a lease": {
     rule: "leases",
     edits: [["leases.ts", "silent.filter((other) => other !== agent)", "silent.slice()"]],
-    shows: "s1.silent",
+    shows: "s1 does not renew the lease of a1",
   },
   "one sweep ends a lease": {
     rule: "leases",

@@ -23,8 +23,8 @@ brokenRules("registry", [
   ],
   [
     "a new leader waits for a client",
-    "Server.sweep, Server.commitEarlierTerms",
-    "Server.sweep",
+    "fair weak Server.commitEarlierTerms\n",
+    "",
     "DeadMembersFail",
     "expiry",
   ],
@@ -47,6 +47,7 @@ brokenRules("registry", [
     "if True {",
     "NoSilentGap",
   ],
+  ["a watcher ignores a full view", "if msg.revision > revision {", "if False {", "FailuresRaiseAlarms", "compacted"],
   ["a watcher applies events twice", "if msg.after = revision {", "if revision < MaxLog {", "NoSilentGap"],
   ["a watcher goes back to an older view", "if msg.revision > revision {", "if True {", "WatchesAdvance", "lagging"],
 ]);
