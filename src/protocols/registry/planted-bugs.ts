@@ -19,13 +19,13 @@ export const plantedBugs = {
   "a member is changed again before the first change is applied": {
     rule: "leases",
     edits: [["leases.ts", 'command?.type === "update" && command.agent === agent', 'command?.type === "read"']],
-    shows: "s1.log",
+    shows: "the code takes a step that the model does not allow",
     search: "registrations",
   },
   "a late heartbeat counts as a current one": {
     rule: "leases",
     edits: [["leases.ts", " || generation < known.generation", ""]],
-    shows: "s1",
+    shows: "s1 renews the lease of a1",
     search: "registrations",
   },
   "a deposed leader keeps its record of silent members": {
@@ -48,32 +48,32 @@ export const plantedBugs = {
   "a right is checked when the request arrives, and not when it is applied": {
     rule: "access control",
     edits: [
+      ["requests.ts", "submitted + 1 }", 'submitted + 1, mayWrite: turn.state.store.values.has("writer/u1") }'],
       [
         "requests.ts",
-        "propose(turn, { command, from })",
-        'propose(turn, { command: { ...command, mayWrite: turn.state.store.values.has("writer/" + command.user) }, from })',
+        "applyChange(store, ",
+        'applyChange(turn.state.mayWrite && command.type === "put" ? { ...store, values: store.values.set("writer/u1", true) } : store, ',
       ],
-      ["machine.ts", "&& machine.values.has(", "&& request.mayWrite && Boolean("],
     ],
-    shows: "s1.machine",
+    shows: "the code takes a step that the model does not allow",
     search: "rights",
   },
   "a writer may change rights": {
     rule: "access control",
     edits: [["machine.ts", 'request.type !== "permit" && ', ""]],
-    shows: "s1.machine",
+    shows: "the code takes a step that the model does not allow",
     search: "rights",
   },
   "a retried request is executed again": {
     rule: "audit",
     edits: [["machine.ts", "sequence <= (sessions", "sequence < (sessions"]],
-    shows: "s1.machine",
+    shows: "the code takes a step that the model does not allow",
     search: "settings",
   },
   "a swap ignores the expected value": {
     rule: "configuration",
     edits: [["machine.ts", '? "Conflict" : "Done"', '? "Done" : "Done"']],
-    shows: "s1.events",
+    shows: "the code takes a step that the model does not allow",
     search: "settings",
   },
   "a watcher behind a compaction gets only the remaining events": {

@@ -82,9 +82,9 @@ function limits(scripts: readonly string[], ...roles: readonly Constraint[]): Pr
 export const searches: Protocol["searches"] = {
   /** An agent registers and fails. */
   small: { within: limits(["join fail"], anything, onlyStores) },
-  /** An agent returns after a failure or leaves, while its earlier heartbeats are on the way. */
+  /** An agent returns after a failure, changes its service or leaves, while its earlier heartbeats are on the way. */
   registrations: {
-    set: { MaxLog: 3, MaxGeneration: 2, HeartbeatsInFlight: 2 },
+    set: { MaxLog: 3, MaxGeneration: 2, Services: 2, HeartbeatsInFlight: 2 },
     within: limits(["join fail join", "join leave"], anything, allOf(onlyStores, hasLog("1", "1 1"))),
   },
   /** One agent registers while the registration of another is in the log. */

@@ -21,13 +21,7 @@ brokenRules("registry", [
     "NewestRegistration",
     "registrations",
   ],
-  [
-    "a new leader waits for a client",
-    "fair weak Server.commitEarlierTerms\n",
-    "",
-    "DeadMembersFail",
-    "expiry",
-  ],
+  ["a new leader waits for a client", "fair weak Server.commitEarlierTerms\n", "", "DeadMembersFail", "expiry"],
   [
     "a retry is executed again",
     "s.sequence ≥ request.sequence",

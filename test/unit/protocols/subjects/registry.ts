@@ -6,7 +6,7 @@ export const registry: Subject = {
   code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
   named: {
     small: 96,
-    registrations: { pairs: 690, isSlow: true },
+    registrations: { pairs: 2667, isSlow: true },
     "two-agents": { pairs: 460, isSlow: true },
     "new-leader": 464,
     settings: 136,
