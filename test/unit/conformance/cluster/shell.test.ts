@@ -127,7 +127,7 @@ describe.runIf(isFull)("with several nodes", () => {
       "s3 up (cut from s1)",
       ...["s1 up role=follower leader=s2", "s2 up role=leader leader=s2", "s3 down"],
     ]);
-    expect(answers.slice(-3, -1)).toEqual(["written", "-"]);
+    expect(answers.filter((line) => /^(written|-)$/.test(line))).toEqual(["written", "written", "written", "-"]);
     expect(verdictIn("cut", "models/raft.spec")).toBe("accepted");
     expect((await runProgram(["history", "cut/clients.jsonl", "--object", "kv"], { cwd })).exit).toBe(0);
   });
