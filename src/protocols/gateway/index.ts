@@ -23,7 +23,10 @@ const inputs = ({ parameters: { Sessions, MaxSequence } }: NodeContext) =>
 
 /** A whole window has passed without load, and the gateway and the backends agree on which of them run. */
 function missing(states: ReadonlyMap<string, unknown>): string | undefined {
+  if (!states.has("gateway")) return "the gateway is down";
   const { requests, upstreams, peak } = states.get("gateway") as State;
+  const down = upstreams.find(({ name }) => !states.has(name));
+  if (down) return `${down.name} is down`;
   if (requests.length > 0 || peak > 0) return "the gateway has not become idle";
   const wrong = upstreams.find(
     ({ name, status }) => status !== ((states.get(name) as { isRunning: boolean }).isRunning ? "Ready" : "Stopped"),
