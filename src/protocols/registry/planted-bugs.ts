@@ -25,7 +25,7 @@ export const plantedBugs = {
   "a late heartbeat counts as a current one": {
     rule: "leases",
     edits: [["leases.ts", " || generation < known.generation", ""]],
-    shows: "s1 renews the lease of a1",
+    shows: "the code takes a step that the model does not allow",
     search: "registrations",
   },
   "a deposed leader keeps its record of silent members": {

@@ -1,7 +1,17 @@
 /** The inputs and the named searches of lock-step. Each search adjusts `small`: two servers, one agent and one watcher. */
 import type { NodeContext, Protocol } from "lockstep";
 import { discarded, lastIndexOf } from "../raft/log.ts";
-import { allOf, anything, type Constraint, hasLog, inTurn, neverVotes, onlyStores } from "../raft/scenarios.ts";
+import {
+  allOf,
+  anything,
+  appliesNothing,
+  type Constraint,
+  hasLog,
+  inTurn,
+  isFollower,
+  neverVotes,
+  onlyStores,
+} from "../raft/scenarios.ts";
 import type { Entry } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({
@@ -79,13 +89,16 @@ function limits(scripts: readonly string[], ...roles: readonly Constraint[]): Pr
   };
 }
 
+/** A follower that learns of commits, so that the leader can commit again, but applies nothing. */
+const lags = allOf(isFollower, appliesNothing);
+
 export const searches: Protocol["searches"] = {
   /** An agent registers and fails. */
-  small: { within: limits(["join fail"], anything, onlyStores) },
+  small: { within: limits(["join fail"], anything, lags) },
   /** An agent returns after a failure, changes its service or leaves, while its earlier heartbeats are on the way. */
   registrations: {
     set: { MaxLog: 3, MaxGeneration: 2, Services: 2, HeartbeatsInFlight: 2 },
-    within: limits(["join fail join", "join leave"], anything, allOf(onlyStores, hasLog("1", "1 1"))),
+    within: limits(["join fail join", "join leave"], anything, allOf(lags, hasLog("1", "1 1"))),
   },
   /** One agent registers while the registration of another is in the log. */
   "two-agents": {
@@ -98,7 +111,7 @@ export const searches: Protocol["searches"] = {
     within: limits(
       ["join noop fail"],
       (s1) => inTurn(s1) && s1.commitIndex <= 1 && s1.log.length <= 2,
-      (s2) => inTurn(s2) && (s2.role === "Leader" || s2.commitIndex === 0),
+      (s2) => inTurn(s2) && (s2.role === "Leader" || s2.lastApplied === 0),
     ),
   },
   /** A conflict, a retry, and every kind of read. */
@@ -109,10 +122,10 @@ export const searches: Protocol["searches"] = {
   /** A right is revoked while its user's request waits in the log. */
   rights: {
     set: { Leases: false, MaxRequests: 3, MaxLog: 3 },
-    within: limits(["grant revoke put", "grant revoke grant"], anything, allOf(onlyStores, hasLog("1", "1 1 1"))),
+    within: limits(["grant revoke put", "grant revoke grant"], anything, allOf(lags, hasLog("1", "1 1 1"))),
   },
   /** A watcher falls behind a compaction, and gets a notification twice. */
-  watches: { set: { Watches: true, "duplication.total": 1 }, within: limits(["join fail"], anything, onlyStores) },
+  watches: { set: { Watches: true, "duplication.total": 1 }, within: limits(["join fail"], anything, lags) },
   /** A server, the agent or the watcher restarts. The watcher has a client. */
   restart: {
     set: { MaxLog: 1, MaxRequests: 1, Watches: true, "restart.total": 1 },

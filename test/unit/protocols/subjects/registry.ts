@@ -5,13 +5,13 @@ import type { Subject } from "../subject.ts";
 export const registry: Subject = {
   code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
   named: {
-    small: 96,
-    registrations: { pairs: 2667, isSlow: true },
+    small: 213,
+    registrations: { pairs: 7971, isSlow: true },
     "two-agents": { pairs: 460, isSlow: true },
-    "new-leader": 464,
+    "new-leader": 662,
     settings: 136,
-    rights: 169,
-    watches: 6628,
+    rights: 319,
+    watches: 21_572,
     restart: { pairs: 23832, isSlow: true },
     snapshots: 620,
   },
