@@ -94,6 +94,8 @@ process Replica as r[1..Replicas] ordered {
   /// The requests whose effects are in the checkpoint, and in memory.
   ghost image: List = []
   ghost store: Seq<Request, 2 * Requests> = []
+  /// Whether the last replay found records that the checkpoint already covered.
+  ghost hasSkipped: Bool = False
 
   define epoch = config.epoch
   define end = truncated + len(log)
@@ -126,7 +128,10 @@ process Replica as r[1..Replicas] ordered {
   }
 
   /// Replay skips the records that are both in the checkpoint and in the log. It writes nothing, so a crash just repeats it.
-  on restart { store := image + records(checkpointed, committed) }
+  on restart {
+    store := image + records(checkpointed, committed)
+    hasSkipped := truncated < checkpointed
+  }
 
   // --------------------------------------------------------------------------------------------------- checkpoints
 
@@ -320,14 +325,19 @@ reachable Acknowledges: len(acknowledged) = Requests
 reachable FailedOver: r2.isPrimary ∧ r2.committed > 0
 reachable InTransfer: ∃ r ∈ Replica: r.staged ≠ []
 reachable Readmitted: wipes > 0 ∧ intact = Replica ∧ manager.config.epoch > 1 ∧ acknowledged ≠ []
+reachable SkipsOnReplay: ∃ r ∈ Replica: r.hasSkipped
+/// A replica that is not a member keeps asking for records after its first copy.
+reachable Polls: sent(Fetch { epoch: 1, after: 1 }) ∧ ¬sent(Chunk)
 terminal when True
 
 /// Any disk is lost, and a standby takes over or the new disk is admitted.
-check default { } expect holds
+check default { }
+  checks Durable, Survives, ExactState, Verified, Fenced, NoRollback, BoundedReplay, CatchesUp, Refills, Acknowledges, FailedOver, InTransfer, Readmitted, Polls
+  expect holds
 /// A failover without a lost disk, for a quick search.
 check small { Wipes = 0 } checks Durable, Survives, ExactState, CatchesUp, Acknowledges, FailedOver expect holds
 /// A process restarts between a checkpoint and its truncation, or during a transfer.
-check restarts { Epochs = 1, restart.total = 1 } checks Durable, ExactState expect holds
+check restarts { Epochs = 1, restart.total = 1 } checks Durable, ExactState, SkipsOnReplay expect holds
 /// The primary starts alone and admits a standby. Both then compete to remove the other.
 check spare { Founders = 1, Copies = 1, Wipes = 0, Epochs = 3 } checks Durable, Survives, Verified, Fenced expect holds
 check three { Replicas = 3, Wipes = 0, Epochs = 1 } checks Durable, ExactState expect holds
