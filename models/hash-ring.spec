@@ -18,7 +18,7 @@ type Arrangement = Map<Position, Node>
 
 /// The node at each point, clockwise from the shard.
 state ring: Arrangement in { r for r in Arrangement where ∀ n ∈ Node: count(p in Position where r[p] = n) = Points }
-state members: Set<Node> = Node
+state members: Set<Node> = Node ∖ {Node[Nodes]}
 
 define clockwise = [ring[p] for p in Position where ring[p] ∈ members]
 /// Further points of the same node are skipped, so that the replicas are on different machines.
@@ -39,6 +39,7 @@ step invariant Monotone:
   ∧ old(members) ⊆ members → toSet(group) ∖ toSet(old(group)) ⊆ members ∖ old(members)
   ∧ members ⊆ old(members) → toSet(old(group)) ∖ toSet(group) ⊆ old(members) ∖ members
 
+reachable Complete: members = Node
 reachable Alone: len(group) = 1
 
 check default { } expect holds

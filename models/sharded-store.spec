@@ -96,7 +96,11 @@ process Controller as controller {
     for shard in Shard where moves[shard] ≠ None ∧ msg.filled[shard] = latest(shard) {
       let pending = moves[shard].value
       if node ∈ pending.group { insert node into filled[shard] }
-      if filled[shard] = toSet(pending.group) { placements[shard] := pending; moves[shard] := None; filled[shard] := {} }
+      if filled[shard] = toSet(pending.group) {
+        placements[shard] := pending
+        moves[shard] := None
+        filled[shard] := {}
+      }
     }
   }
 
@@ -119,7 +123,8 @@ process Node as n[1..Nodes] {
       let caller = callerOf(client, sequence)
       if shard = 1 ∧ idle(ops, caller) { invoke ops.execute({ client: client, sequence: sequence }) by caller }
       apply(shard, client, sequence)
-      send Replicate { shard, epoch: roles[shard].epoch, version: data[shard].version, client, sequence } to others(shard)
+      let version = data[shard].version
+      send Replicate { shard, epoch: roles[shard].epoch, version, client, sequence } to others(shard)
     }
     answer(shard, (choose session in data[shard].sessions where session.client = client).version)
   }
@@ -216,8 +221,10 @@ fair weak Controller.announce, deliver Configure, deliver HandOver, deliver Repo
 property Settles: ◇ □ ∀ s ∈ Shard: isSettled(s)
 
 reachable Executed: ∃ s ∈ Shard, n ∈ Node: isSettled(s) ∧ n.data[s].version > 0
-reachable Acknowledged: ∃ s ∈ Shard, n, backup ∈ Node: n.acked[s][backup] > 0
-reachable Moved: ∃ s ∈ Shard, n ∈ Node: n.roles[s].phase = Frozen ∧ n.data[s].version > 0 ∧ n ∉ controller.placements[s].group
+reachable Answered: ∃ s ∈ Shard: revealed[s] > 0
+reachable Acknowledged: ∃ s ∈ Shard, n, backup ∈ Node: n.roles[s].epoch = 1 ∧ n.acked[s][backup] > 0
+reachable Moved: ∃ s ∈ Shard, n ∈ Node:
+  n.roles[s].phase = Frozen ∧ n.data[s].version > 0 ∧ n ∉ controller.placements[s].group
 terminal when True
 
 /// A shard moves to any other group of three nodes, at any point of a command.

@@ -64,7 +64,7 @@ export const plantedBugs = {
   "a checkpoint omits the unacknowledged commands": {
     rule: "a restarted primary resends its pending commands",
     edits: [["replica.ts", "snapshotOf(store), pending }", "snapshotOf(store), pending: [] }"]],
-    shows: "n2 is missing a command",
+    shows: "n1 is waiting for an acknowledgement",
     search: "replication",
   },
   "a command is not logged": {

@@ -22,7 +22,7 @@ export const shardedStore: Subject = {
   bounds: { 1: { Epochs: 16, Clients: 8, Sequences: 32 } },
   cluster: {
     options: ["--set", "Nodes=4", "--set", "Shards=4"],
-    script: "put kept yes; load 20 2 &; join n4; kill n2; start n2; leave n1; wait; get kept",
+    script: "put kept yes; load 40 2 &; kill n2; join n4; start n2; leave n1; wait; get kept",
     bounds: { Epochs: 32, Clients: 8, Sequences: 32 },
     answers: /^n1 has left[\s\S]*^yes$/m,
   },
