@@ -351,6 +351,17 @@ property Ends: ◇ □ (master.live = {} ∧ ∀ w ∈ Worker: w.outputs = {})
 
 reachable Succeeds: ∃ j ∈ master.jobs: j.status = Succeeded
 reachable BacksUp: Timeouts = 0 ∨ Workers = 1 ∨ ∃ p, q ∈ master.placements: p ≠ q ∧ p.work = q.work
+reachable Shuffles:
+  Workers = 1
+  ∨ ¬MapReduceJobs
+  ∨ ∃ w ∈ Worker: ∃ e ∈ w.executions: e.work.stage = 2 ∧ e.missing = {} ∧ sourceOf(e.work, 1) ∉ w.outputs
+reachable Suspects: Timeouts = 0 ∨ master.suspected ≠ {}
+reachable Frees: Timeouts = 0 ∨ master.jobs ≠ [] ∧ master.live = {} ∧ ∀ w ∈ Worker: w.held = {}
+/// The master learns of lost output from a worker that it never suspected.
+reachable LearnsOfLoss:
+  Workers > 1
+  ∨ ¬MapReduceJobs
+  ∨ ∃ w ∈ Worker: ∃ e ∈ w.executions: e.missing ≠ {} ∧ master.locations = {} ∧ master.suspected = {} ∧ master.live ≠ {}
 reachable Interleaves: Submissions = 1 ∨ 1 ∈ master.overtaken
 reachable GivesUp: Errors < Attempts ∨ ∃ j ∈ master.jobs: j.status = Aborted
 
@@ -362,6 +373,8 @@ check default { Tasks = 1, GraphJobs = True, Timeouts = 1, Errors = 1, Attempts 
 check small { crash.total = 0 } expect holds
 /// Map output dies with its worker.
 check lostOutput { crash.restart = False } checks ExactInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds
+/// The only worker restarts, perhaps before the master notices.
+check workerRestart { Workers = 1, Tasks = 1 } checks Dependencies, LearnsOfLoss expect holds
 /// A worker that was given up for dead, or that has a backup, finishes after all.
 check slowWorker { Tasks = 1, Timeouts = 1, crash.total = 0 } expect holds
 check masterCrash { BatchJobs = True, MapReduceJobs = False, MasterCrashes = True, WorkersCrash = False }

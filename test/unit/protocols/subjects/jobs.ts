@@ -1,6 +1,6 @@
 /** Test settings for jobs. `jobs-programs.test.ts` tests the programs, and runs them on files. */
 import { plantedBugs } from "../../../../src/protocols/jobs/planted-bugs.ts";
-import type { Subject } from "../subject.ts";
+import { equivalent, type Subject } from "../subject.ts";
 
 export const jobs: Subject = {
   code: ["job.ts", "master.ts", "master-state.ts", "requests.ts", "scheduler.ts", "worker.ts"],
@@ -17,7 +17,8 @@ export const jobs: Subject = {
     supersteps: { pairs: 954, isSlow: true },
     checkpoints: { pairs: 762, isSlow: true },
   },
-  searches: ["small", "retries", "timers", "worker-restart"],
+  // The second has an attempt that fails after its task was committed.
+  searches: ["small", [{ BatchJobs: true, MapReduceJobs: false, Workers: 1, Errors: 1, "duplication.total": 1 }, 191]],
   seeds: 100,
   traced: [1],
   cluster: {
@@ -26,4 +27,13 @@ export const jobs: Subject = {
     answers: /^job 2 \(.*\) (succeeded|failed)[\s\S]*^✓ final output: has each accepted job once$/m,
   },
   bugs: plantedBugs,
+  explained: {
+    "scheduler.ts schedule: drop statement 3": equivalent(
+      "it only names the model's action, which is inferred otherwise",
+    ),
+    "requests.ts requests.describe: drop change of a collection 1": {
+      kind: "missed",
+      why: "no check reads the number of finished tasks in a job's summary",
+    },
+  },
 };
