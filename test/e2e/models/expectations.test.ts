@@ -28,7 +28,7 @@ const slow = ["two-phase-commit seven", "paxos again", "multi-paxos again", "mul
 const configuration = (path: string, name: string) => `${path.replace(/^models\/|\.spec$/g, "")} ${name}`;
 const isSlow = (path: string, name: string) => name === "deep" || slow.includes(configuration(path, name));
 /** Configurations that take over a minute, and are only run manually: `npx check models/raft.spec --config deep`. */
-const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep"];
+const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep", "recovery deep"];
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
