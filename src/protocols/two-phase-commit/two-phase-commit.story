@@ -234,11 +234,12 @@ $ check lockstep two-phase
 ! error[usage] cannot find the protocol `two-phase`
 !   hint     name the folder of a protocol, or a bundled protocol:
 !            byzantine-generals, chain-replication, channel, conflict-resolution,
-!            failure-detector, gateway, key-value-store, lease-lock, multi-paxos,
-!            multi-primary, optimistic-transactions, paxos, pbft, pn-counter,
-!            primary-backup, quorum-replication, raft, raft-compaction,
-!            raft-membership, recovery, registry, saga, sharded-store, stream,
-!            three-phase-commit, two-phase-commit, vector-clocks, zab
+!            failure-detector, gateway, jobs, key-value-store, lease-lock,
+!            multi-paxos, multi-primary, optimistic-transactions, paxos, pbft,
+!            pn-counter, primary-backup, quorum-replication, raft,
+!            raft-compaction, raft-membership, recovery, registry, saga,
+!            sharded-store, stream, three-phase-commit, two-phase-commit,
+!            vector-clocks, zab
 exit 151
 $ check lockstep two-phase-commit --model nowhere.spec
 ! error[usage] `nowhere.spec` has no model
