@@ -53,7 +53,7 @@ brokenRules("stream", [
     "on Snapshot {",
     "ExactlyOnce",
   ],
-  ["the operator goes on after a reset", "    attempt := 0\n", "", "ExactlyOnce", "reset"],
+  ["the operator ignores a reset", "    attempt := 0\n    send Failed to coordinator", "", "deadlocks", "reset"],
   ["the coordinator ignores a reset", "on disconnect { recover() }", "on disconnect { }", "deadlocks", "reset"],
   ["a source ignores its credit", "maySend ∧ hasCredit", "maySend", "BoundedBuffer"],
 ]);
