@@ -285,6 +285,9 @@ invariant WindowOnce: ∀ window ∈ toSet(publishedWindows): publishedWindows[w
 invariant WaitsForSources: ∀ s ∈ Source ∖ excused: operator.job.watermark ≤ operator.job.marks[s]
 /// A source never runs more than one buffer ahead of the operator.
 invariant BoundedBuffer: ∀ s ∈ Source: ¬inFlight(Record { attempt: s.attempt, offset: s.offset - Buffer } from s)
+/// The coordinator waits for every snapshot of the current attempt, also after it has restarted.
+invariant AwaitsSnapshot: inFlight(Snapshot { attempt: coordinator.attempt }) → coordinator.isPending
+step invariant MergeTakesEffect: merges > old(merges) → coordinator.sources ≠ old(coordinator.sources)
 property Ends: (∀ s ∈ Source: s.isClosed) ⇝ isFinished
 reachable PublishesAll: operator.published = Sources * Events ∧ len(publishedWindows) > 0
 reachable Checkpoints: ∃ s ∈ Source: saved.offsets[s] > 0
@@ -303,6 +306,6 @@ check idle { Restarts = 0, DetectsIdle = True }
   checks ExactlyOnce, WindowOnce, WaitsForSources, PassesIdleSource, deadlock
   expect holds
 check merged { Restarts = 0, Windows = 1, Merges = 1 }
-  checks ExactlyOnce, WindowOnce, WaitsForSources, LeavesOutSource, deadlock
+  checks ExactlyOnce, WindowOnce, WaitsForSources, MergeTakesEffect, LeavesOutSource, deadlock
   expect holds
 check deep { } expect holds
