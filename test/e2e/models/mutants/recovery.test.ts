@@ -64,9 +64,9 @@ without("recovery", [
     "if proposal ≠ None ∨ position",
     "if position",
     "Durable",
-    "default",
+    "spare",
   ],
-  ["a disk is admitted before it is filled", " ∧ msg.position ≥ committed", "", "Durable", "default"],
+  ["a disk is admitted before it is filled", " ∧ msg.position ≥ committed", "", "Durable", "spare"],
   [
     "a deposed primary is not fenced",
     "on Records when msg.epoch = epoch ∧ ",
@@ -153,7 +153,7 @@ without("recovery", [
     "a transferred checkpoint is never installed",
     "{ restore(msg.position) }",
     "{ staged := [] }",
-    "Refills",
+    "CatchesUp",
     "default",
   ],
 ]);
