@@ -181,14 +181,26 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
     settings.push(`crash.total = ${count("crash")}`, `crash.atOnce = ${Math.max(1, nodes.size)}`);
   if (declared.has("duplication") && count("duplication") > 0)
     settings.push(`duplication.total = ${count("duplication")}`);
-  if (declared.has("restart") && isAlwaysLogged("restart", survey))
-    settings.push(`restart.total = ${declared.has("crash") && count("crash") > 0 ? 0 : count("restart")}`);
+  if (declared.has("restart") && isAlwaysLogged("restart", survey)) {
+    // Crashes explain every logged restart, unless some process types cannot crash.
+    const areCrashes = declared.has("crash") && count("crash") > 0 && !hasCrashScope(unit, given);
+    settings.push(`restart.total = ${areCrashes ? 0 : count("restart")}`);
+  }
   if (declared.has("loss") && isAlwaysLogged("loss", survey))
     settings.push(`loss.total = ${inOrder(unit.declarations) ? count("loss") : 0}`);
   if (declared.has("duplication") && count("duplication") === 0 && isAlwaysLogged("duplication", survey))
     settings.push("duplication.total = 0");
   return parsed(settings);
 }
+
+const hasCrashScope = (unit: Unit, given: readonly Setting[]): boolean =>
+  given.some((setting) => settingName(setting) === "crash.of") ||
+  unit.declarations.some(
+    (node) =>
+      node.kind === "fault" &&
+      node.fault.text === "crash" &&
+      node.settings?.some((setting) => settingName(setting) === "of"),
+  );
 
 const inOrder = (declarations: readonly Declaration[]): boolean =>
   declarations.some((node) => node.kind === "network" && node.discipline === "fifo");

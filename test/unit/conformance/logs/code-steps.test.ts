@@ -100,6 +100,17 @@ describe("implementation steps", () => {
     expect(verdict([votes("v1"), crashed, { fault: "restart", node: "chair" }], steadfast)).toBe("rejected");
   });
 
+  it("may follow a restart of one process type, if crashes are declared for another", () => {
+    const faults = "fault crash { of: Voter, total: 1 }\nfault restart { of: Chair, total: 1 }";
+    const text = unordered.replace(/fault crash.*/, faults).replace("durable yes", "volatile yes");
+    const restarts = (yes: readonly string[]) => [
+      { fault: "crash", node: "chair" },
+      { fault: "restart", node: "chair", set: { yes, closed: false } },
+    ];
+    expect(verdict([votes("v1"), one, ...restarts([])], text)).toBe("accepted");
+    expect(verdict([votes("v1"), one, ...restarts(["v1"])], text)).toBe("rejected");
+  });
+
   it("may not receive a message that is addressed to another node or was never sent", () => {
     const ignores = (msg: object) => ({ node: "chair", msg: { received: { ...yes("v1"), ...msg } } });
     for (const text of [unordered, kept])
