@@ -73,7 +73,7 @@ export const plantedBugs = {
     rule: "verification before serving",
     edits: [["replication.ts", "position >= committed && !proposal", "!proposal"]],
     shows: "r1.proposal",
-    search: "lost-standby",
+    search: "joining",
   },
   "the primary commits while an admission is pending": {
     rule: "every member has every committed record",

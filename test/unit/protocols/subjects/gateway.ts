@@ -1,6 +1,6 @@
 /** Test settings for the gateway. */
 import { plantedBugs } from "../../../../src/protocols/gateway/planted-bugs.ts";
-import type { Subject } from "../subject.ts";
+import { equivalent, type Subject } from "../subject.ts";
 
 export const gateway: Subject = {
   code: ["gateway.ts", "balancer.ts", "breaker.ts", "health.ts", "scaler.ts", "state.ts", "backend.ts", "store.ts"],
@@ -24,4 +24,7 @@ export const gateway: Subject = {
     answers: /^7$/m,
   },
   bugs: plantedBugs,
+  explained: {
+    "gateway.ts gateway.request: drop field 7": equivalent("`failedAt` is only compared with the names of backends"),
+  },
 };

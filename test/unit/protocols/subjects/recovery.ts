@@ -21,10 +21,8 @@ export const recovery: Subject = {
   runs: [{ Interval: 3, Wipes: 1 }],
   traced: [1],
   cluster: {
-    // The script triggers r2's suspicion explicitly, so that it does not depend on timers on a busy machine.
-    options: ["--nodes", "2", "--wait", "silence=600000"],
-    script:
-      "put x 1; checkpoint; put x 2; kill r1; wipe r1; start r1; suspect peer=r1 r2; get x; kill r2; start r2; get x",
+    options: ["--nodes", "2"],
+    script: "put x 1; checkpoint; put x 2; kill r1; wipe r1; start r1; get x; kill r2; start r2; get x",
     answers: /^2$[\s\S]*^2$/m,
   },
   bugs: plantedBugs,
