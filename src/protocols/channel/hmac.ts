@@ -2,9 +2,14 @@
 
 const blockSize = 64;
 
-const primes: number[] = [];
-for (let candidate = 2; primes.length < 64; candidate++)
-  if (primes.every((prime) => candidate % prime !== 0)) primes.push(candidate);
+function firstPrimes(count: number): readonly number[] {
+  const found: number[] = [];
+  for (let candidate = 2; found.length < count; candidate++)
+    if (found.every((prime) => candidate % prime !== 0)) found.push(candidate);
+  return found;
+}
+
+const primes = firstPrimes(64);
 
 /** The first 32 bits of a number's fractional part. */
 const fractionOf = (root: number): number => ((root % 1) * 2 ** 32) | 0;

@@ -33,6 +33,8 @@ const maxEnumerated = 8;
 export class Expansion<Start extends Path> {
   /** Whether a full network has affected a step. The order of independent sends may matter in that case. */
   isCongested = false;
+  /** The number of model steps computed so far. */
+  stepCount = 0;
   readonly #problem: MatchProblem<Start>;
   readonly #isTolerant: boolean;
   #slots: readonly (readonly [Variable, string | undefined])[] | undefined;
@@ -151,6 +153,7 @@ export class Expansion<Start extends Path> {
         attempts.push(take ? take(state, by, parameters) : machine.take(state, { action, self, parameters }));
     const mayBlockInternal = by.sends.length > 0 && (by.internal.size > 0 || action.receives !== undefined);
     for (const { steps, refusals, cut } of attempts) {
+      this.stepCount += steps.length;
       if (mayBlockInternal && cut > 0) this.isCongested = true;
       if (steps.some(({ sent }) => sent.some(({ dropped }) => dropped))) this.isCongested = true;
       if (mayBlockInternal && refusals.some(({ network }) => network)) this.isCongested = true;

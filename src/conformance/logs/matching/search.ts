@@ -75,6 +75,8 @@ function search<Start extends Path>(
 
 /** The number of paths to collect for each number of deviations, and the largest such number. */
 const [maxNearMisses, maxDeviations] = [300, 2];
+/** No further near miss is extended after this many model steps, since one action can have thousands of instances. */
+const maxNearMissSteps = 20_000;
 
 /**
  * Returns paths that come close to a step that has no match, to explain the difference. They may send messages with
@@ -94,6 +96,7 @@ export function findNearMisses<Start extends Path>(problem: MatchProblem<Start>)
       visited.add(key);
       count++;
       found.push(expansion.pathOf(match));
+      if (expansion.stepCount > maxNearMissSteps) continue;
       for (const next of expansion.successors(match, true))
         if (next.deviations <= maxDeviations && levels[next.deviations]!.length < 4 * maxNearMisses)
           levels[next.deviations]!.push(next);

@@ -34,8 +34,9 @@ function modelCell({ theories = [], models = [] }: Topic): string {
   return links.join(", ") || missing;
 }
 
-const implementationCell = ({ implementation }: Topic) =>
-  implementation ? link(implementation, `src/protocols/${implementation}/README.md`) : missing;
+/** The package contains this page but not `src`, so a protocol is named without a link. */
+const implementationCell = ({ implementation: name }: Topic) =>
+  name && existsSync(`src/protocols/${name}/index.ts`) ? `\`${name}\`` : missing;
 const sketchCell = (topic: Topic) => topic.sketches?.map(sketchVerdict).join("<br>");
 
 function row(topic: Topic, ...cells: readonly string[]): string {

@@ -128,7 +128,7 @@ it.each([
 ])("the handshake and the frames conform to their model for %o", async (set, pairs) => {
   const result = await lockstep(protocolOf({ ...handshakes, ...frames }), {}, { set });
   expect(result.pairs).toBe(pairs);
-  expect(result.never).toEqual(set.Frames > 0 ? [] : ["End.write", "End.on Frame"]);
+  expect(result.never).toEqual(set.Frames > 0 ? [] : ["write", "on Frame"]);
 });
 
 describe("lock-step finds a planted bug:", () => {
@@ -168,7 +168,7 @@ describe("lock-step finds a planted bug:", () => {
     {
       what: "a frame's MAC does not cover its position",
       file: "frames.ts",
-      replace: "this.#count++",
+      replace: "++this.#count",
       by: "this.#count",
       set: twoFrames,
       shows: /read \[False\] \[\]/,

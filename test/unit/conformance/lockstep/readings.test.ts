@@ -135,7 +135,7 @@ describe("declared domains", () => {
         type === "issue" ? { state: { last: id }, send: { type: "Ticket", to: "reader", id } } : undefined,
     };
     const values = { Id: (n: number) => `issuer#${n}` };
-    const { cutBy } = await compared({ model: "tickets.spec", processes: { Issuer: code }, values });
+    const { cutBy } = await compared({ model: "issuing.spec", processes: { Issuer: code }, values });
     expect(cutBy.map(({ bound }) => bound)).toEqual(["`nonce: 2`"]);
   });
 

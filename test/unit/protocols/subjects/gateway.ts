@@ -25,6 +25,11 @@ export const gateway: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "scaler.ts retireDrained: empty list 1": {
+      kind: "missed",
+      why: "of two backends that drain at once, the second only stops later",
+    },
+    "balancer.ts hash: off by one 5": equivalent("it is another hash function, which serves as well"),
     "gateway.ts gateway.request: drop field 7": equivalent("`failedAt` is only compared with the names of backends"),
   },
 };
