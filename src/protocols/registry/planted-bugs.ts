@@ -83,7 +83,7 @@ export const plantedBugs = {
       ["watches.ts", "eventsAfter(store, after)", "eventsAfter(store, Math.max(after, compactedOf(store)))"],
     ],
     shows: "Changes",
-    search: "watches",
+    search: 1,
   },
   "a watcher applies a notification twice": {
     rule: "watches",

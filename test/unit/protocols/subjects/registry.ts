@@ -1,5 +1,6 @@
 /** Test settings for the service registry. */
 import { plantedBugs } from "../../../../src/protocols/registry/planted-bugs.ts";
+import { searches } from "../../../../src/protocols/registry/searches.ts";
 import type { Subject } from "../subject.ts";
 
 export const registry: Subject = {
@@ -11,11 +12,12 @@ export const registry: Subject = {
     "new-leader": 662,
     settings: 136,
     rights: 319,
-    watches: 21_572,
+    watches: { pairs: 21_572, isSlow: true },
     restart: { pairs: 23832, isSlow: true },
     snapshots: 620,
   },
-  searches: ["small"],
+  // The second is `watches` without duplicates.
+  searches: ["small", [{ Watches: true }, 5088, searches!.watches!.within]],
   seeds: 100,
   traced: [1],
   cluster: {
