@@ -86,7 +86,10 @@ it.each([
 ])("a log in which the owner receives the unsent nonce %s is %s", (nonce, verdict) => {
   const logged = { variables: [], args: true, msg: true, pre: false, faults: true };
   const header = { trace: "lockstep/1", model: "Door", constants: {}, nodes: ["lock", "owner"], logged, order: ["vc"] };
-  const msg = { type: "Challenge", from: "lock", to: "owner", nonce };
+  const msg = {
+    received: { message: "Challenge", from: "lock", to: "owner", fields: { nonce } },
+    sent: [{ message: "Response", from: "owner", to: "lock", fields: { tag: tagOf(nonce) } }],
+  };
   const event = { node: "owner", i: 1, action: "on Challenge", msg, vc: { owner: 1 } };
   const text = [header, event, { end: { owner: 1, lock: 0 } }].map((line) => `${JSON.stringify(line)}\n`).join("");
   expect(verdictOf(checkLog("test/unit/conformance/lockstep/door.spec", text))).toBe(verdict);
