@@ -324,7 +324,8 @@ property Refills:
 reachable Acknowledges: len(acknowledged) = Requests
 reachable FailedOver: r2.isPrimary ∧ r2.committed > 0
 reachable InTransfer: ∃ r ∈ Replica: r.staged ≠ []
-reachable Readmitted: wipes > 0 ∧ intact = Replica ∧ manager.config.epoch > 1 ∧ acknowledged ≠ []
+/// The manager has replaced a lost disk, which some replica still takes for a member.
+reachable Readmitted: intact = Replica ∧ acknowledged ≠ [] ∧ ∃ r, s ∈ Replica: s.config.members[r] ∉ {None, r.disk}
 reachable SkipsOnReplay: ∃ r ∈ Replica: r.hasSkipped
 /// A replica that is not a member keeps asking for records after its first copy.
 reachable Polls: sent(Fetch { epoch: 1, after: 1 }) ∧ ¬sent(Chunk)

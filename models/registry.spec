@@ -415,7 +415,7 @@ reachable UserWrites: endsWithRequest ∧ isDone(latest) ∧ author ≠ None
 reachable Revoked:
   endsWithRequest ∧ audit[latest].outcome = Denied ∧ ∃ u ∈ User: isWriterAt(1, u) ∧ ¬isWriterAt(latest, u)
 reachable Swapped: endsWithRequest ∧ isDone(latest) ∧ operationAt(latest) is Cas
-reachable Read: ∃ s ∈ Server: s.lastApplied > s.machine.revision
+reachable Read: ∃ s ∈ Server: s.lastApplied > s.snapshot.lastIndex ∧ s.entryAt(s.lastApplied).command = Noop
 
 // Raft's own properties stay, in terms of this state machine.
 replace define has(s: Server, i: Slot, entry: Entry) =
