@@ -7,5 +7,5 @@ export const isFull = process.env.LOCKSTEP_FULL !== undefined;
 /** Whether to run the case at index `at`: one in every `oneOf`, or all in full mode. */
 export const isSampled = (at: number, oneOf: number): boolean => isFull || at % oneOf === 0;
 
-/** `npm run test:searches` also runs the lock-step searches that are too slow for CI. */
+/** `npm run test:slow` also runs the cases that are too slow for CI, and `npm run test:searches` those of lock-step. */
 export const includesSlow = process.env.LOCKSTEP_SLOW !== undefined;

@@ -1,6 +1,6 @@
 /**
  * Checks the models' own expectations: each configuration has its expected verdict, the scenarios pass, and each theory
- * is satisfied by one model and violated by another. Configurations other than `default` run only with `LOCKSTEP_FULL`.
+ * is satisfied by one model and violated by another.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
-import { isFull } from "../../sample.ts";
+import { includesSlow, isFull } from "../../sample.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
 import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 import { verdictOf } from "./verdicts.ts";
@@ -23,12 +23,8 @@ const specs = (folder: string) =>
     .map((name) => `${folder}/${name}`);
 const models = [...specs("models"), ...specs("models/as-written")];
 
-/** Configurations that take the compiled engine up to a minute. */
-const slow = ["two-phase-commit seven", "paxos again", "multi-paxos again", "multi-paxos pipeline", "pbft gap"];
-const configuration = (path: string, name: string) => `${path.replace(/^models\/|\.spec$/g, "")} ${name}`;
-const isSlow = (path: string, name: string) => name === "deep" || slow.includes(configuration(path, name));
-/** Configurations that take over a minute, and are only run manually: `npx check models/raft.spec --config deep`. */
-const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep", "recovery deep"];
+/** Whether to run a configuration: `default` always, `deep` with the slow tests, and the others in full mode. */
+const isRun = (name: string) => name === "default" || (name === "deep" ? includesSlow : isFull);
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
@@ -38,8 +34,7 @@ describe.each(models)("%s", (path) => {
 
   for (const own of configurationsOf(path)) {
     const { name, checks, outcomes, family } = own;
-    if (byHand.includes(configuration(path, name))) continue;
-    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(`${name}: has the expected verdict`, async () => {
+    it.runIf(isRun(name))(`${name}: has the expected verdict`, async () => {
       for (const settings of membersOf(path, own)) {
         const model = modelOf(path, { config: name, settings });
         const verdict = await verdictOf(model, { only: checks });
