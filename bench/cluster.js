@@ -22,7 +22,7 @@ function runScript(root, name, script) {
 function print(label, root, { name, operations }, otherRate) {
   const idle = runScript(root, name, "put x 0");
   const { stdout, cpu } = runScript(root, name, `put x 0; load ${operations} ${clients}`);
-  const rate = Number(/(\d+) per second/.exec(stdout)[1]);
+  const rate = Number(/(\d+) (?:per|a) second/.exec(stdout)[1]);
   // Earlier releases report no latency.
   const [, median = "", tail = ""] = /median ([\d.]+) ms, 99th percentile ([\d.]+) ms/.exec(stdout) ?? [];
   const cells = [rate.toLocaleString("en-US"), ((1000 * (cpu - idle.cpu)) / operations).toFixed(2), median, tail];

@@ -90,6 +90,6 @@ reachable Connected: ∃ e ∈ proved: e.role = Called ∧ len(e.read) = Frames
 
 check default { } expect holds
 check small { Ends = 2, Frames = 1 } expect holds
-/// Whoever has the key can open a connection.
+/// An end that has the key can open a connection.
 check insider { Ends = 2, Frames = 1, attacker.knows = {Invented, key1} } checks Agreement expect violates Agreement
 check twoConnections { Ends = 4, Frames = 1 } expect holds

@@ -1,5 +1,6 @@
 /**
- * A client of the store. It starts at the server that it tried last, or else at a random one, follows redirects, and keeps the same sequence number across retries.
+ * A client of the store. It starts at the server that it tried last, or else at a random one, follows
+ * redirects, and keeps the same sequence number across retries.
  */
 import type { Client } from "lockstep";
 import type { Answer } from "./state.ts";

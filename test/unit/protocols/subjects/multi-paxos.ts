@@ -33,6 +33,10 @@ export const multiPaxos: Subject = {
   },
   bugs: plantedBugs,
   explained: {
+    "proposer.ts proposer.heartbeat: drop change of a collection 1": {
+      kind: "missed",
+      why: "it only resends more; the contract notices, but few runs give a leader more pending slots than its window",
+    },
     "proposer.ts proposer.Promise: shift boundary 1": equivalent(
       "within a slot, proposals with the same number have the same value",
     ),
