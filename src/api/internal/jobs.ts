@@ -38,10 +38,11 @@ export function jobsOf(
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
   const given = settingTexts(set);
-  const parsed = parseSettings([...given.set, ...settings], [...given.fault, ...faults]);
-  if (!parsed.value) return { diagnostics: parsed.diagnostics };
+  const [defaults, overrides] = [parseSettings(given.set, given.fault), parseSettings(settings, faults)];
+  if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
+  const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
-  const choice = { config, all: false, only, settings: parsed.value, model, largeSets, continue: !isSearched };
+  const choice = { config, all: false, only, settings: parsed, model, largeSets, continue: !isSearched };
   const selected = selectJobs(path, library, choice);
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];

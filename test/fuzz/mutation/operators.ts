@@ -83,7 +83,10 @@ export const operators: readonly Operator[] = [
       if (!Node.isBinaryExpression(node)) return [];
       const sign = node.getOperatorToken().getKind();
       if (sign !== SyntaxKind.AmpersandAmpersandToken && sign !== SyntaxKind.BarBarToken) return [];
-      return [replace(node, node.getLeft().getText()), replace(node, node.getRight().getText())];
+      // Without parentheses, an object that becomes the body of an arrow function would be a block.
+      const textOf = (operand: Node) =>
+        Node.isObjectLiteralExpression(operand) ? `(${operand.getText()})` : operand.getText();
+      return [node.getLeft(), node.getRight()].map((operand) => replace(node, textOf(operand)));
     },
   },
   {

@@ -69,7 +69,9 @@ export class ExpressionResolver {
     protected readonly facts: TypeFacts,
   ) {
     this.symbols = symbolsOfUnit(whole);
-    this.messages = withRole(this.symbols, "message");
+    const hasResets = whole.declarations.some((node) => node.kind === "fault" && node.fault.text === "disconnect");
+    const notices = builtIn.faults.filter(({ name }) => hasResets && name === "disconnect");
+    this.messages = [...withRole(this.symbols, "message"), ...notices];
     this.types = [...withRole(this.symbols, "type", "process"), ...builtIn.bool];
     const hasRounds = whole.declarations.some((node) => node.kind === "network" && node.discipline === "synchronous");
     // In order of precedence, for the deprecated case in which one name shadows another.
@@ -308,7 +310,7 @@ export class ExpressionResolver {
     if (callee.name === "enabled" || callee.name === "taken") return given.flatMap((one) => this.#action(scope, one));
     const [first, ...rest] = given;
     if (first?.kind !== "name" || !called || !builtIn.functions.includes(called)) return given;
-    if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), withRole(this.symbols, "message"));
+    if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), this.messages);
     else if (["idle", "linearizable"].includes(callee.name))
       this.refer(asName(first), withRole(this.symbols, "history"));
     else return given;
