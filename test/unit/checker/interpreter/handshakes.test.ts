@@ -68,5 +68,8 @@ it.each([
 it("a handshake is shown once, as a step of the sender", () => {
   const machine = machineOf(model(send, take));
   const { label, sent } = machine.expand(machine.initialStates().states[0]!).steps[0]!;
-  expect([label.self, ...dispatches(label, sent, String).map(({ text }) => text)]).toEqual(["a", "a ═Job{n: 2}═ b"]);
+  expect([label.self, ...dispatches({ label, sent }, String).map(({ text }) => text)]).toEqual([
+    "a",
+    "a ═Job{n: 2}═ b",
+  ]);
 });
