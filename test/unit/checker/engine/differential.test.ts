@@ -5,7 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isFull, isSampled } from "../../../sample.ts";
+import { includesSlow, isFull, isSampled } from "../../../sample.ts";
 import { constructs } from "./constructs.ts";
 import { compare, configurationNames, modelOf, modelOfText } from "./differential.ts";
 import { largeIntegers } from "./large-integers.ts";
@@ -24,7 +24,7 @@ const files = ["models/from-tla", "test/fixtures/models", "models"]
 
 describe("files", () => {
   test.each(files.filter((_, at) => isSampled(at, 8)))("%s", (path) => {
-    for (const name of configurationNames(join(root, path)).slice(0, isFull ? undefined : 1)) {
+    for (const name of configurationNames(join(root, path)).slice(0, includesSlow ? undefined : isFull ? 2 : 1)) {
       const { states, difference } = compare(modelOf(join(root, path), name), maxStates);
       expect(`${name}: ${difference ?? "same"}`).toBe(`${name}: same`);
       expect(states).toBeGreaterThan(0);

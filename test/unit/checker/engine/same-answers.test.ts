@@ -12,7 +12,7 @@ import { asSearchable, createMachine, type Machine } from "../../../../src/check
 import type { Model } from "../../../../src/language/ir/index.ts";
 import { modelOf, root, type Variation } from "../../../e2e/models/model.ts";
 import { type Found, findingsOf } from "../../../fuzz/soundness/examine.ts";
-import { isFull, isSampled } from "../../../sample.ts";
+import { includesSlow, isFull, isSampled } from "../../../sample.ts";
 import { bundleWorker, type WorkerBundle } from "../explore/worker-bundle.ts";
 
 interface Case {
@@ -178,5 +178,5 @@ const sample = others.filter((_, at) => isSampled(at, 12));
 
 // The remaining models are compared up to a small state limit.
 test.each(sample)("%s, its first states", async (path) => {
-  await expectSame(modelOf(path), isFull ? 4_000 : 500);
+  await expectSame(modelOf(path), includesSlow ? 4_000 : isFull ? 1_500 : 500);
 });

@@ -5,7 +5,7 @@ import type { Model } from "../../../../src/language/ir/index.ts";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../fuzz/soundness/whole-model.ts";
-import { isFull } from "../../../sample.ts";
+import { includesSlow, isFull } from "../../../sample.ts";
 import { modelOf } from "../engine/differential.ts";
 import { compareAlong, mixed } from "./incremental-comparison.ts";
 import { modelWithFormulas } from "./incremental-formulas.ts";
@@ -33,7 +33,7 @@ const sum = (runs: number, count: (run: number) => number): number =>
 
 describe("incremental evaluation agrees with the interpreter", () => {
   it("on random formulas about logs, sets and messages", () => {
-    const runs = isFull ? 150 : 4;
+    const runs = includesSlow ? 150 : isFull ? 50 : 4;
     const changes = sum(runs, (run) =>
       rolled(
         (dice) => {

@@ -11,12 +11,12 @@ import {
   type Operation,
   prefixOf,
 } from "../../../../src/conformance/histories/index.ts";
-import { isFull } from "../../../sample.ts";
+import { includesSlow, isFull } from "../../../sample.ts";
 import { explainable } from "./history-oracle.ts";
 import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";
 
-const runs = isFull ? 20_000 : 600;
+const runs = includesSlow ? 20_000 : isFull ? 5_000 : 600;
 
 describe("a random history", () => {
   for (const object of objectNames) {
