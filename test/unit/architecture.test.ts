@@ -54,6 +54,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/protocol",
     "conformance/lockstep",
   ],
+  "conformance/async": ["base", "conformance/lockstep", "node:"],
   "conformance/cluster": ["base/log", "language/ir", "conformance/protocol", "conformance/lockstep", "node:"],
   "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
   "output/view": ["base/source", "language", "checker", "conformance", "output/report"],

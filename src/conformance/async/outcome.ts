@@ -1,0 +1,173 @@
+/** The result of exploring async code, as plain data. Reports, `--json` and the HTML view all derive from it. */
+
+/** A line of the user's code. `file` is an absolute path. */
+export interface SourceLine {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** A call of a store's or a node's method. Values in a trace are text on one line, in JavaScript notation. */
+export interface TraceCall {
+  /** Numbers the calls of one trace from 1, so that the events of a call can be connected. */
+  readonly id: number;
+  readonly from: string;
+  readonly to: string;
+  readonly method: string;
+  readonly args: readonly string[];
+  readonly source?: SourceLine;
+}
+
+/** How a call ended. `value` is absent if it returned `undefined`. */
+export type TraceAnswer = { readonly value?: string } | { readonly error: string };
+
+/** What the search decided in one step. */
+export type TraceEvent =
+  | { readonly kind: "start"; readonly isRestart: boolean }
+  /** A call reaches its store or node. It is abandoned if its caller has crashed or was told that it failed. */
+  | { readonly kind: "arrive"; readonly call: TraceCall; readonly isAbandoned: boolean }
+  /** The caller receives the answer. */
+  | { readonly kind: "answer"; readonly call: TraceCall; readonly answer: TraceAnswer }
+  /** The caller receives an injected error. A call that has not arrived yet may still do so. */
+  | { readonly kind: "fail"; readonly call: TraceCall; readonly hasArrived: boolean; readonly error: string }
+  /** An abandoned call is lost before it arrives. */
+  | { readonly kind: "lose"; readonly call: TraceCall }
+  | { readonly kind: "timer"; readonly ms: number; readonly source?: SourceLine }
+  /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
+  | { readonly kind: "time"; readonly ms: number; readonly isLate: boolean; readonly isStall: boolean }
+  | { readonly kind: "crash" };
+
+/** What a node or store did in response to an event. */
+export type TraceEffect =
+  | { readonly kind: "call"; readonly call: TraceCall }
+  /** It has answered a call. The caller receives the answer in a later step. */
+  | { readonly kind: "reply"; readonly call: TraceCall; readonly answer: TraceAnswer }
+  | { readonly kind: "setTimer"; readonly ms: number; readonly source?: SourceLine }
+  | { readonly kind: "clearTimer"; readonly ms: number; readonly source?: SourceLine }
+  /** `Math.random` returned these values, chosen from the `random` option. */
+  | { readonly kind: "random"; readonly values: readonly number[] }
+  /** The node's function has returned. */
+  | { readonly kind: "return"; readonly value?: string };
+
+/** A changed part of a store or of a node's value. `before` is absent if it was added, and `after` if it was removed. */
+export interface TraceChange {
+  /** Starts with the name of the store or node, such as `bank.charges.k1` or `db.get("o1")`. */
+  readonly path: string;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+export interface TraceStep {
+  /** The node or store that takes the step. Absent if time passes. */
+  readonly actor?: string;
+  /** The virtual time after the step, in milliseconds since the start. */
+  readonly time: number;
+  readonly event: TraceEvent;
+  readonly effects: readonly TraceEffect[];
+  readonly changes: readonly TraceChange[];
+}
+
+export type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model";
+
+export interface Violation {
+  readonly kind: ViolationKind;
+  /** What went wrong, such as the message of a failed assertion. It may have several lines. */
+  readonly message: string;
+  /** The node that threw, or that waits forever. */
+  readonly node?: string;
+  /** The line that threw. */
+  readonly source?: SourceLine;
+}
+
+/** A failure that the `replay` option runs again. It is JSON. */
+export interface SavedFailure {
+  readonly format: string;
+  readonly steps: readonly string[];
+}
+
+export interface Counterexample {
+  readonly violation: Violation;
+  readonly steps: readonly TraceStep[];
+  /** Whether no failure has fewer steps. */
+  readonly isShortest: boolean;
+  /** The seed of the random run that failed. */
+  readonly seed?: number;
+  /** Every store, and the value of every node that has returned one, after the last step. */
+  readonly finalState: { readonly [name: string]: string };
+  readonly replay: SavedFailure;
+}
+
+export interface ExploreStatistics {
+  /** The number of distinct states. Random runs and replays count every state that they pass. */
+  readonly states: number;
+  readonly transitions: number;
+  /** The number of steps on the longest path that was followed. */
+  readonly depth: number;
+  /** The number of states in which nothing is left to do. `atEnd` is checked in these. */
+  readonly ends: number;
+  /** The number of states that have nothing left to do but timers after `until`. */
+  readonly cut: number;
+  /** The number of distinct states of single nodes. Each of them ran the code. */
+  readonly nodeStates: number;
+  /** The number of random runs. Absent without `seeds`. */
+  readonly runs?: number;
+}
+
+/** The bounds within which a verdict holds. */
+export interface ExploreBounds {
+  readonly faults: { readonly crash: number; readonly fail: number; readonly late: number };
+  readonly stalls: readonly number[];
+  readonly until?: number;
+  readonly ordered: boolean;
+}
+
+export type InconclusiveCause =
+  | "maxStates"
+  | "maxDepth"
+  | "maxTime"
+  | "maxMemory"
+  | "interrupted"
+  /** No node made a call, set a timer or returned a value. */
+  | "nothingHappened"
+  /** No run came to an end, so `atEnd` was never evaluated. */
+  | "noEnd"
+  /** The saved failure does not fit the code any more. */
+  | "staleReplay"
+  /** `mergeIdle` merged states that behave differently. */
+  | "unsoundMerge";
+
+interface OutcomeBase {
+  /** `random` is a sample of the schedules, and `replay` is a single one. */
+  readonly mode: "exhaustive" | "random" | "replay";
+  readonly stores: readonly string[];
+  readonly nodes: readonly string[];
+  /** What was checked. The last three kinds always are. */
+  readonly checked: readonly ViolationKind[];
+  readonly bounds: ExploreBounds;
+  /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
+  readonly assumptions: readonly string[];
+  /** Sentences about what was probably not intended, such as a fault that could never happen. */
+  readonly warnings: readonly string[];
+  readonly statistics: ExploreStatistics;
+  readonly seconds: number;
+}
+
+export type ExploreOutcome = OutcomeBase &
+  (
+    | { readonly verdict: "holds" }
+    | { readonly verdict: "violated"; readonly counterexample: Counterexample }
+    | {
+        readonly verdict: "inconclusive";
+        readonly cause: InconclusiveCause;
+        readonly reason: string;
+        readonly advice: string;
+      }
+    /** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
+    | {
+        readonly verdict: "error";
+        readonly message: string;
+        readonly source?: SourceLine;
+        /** The steps before the one that could not be taken. */
+        readonly steps: readonly TraceStep[];
+      }
+  );
