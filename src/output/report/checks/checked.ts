@@ -148,6 +148,30 @@ const verdictRules = {
     explanation:
       "A run in virtual time violates a property, the contract, linearizability or the goal. Its seed reproduces it.",
   },
+  "failed-condition": {
+    exit: exitCodes.safety,
+    title: "A condition of `explore` fails",
+    explanation:
+      "`always` or `atEnd` throws or returns false after the last step of the counterexample. Find the first step that the code does not handle correctly.",
+  },
+  "uncaught-error": {
+    exit: exitCodes.safety,
+    title: "Async code throws an error that nothing handles",
+    explanation:
+      "A node's function rejects, a callback throws, or a rejected promise has no handler. If the node may give up after an injected failure, catch the error in the node's function.",
+  },
+  "stuck-node": {
+    exit: exitCodes.deadlock,
+    title: "Async code waits forever",
+    explanation:
+      "A node waits for a promise, but no call or timer is left that could settle it. Look for a lock that is not released, or a case in which a callback is never called.",
+  },
+  "unexplorable-code": {
+    exit: exitCodes.input,
+    title: "Async code cannot be explored",
+    explanation:
+      "The code does real I/O, or behaves differently when it gets the same inputs again. Replace the I/O with a store, and create all mutable state inside the node's function.",
+  },
   "rejected-history": {
     exit: exitCodes.safety,
     title: "A history is not linearizable",

@@ -10,6 +10,9 @@ import { wrap } from "../text/width.ts";
 
 type Row = DivergenceExplanation["rows"][number];
 
+/** The parts of a counterexample that are printed. A failure of async code has the same ones. */
+export type PrintedTrace = Omit<DivergenceExplanation, "kind">;
+
 /** How the divergence was found. */
 interface DivergenceOptions {
   /** The command that reproduces it. */
@@ -18,18 +21,20 @@ interface DivergenceOptions {
   readonly origin?: string;
   /** The trace is a run that was abandoned at a limit, not a violation. */
   readonly isUndecided?: boolean;
+  /** The heading of the column that shows the rows' `actions`. Defaults to `model`. */
+  readonly actionsHeading?: string;
 }
 
-export const divergenceExtent = ({ rows, calm }: DivergenceExplanation, origin = "shortest"): string =>
+export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortest"): string =>
   calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${origin}`;
 
 /** The suggested fixes, keyed by their labels in the report. */
-export const repairSuggestions = ({ repairs }: DivergenceExplanation): Readonly<Record<string, string>> =>
+export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<string, string>> =>
   repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
 
 export function formatDivergence(
-  explanation: DivergenceExplanation,
-  { again, origin, isUndecided }: DivergenceOptions,
+  explanation: PrintedTrace,
+  { again, origin, isUndecided, actionsHeading }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -39,7 +44,9 @@ export function formatDivergence(
     ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
       isUndecided ? paint.warning : paint.bad,
     ),
-    ...(rows.length === 0 ? [`  ${paint.faint("in the initial state")}`] : stepTable(rows, !calm, paint, width)),
+    ...(rows.length === 0
+      ? [`  ${paint.faint("in the initial state")}`]
+      : stepTable(rows, !calm, paint, width, actionsHeading)),
     ...(calm
       ? [
           ...note("then", calm.start),
@@ -55,13 +62,19 @@ export function formatDivergence(
   ];
 }
 
-export function stepTable(rows: readonly Row[], isLastBad: boolean, paint: Paint, width: number): readonly string[] {
+export function stepTable(
+  rows: readonly Row[],
+  isLastBad: boolean,
+  paint: Paint,
+  width: number,
+  actionsHeading = "model",
+): readonly string[] {
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [
     faint("#"),
     faint("who"),
     faint("what happens"),
-    faint("model"),
+    faint(actionsHeading),
     faint("what changed, messages"),
   ];
   const lines = rows.map((row, at): Line => {

@@ -20,6 +20,9 @@ export {
 } from "./comparison.ts";
 export type { NamedSearch } from "./comparison-checks.ts";
 export { divergenceExtent, repairSuggestions } from "./divergence.ts";
+export { type Exploration, explorationContent, explorationJson, explorationText, traceRemarks } from "./exploration.ts";
+export { explorationChecks } from "./exploration-checks.ts";
+export { answerText, type ExploredTrace, exploredTrace, methodText, sourcesOf } from "./exploration-trace.ts";
 export { anomalyContent, historyContent, historyText, objectTitle } from "./history.ts";
 export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";

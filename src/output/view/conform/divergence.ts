@@ -48,7 +48,7 @@ export function searchesData(total: SearchesResult): ResultData {
 }
 
 export const codeVerdict = (
-  { verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonContent>,
+  { verdict, notes: [size = "", ...notes] }: { readonly verdict: string; readonly notes: readonly string[] },
   checks: readonly Checked[],
   warnings: readonly CodeWarning[] = [],
 ) => ({
@@ -124,7 +124,7 @@ export function divergenceRun(explanation: DivergenceExplanation, again?: string
   return withLanes(divergence.livelock ? withLivelock(run, divergence.livelock) : run);
 }
 
-const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanation["rows"][number]): StepData => ({
+export const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanation["rows"][number]): StepData => ({
   ...emptyStep,
   process: who,
   action: what,

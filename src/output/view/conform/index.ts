@@ -4,6 +4,7 @@
  */
 
 export { comparisonData, searchesData } from "./divergence.ts";
+export { explorationData } from "./exploration.ts";
 export { historyData } from "./history.ts";
 export { logData, maxMovesShown } from "./log.ts";
 export { simulatedData } from "./simulated.ts";

@@ -1,0 +1,104 @@
+/** Turns the outcome of `explore` into the result or the error of the library call, and writes the files it asks for. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, isAbsolute, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { ExploreOutcome, SavedFailure } from "../../conformance/async/index.ts";
+import { readSource } from "../../node/files.ts";
+import { isOwnSource } from "../../node/own-modules.ts";
+import { pageAlone } from "../../node/page-files.ts";
+import { type Exploration, explorationChecks, explorationText } from "../../output/report/conform/index.ts";
+import { allHold, jsonText, printableLines } from "../../output/report/index.ts";
+import { explorationData } from "../../output/view/conform/index.ts";
+import type { LiveResult } from "../../output/view/run/index.ts";
+import { type Caller, errorAt } from "../caller.ts";
+import { type WithChecks, withChecks } from "../code-checks.ts";
+import { files, paint, width } from "../model-file.ts";
+
+export interface ReportOptions {
+  readonly name?: string | undefined;
+  readonly html?: string | URL | undefined;
+  readonly traceOut?: string | URL | undefined;
+  /** What the user's code threw. */
+  readonly thrown?: unknown;
+}
+
+/** Makes a path relative to the working directory, if the file is inside it. */
+export function showPath(file: string): string {
+  const near = relative(".", file);
+  return near.startsWith("..") || isAbsolute(near) ? file : near;
+}
+
+/** The text of the file that `replay` reads. */
+export const savedFailureText = (saved: SavedFailure): string => `${jsonText(saved, 2)}\n`;
+
+/** The data for an HTML report, with the source files that the trace refers to. */
+export const explorationPage = (exploration: Exploration): LiveResult =>
+  explorationData(exploration, (file) => {
+    const read = readSource(files, file);
+    return "source" in read ? read.source.text : undefined;
+  });
+
+/** Returns the outcome if every check holds, and otherwise throws an error whose message is the report. */
+export function concludeExploration<Outcome extends ExploreOutcome>(
+  outcome: Outcome,
+  { name = "the code", html, traceOut, thrown }: ReportOptions,
+  caller: Caller,
+): Outcome & { readonly verdict: "holds" } & WithChecks {
+  const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
+  const file = caller.file === undefined ? "" : showPath(caller.file);
+  const exploration = { name, file, outcome, showPath, again: replayAdvice(outcome, traceOut) };
+  const checks = explorationChecks(exploration);
+  const page = () => {
+    const { data, files: sources } = explorationPage(exploration);
+    return pageAlone(files, { results: [data], files: sources });
+  };
+  const saved = [
+    ...(traceOut !== undefined && replay ? [save("trace", traceOut, savedFailureText(replay))] : []),
+    ...(html === undefined ? [] : [save("HTML report", html, page())]),
+  ];
+  if (allHold(checks) && saved.every(({ isWritten }) => isWritten)) {
+    for (const warning of outcome.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
+    return withChecks(outcome as Outcome & { readonly verdict: "holds" }, checks);
+  }
+  const text = [explorationText(exploration, paint, width), ...saved.map(({ note }) => `  ${note}`)].join("\n");
+  const error = withChecks(errorAt(caller, printableLines(text)), checks);
+  const verdict = outcome.verdict === "holds" ? "error" : outcome.verdict;
+  const details = { verdict, outcome, replay, cause: withoutOwnFrames(thrown) };
+  for (const [key, value] of Object.entries(details))
+    if (value !== undefined) Object.defineProperty(error, key, { value, configurable: true, writable: true });
+  throw error;
+}
+
+const pathOf = (file: string | URL): string => (typeof file === "string" ? file : fileURLToPath(file.href));
+
+function replayAdvice(outcome: ExploreOutcome, traceOut: ReportOptions["traceOut"]): string | undefined {
+  if (outcome.verdict !== "violated" || outcome.mode === "replay") return undefined;
+  if (traceOut !== undefined) return `explore({ …, replay: ${jsonText(showPath(pathOf(traceOut)))} })`;
+  const { seed } = outcome.counterexample;
+  if (seed !== undefined) return `explore({ …, seeds: [${seed}] })`;
+  return 'save this trace with `traceOut: "failure.json"`, then run it with `replay: "failure.json"`';
+}
+
+function save(what: string, file: string | URL, text: string): { readonly isWritten: boolean; readonly note: string } {
+  try {
+    const path = pathOf(file);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+    return { isWritten: true, note: `${what} saved to ${showPath(path)}` };
+  } catch (problem) {
+    return { isWritten: false, note: `cannot write the ${what} to ${file}: ${(problem as Error).message}` };
+  }
+}
+
+/** Removes the frames of Lockstep and Node from the stack of a thrown error, because test runners print a `cause` in full. */
+function withoutOwnFrames(thrown: unknown): unknown {
+  const stack: unknown = Object(thrown).stack;
+  if (typeof stack !== "string") return thrown;
+  const isOwnFrame = (line: string) => {
+    const file = /^\s+at (?:.*? \(|async )?(.+?):\d+:\d+\)?$/.exec(line)?.[1] ?? "";
+    return file.startsWith("node:") || isOwnSource(file.startsWith("file:") ? fileURLToPath(file) : file);
+  };
+  const lines = stack.split("\n").filter((line) => !isOwnFrame(line));
+  Reflect.set(thrown as object, "stack", lines.join("\n"));
+  return thrown;
+}

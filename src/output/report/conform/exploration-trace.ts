@@ -1,0 +1,203 @@
+/** Describes the trace of a failure in async code, as the rows and notes that a lock-step counterexample also has. */
+import { unreachable } from "../../../base/source/index.ts";
+import type {
+  ExploreOutcome,
+  SourceLine,
+  TraceAnswer,
+  TraceCall,
+  TraceChange,
+  TraceEffect,
+  TraceEvent,
+  TraceStep,
+  Violation,
+} from "../../../conformance/async/index.ts";
+import { count } from "../text/numbers.ts";
+import { crop } from "../text/width.ts";
+import type { PrintedTrace } from "./divergence.ts";
+
+export interface ExploredTrace extends PrintedTrace {
+  /** The data behind `rows`. */
+  readonly steps: readonly TraceStep[];
+  /** How the trace was found, such as `shortest` or `seed 7`. */
+  readonly origin: string;
+  /** The line that threw, or that could not be run. */
+  readonly source?: SourceLine;
+  /** The lines of the error message. */
+  readonly reasons: readonly string[];
+  /** The value of each store and node after the last step. */
+  readonly end: readonly string[];
+}
+
+/** Converts an absolute path to the form that reports show. */
+export type ShowPath = (file: string) => string;
+
+const maxValueWidth = 72;
+const maxFinalValueWidth = 400;
+const maxReasonLines = 24;
+
+/** Returns the trace of a violation or an error. Other outcomes have none. */
+export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): ExploredTrace | undefined {
+  if (outcome.verdict === "error") {
+    const { steps, message, source } = outcome;
+    const title = "the code cannot be explored";
+    return { ...traceOf(steps, message, source, showPath), title, origin: "up to the problem", end: [] };
+  }
+  if (outcome.verdict !== "violated") return undefined;
+  const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
+  const found = seed !== undefined ? `seed ${seed}` : isShortest ? "shortest" : "may not be the shortest";
+  return {
+    ...traceOf(steps, violation.message, violation.source, showPath),
+    title: violationTitle(violation),
+    origin: outcome.mode === "replay" ? "replayed" : found,
+    end: Object.entries(finalState).map(([name, value]) => `${name} = ${valueText(value, maxFinalValueWidth)}`),
+  };
+}
+
+function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, showPath: ShowPath) {
+  const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
+  const rows = steps.map((step, at) => {
+    const { actor = "clock", event, effects, changes } = step;
+    // The lines at which the step left off matter more than the line at which it resumed.
+    const issued = effects.flatMap(sourceOfEffect);
+    const lines = issued.length > 0 ? issued : sourceOfEvent(event);
+    return {
+      number: at + 1,
+      who: actor,
+      what: eventText(event, step.time),
+      actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
+      changes: changes.map(changeText),
+      sent: effects.map((effect) => effectText(effect, event)),
+    };
+  });
+  return { steps, rows, source, reasons: messageLines(message), notes: [], differences: [] };
+}
+
+export function violationTitle({ kind, node = "a node" }: Violation): string {
+  switch (kind) {
+    case "always":
+    case "atEnd":
+      return `\`${kind}\` fails`;
+    case "exception":
+      return `${node} throws an error`;
+    case "unhandledRejection":
+      return `${node} has an unhandled rejection`;
+    case "deadlock":
+      return `${node} waits forever`;
+    case "model":
+      return "the code takes a step that the model does not allow";
+    default:
+      return unreachable(kind);
+  }
+}
+
+/** Splits an error message into lines. Assertion libraries colour their messages and separate them with blank lines. */
+export function messageLines(message: string): readonly string[] {
+  const lines = message
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: matches colour codes
+    .replace(/\x1b\[[\d;]*m/g, "")
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== "");
+  const omitted = lines.length - maxReasonLines;
+  return omitted > 1 ? [...lines.slice(0, maxReasonLines), `… and ${count(omitted)} more lines`] : lines;
+}
+
+/** The lines that a step ran: those of its calls and timers, then the one at which it resumed. */
+export const sourcesOf = ({ event, effects }: TraceStep): readonly SourceLine[] => [
+  ...effects.flatMap(sourceOfEffect),
+  ...sourceOfEvent(event),
+];
+
+function sourceOfEvent(event: TraceEvent): readonly SourceLine[] {
+  const source = "call" in event ? event.call.source : event.kind === "timer" ? event.source : undefined;
+  return source ? [source] : [];
+}
+
+function sourceOfEffect(effect: TraceEffect): readonly SourceLine[] {
+  const source = effect.kind === "call" ? effect.call.source : effect.kind === "setTimer" ? effect.source : undefined;
+  return source ? [source] : [];
+}
+
+/** Names each file by its base name, after the name of its package if it has one. Ambiguous names are given in full. */
+function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPath {
+  const short = (file: string) => {
+    const path = file.replaceAll("\\", "/");
+    const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1] ?? "";
+    return owner + path.slice(path.lastIndexOf("/") + 1);
+  };
+  const files = [...new Set(sources.map(({ file }) => file))];
+  return (file) =>
+    files.some((other) => other !== file && short(other) === short(file)) ? showPath(file) : short(file);
+}
+
+/** Shortens UUIDs and other random tokens, which would fill a row. `--json` has the full values. */
+const valueText = (value: string, width = maxValueWidth): string =>
+  crop(value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…"), width);
+
+/** For example, `charge("k1", 5)`. */
+export const methodText = ({ method, args }: TraceCall): string =>
+  `${method}(${args.map((argument) => valueText(argument)).join(", ")})`;
+
+/** The value or the error that a call ended with. */
+export const answerText = (answer: TraceAnswer): string =>
+  valueText("error" in answer ? answer.error : (answer.value ?? "undefined"));
+
+/** Names a call whose arguments an earlier row has shown. */
+const callName = ({ to, method, args }: TraceCall): string => {
+  const [first = ""] = args.map((argument) => valueText(argument));
+  return `${to}.${method}(${first.length > 14 ? "…" : args.length > 1 ? `${first}, …` : first})`;
+};
+
+const endingText = (answer: TraceAnswer): string =>
+  "error" in answer ? `throws ${answerText(answer)}` : `returns${answer.value ? ` ${answerText(answer)}` : ""}`;
+
+const milliseconds = (ms: number): string => `${count(ms)} ms`;
+
+function eventText(event: TraceEvent, time: number): string {
+  switch (event.kind) {
+    case "start":
+      return event.isRestart ? "restarts" : "starts";
+    case "arrive":
+      return `runs ${methodText(event.call)} for ${event.call.from}${event.isAbandoned ? ", which no longer waits" : ""}`;
+    case "answer":
+      return `${callName(event.call)} ${endingText(event.answer)}`;
+    case "fail":
+      return `${callName(event.call)} fails ${event.hasArrived ? "after" : "before"} it arrives`;
+    case "lose":
+      return `${callName(event.call)} from ${event.call.from} is lost`;
+    case "timer":
+      return `timer of ${milliseconds(event.ms)} fires`;
+    case "time":
+      return `advances to ${milliseconds(time)}${event.isLate ? ", with work pending" : ""}`;
+    case "crash":
+      return "crashes";
+    default:
+      return unreachable(event);
+  }
+}
+
+function effectText(effect: TraceEffect, event: TraceEvent): string {
+  switch (effect.kind) {
+    case "call":
+      return `calls ${effect.call.to}.${methodText(effect.call)}`;
+    case "reply": {
+      const isImmediate = event.kind === "arrive" && event.call.id === effect.call.id;
+      const { call, answer } = effect;
+      return isImmediate ? endingText(answer) : `${methodText(call)} for ${call.from} ${endingText(answer)}`;
+    }
+    case "setTimer":
+      return `sets a timer of ${milliseconds(effect.ms)}`;
+    case "clearTimer":
+      return `clears the timer of ${milliseconds(effect.ms)}`;
+    case "random":
+      return `Math.random() returns ${effect.values.join(", ")}`;
+    case "return":
+      return effect.value === undefined ? "finishes" : `finishes with ${valueText(effect.value)}`;
+    default:
+      return unreachable(effect);
+  }
+}
+
+function changeText({ path, before, after }: TraceChange): string {
+  if (after === undefined) return `${valueText(path)} is removed`;
+  return `${valueText(path)}${before === undefined ? " =" : `: ${valueText(before)} →`} ${valueText(after)}`;
+}

@@ -1,0 +1,163 @@
+/**
+ * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
+ * messages, and the source listing shows the user's files.
+ */
+import type { SourceLine, TraceCall, TraceStep } from "../../../conformance/async/index.ts";
+import {
+  answerText,
+  divergenceExtent,
+  type Exploration,
+  type ExploredTrace,
+  explorationChecks,
+  explorationContent,
+  exploredTrace,
+  methodText,
+  sourcesOf,
+  traceRemarks,
+} from "../../report/conform/index.ts";
+import { count } from "../../report/index.ts";
+import { emptyRun, startStep } from "../run/blank.ts";
+import { labelledLines } from "../run/counterexamples.ts";
+import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";
+import { markLate } from "../run/traffic.ts";
+import { codeVerdict, stepOf } from "./divergence.ts";
+
+/** `read` returns the text of a source file, if it can be shown. */
+export function explorationData(exploration: Exploration, read: (file: string) => string | undefined): LiveResult {
+  const { name, outcome, showPath } = exploration;
+  const trace = exploredTrace(outcome, showPath);
+  const sources = trace ? [...trace.steps.flatMap(sourcesOf), ...(trace.source ? [trace.source] : [])] : [];
+  const files = [...new Set(sources.map(({ file }) => file))].flatMap((file) => {
+    const text = read(file);
+    return text === undefined ? [] : [[showPath(file), text] as const];
+  });
+  const data = {
+    ...codeVerdict(explorationContent(exploration), explorationChecks(exploration)),
+    name,
+    warnings: outcome.warnings.map((message) => ({ message })),
+    runs: trace ? [runOf(trace, exploration)] : [],
+  };
+  return { data, runs: [], files: Object.fromEntries(files) };
+}
+
+function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
+  const { outcome, showPath } = exploration;
+  const rangeOf = ({ file, line }: SourceLine): LineRange => ({ path: showPath(file), first: line, last: line });
+  const messages = messagesOf(trace.steps);
+  const states = statesOf(trace.steps, [...outcome.nodes, ...outcome.stores], messages);
+  const isViolation = outcome.verdict === "violated";
+  const steps = trace.steps.map((step, at): StepData => {
+    const row = trace.rows[at]!;
+    const { event, effects } = step;
+    // The diagram draws calls and answers. The other effects are listed with the changes.
+    const undrawn = row.sent.filter((_, index) => !["call", "reply"].includes(effects[index]!.kind));
+    return {
+      ...stepOf({ ...row, actions: [], changes: [...row.changes, ...undrawn] }),
+      kind: event.kind === "crash" ? "crash" : event.kind === "start" && event.isRestart ? "restart" : "step",
+      fails: (isViolation && at === trace.steps.length - 1) || undefined,
+      places: sourcesOf(step).map(rangeOf),
+      state: states[at + 1]!,
+    };
+  });
+  const place = trace.source && rangeOf(trace.source);
+  return {
+    ...emptyRun,
+    tone: isViolation ? "bad" : "open",
+    title: trace.title,
+    extent: divergenceExtent(trace, trace.origin),
+    place,
+    lanes: [
+      { kind: "nodes", members: outcome.nodes },
+      { kind: "stores", members: outcome.stores },
+    ].filter(({ members }) => members.length > 0),
+    steps: [{ ...startStep, state: states[0]! }, ...steps],
+    messages,
+    remarks: labelledLines(traceRemarks(trace, exploration)).map((remark) =>
+      remark.label === "at" ? { ...remark, place } : remark,
+    ),
+  };
+}
+
+function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
+  const requests = new Map<number, MessageData>();
+  const answers = new Map<number, MessageData>();
+  /** The calls whose callers no longer wait for an answer. */
+  const abandoned = new Set<number>();
+  const calls: TraceCall[] = [];
+  function end(among: Map<number, MessageData>, id: number, step: number, fate: MessageData["fate"]): void {
+    const message = among.get(id);
+    if (message?.fate === "in flight") among.set(id, { ...message, end: step, fate });
+  }
+  function abandon(id: number, step: number): void {
+    abandoned.add(id);
+    end(answers, id, step, "lost");
+  }
+  for (const [at, { actor, event, effects }] of steps.entries()) {
+    const step = at + 1;
+    const sent = { origin: "sent", begin: step, fate: "in flight" } as const;
+    if (event.kind === "arrive") end(requests, event.call.id, step, "received");
+    else if (event.kind === "lose") end(requests, event.call.id, step, "lost");
+    else if (event.kind === "answer") end(answers, event.call.id, step, "received");
+    else if (event.kind === "fail") abandon(event.call.id, step);
+    else if (event.kind === "crash") for (const { id, from } of calls) if (from === actor) abandon(id, step);
+    for (const effect of effects) {
+      if (effect.kind !== "call" && effect.kind !== "reply") continue;
+      const { id, from, to, method } = effect.call;
+      if (effect.kind === "call") {
+        calls.push(effect.call);
+        requests.set(id, { ...sent, from, to, name: method, text: methodText(effect.call) });
+      } else if (!abandoned.has(id)) {
+        const name = "error" in effect.answer ? "error" : "result";
+        answers.set(id, { ...sent, from: to, to: from, name, text: answerText(effect.answer) });
+      }
+    }
+  }
+  return markLate([...requests.values(), ...answers.values()].sort((a, b) => a.begin - b.begin));
+}
+
+/** The state before the first step and after each one. It has the values that change somewhere in the trace. */
+function statesOf(
+  steps: readonly TraceStep[],
+  owners: readonly string[],
+  messages: readonly MessageData[],
+): readonly StateData[] {
+  const values = new Map<string, string | undefined>();
+  for (const { path, before } of steps.flatMap(({ changes }) => changes))
+    if (!values.has(path)) values.set(path, before);
+  const isPartOf = (path: string, whole: string) =>
+    path.startsWith(whole) && /^(?:$|[.[])/.test(path.slice(whole.length));
+  const down = new Set<string>();
+  function stateAfter(step: number, time: number): StateData {
+    const groups = owners.map((owner) => ({
+      owner,
+      values: [
+        ...(down.has(owner) ? [{ name: "down" }] : []),
+        ...[...values].flatMap(([path, value]) =>
+          value !== undefined && isPartOf(path, owner)
+            ? { name: path.slice(owner.length).replace(/^\./, "") || "value", value }
+            : [],
+        ),
+      ],
+    }));
+    return {
+      groups: [{ owner: "", values: [{ name: "time", value: `${count(time)} ms` }] }, ...groups].filter(
+        (group) => group.values.length > 0,
+      ),
+      inFlight: messages
+        .filter(({ begin, end = Infinity }) => begin <= step && step < end)
+        .map(({ from, to, text }) => `${from} ─${text}→ ${to}`),
+    };
+  }
+  const initial = stateAfter(0, 0);
+  const later = steps.map(({ actor = "", event, changes, time }, at) => {
+    if (event.kind === "crash") down.add(actor);
+    else if (event.kind === "start") down.delete(actor);
+    for (const { path, after } of changes) {
+      // A new value replaces all of its parts.
+      for (const part of values.keys()) if (isPartOf(part, path)) values.set(part, undefined);
+      values.set(path, after);
+    }
+    return stateAfter(at + 1, time);
+  });
+  return [initial, ...later];
+}
