@@ -2,17 +2,17 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { ExploreOutcome, SavedFailure } from "../../conformance/async/index.ts";
-import { readSource } from "../../node/files.ts";
-import { isOwnSource } from "../../node/own-modules.ts";
-import { pageAlone } from "../../node/page-files.ts";
-import { type Exploration, explorationChecks, explorationText } from "../../output/report/conform/index.ts";
-import { allHold, jsonText, printableLines } from "../../output/report/index.ts";
-import { explorationData } from "../../output/view/conform/index.ts";
-import type { LiveResult } from "../../output/view/run/index.ts";
-import { type Caller, errorAt } from "../caller.ts";
-import { type WithChecks, withChecks } from "../code-checks.ts";
-import { files, paint, width } from "../model-file.ts";
+import type { ExploreOutcome, SavedFailure } from "../conformance/async/index.ts";
+import { readSource } from "../node/files.ts";
+import { isOwnSource } from "../node/own-modules.ts";
+import { pageAlone } from "../node/page-files.ts";
+import { type Exploration, explorationChecks, explorationText } from "../output/report/conform/index.ts";
+import { allHold, jsonText, printableLines } from "../output/report/index.ts";
+import { explorationData } from "../output/view/conform/index.ts";
+import type { LiveResult } from "../output/view/run/index.ts";
+import { type Caller, errorAt } from "./caller.ts";
+import { type WithChecks, withChecks } from "./code-checks.ts";
+import { files, paint, width } from "./model-file.ts";
 
 export interface ReportOptions {
   readonly name?: string | undefined;
