@@ -1,7 +1,15 @@
-/** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
+/** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
 import { type CheckerEnvironment, Supervisor } from "../../checker/checker/index.ts";
 import { Cancelled } from "../../checker/explore/index.ts";
-import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../../conformance/lockstep/index.ts";
+import {
+  type Awaiting,
+  type AwaitingRunner,
+  type Pausable,
+  type Runner,
+  type RunResult,
+  restoreGlobals,
+  type Stop,
+} from "../../conformance/lockstep/index.ts";
 import type { Host } from "../../node/host.ts";
 import { MemoryGuard } from "../../node/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
@@ -17,7 +25,7 @@ export interface TimeLimit {
   readonly maxTime?: number | undefined;
 }
 
-export class LimitedRunner implements Runner {
+export class LimitedRunner implements Runner, AwaitingRunner {
   readonly #watch: Supervisor;
   readonly #maxTime: number;
   #memory: MemoryGuard | undefined;
@@ -30,17 +38,32 @@ export class LimitedRunner implements Runner {
   }
 
   async run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
-    const watch = this.#watch;
     for (;;) {
-      const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
-      if (counts.length > 0) watch.show(counts.join(", "));
-      await watch.pause();
-      if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
-      const exceeded = this.#memory?.exceeded();
-      if (exceeded) return { stop: { limit: "memory", isForced: false, isHeapFull: exceeded === "heap" } };
+      const stop = await this.#pause(progress);
+      if (stop) return { stop };
       const slice = this.runBriefly(() => this.#slice(work));
       if ("stop" in slice) return slice;
       if (slice.value.done) return { value: slice.value.value };
+    }
+  }
+
+  async runAwaiting<T>(work: Awaiting<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
+    const watch = this.#watch;
+    let rejection: { readonly error: unknown } | undefined;
+    for (;;) {
+      const stop = await this.#pause(progress);
+      if (stop) return { stop };
+      const end = Math.min(watch.seconds + sliceSeconds, this.#maxTime);
+      do {
+        const next = rejection ? work.throw(rejection.error) : work.next();
+        if (next.done) return { value: next.value };
+        rejection = undefined;
+        try {
+          if (next.value) await next.value;
+        } catch (error) {
+          rejection = { error };
+        }
+      } while (rejection || (!watch.limit && watch.seconds < end));
     }
   }
 
@@ -76,6 +99,17 @@ export class LimitedRunner implements Runner {
 
   end(): void {
     this.#watch.end();
+  }
+
+  /** Shows progress and lets the event loop run. Returns the limit that is reached, if any. */
+  async #pause(progress: (() => Readonly<Record<string, number>>) | undefined): Promise<Stop | undefined> {
+    const watch = this.#watch;
+    const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
+    if (counts.length > 0) watch.show(counts.join(", "));
+    await watch.pause();
+    if (watch.limit) return { limit: watch.limit, isForced: false };
+    const exceeded = this.#memory?.exceeded();
+    return exceeded && { limit: "memory", isForced: false, isHeapFull: exceeded === "heap" };
   }
 
   #slice<T>(work: Pausable<T>): IteratorResult<void, T> {

@@ -1,10 +1,9 @@
 /** The result of exploring async code, as plain data. Reports, `--json` and the HTML view all derive from it. */
 
-/** A line of the user's code. `file` is an absolute path. */
+/** A line of the user's code. `file` is relative to the working directory if it is inside it. */
 export interface SourceLine {
   readonly file: string;
   readonly line: number;
-  readonly column: number;
 }
 
 /** A call of a store's or a node's method. Values in a trace are text on one line, in JavaScript notation. */
@@ -82,6 +81,8 @@ export interface Violation {
 /** A failure that the `replay` option runs again. It is JSON. */
 export interface SavedFailure {
   readonly format: string;
+  /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
+  readonly seed?: number;
   readonly steps: readonly string[];
 }
 
@@ -131,6 +132,8 @@ export type InconclusiveCause =
   | "nothingHappened"
   /** No run came to an end, so `atEnd` was never evaluated. */
   | "noEnd"
+  /** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
+  | "checkReadsNothing"
   /** The saved failure does not fit the code any more. */
   | "staleReplay"
   /** `mergeIdle` merged states that behave differently. */

@@ -35,9 +35,20 @@ export {
 } from "./divergence-explanation.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
+export { BreadthFirstSearch, VisitedRows } from "./memo/breadth-first.ts";
+export { Interner, PairMemo, TupleSet } from "./memo/int-tables.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
-export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
+export {
+  type Awaiting,
+  type AwaitingRunner,
+  type Pausable,
+  pollingRunner,
+  type Runner,
+  type RunResult,
+  runToEnd,
+  type Stop,
+} from "./pausable.ts";
 export { isActiveStep } from "./product/activity.ts";
 export type { ExploredCalls } from "./product/explored-calls.ts";
 export { ModelSide } from "./product/model-side.ts";
@@ -47,6 +58,7 @@ export { Successors } from "./product/successors.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { Inspector } from "./purity/inspector.ts";
 export { loadingWithHooks } from "./purity/interception.ts";
+export { variablesIn } from "./purity/reachable.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

@@ -6,6 +6,16 @@
 
 export type Pausable<T> = Generator<void, T, void>;
 
+/**
+ * Pausable work that may also yield a promise. It resumes when that has settled, with a rejection as an exception. It
+ * cannot be terminated between two yields.
+ */
+export type Awaiting<T> = Generator<Promise<unknown> | undefined, T, void>;
+
+export interface AwaitingRunner {
+  runAwaiting<T>(work: Awaiting<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>>;
+}
+
 /** Why work ended early. */
 export interface Stop {
   readonly limit: "time" | "memory" | "interrupted";

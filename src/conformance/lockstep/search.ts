@@ -12,6 +12,7 @@ import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
+import { BreadthFirstSearch, isPausePoint } from "./memo/breadth-first.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
@@ -98,9 +99,6 @@ const maxRunsGivenUp = 10;
  * states of their own. Each of those needs calls of the code, so code with unbounded state is stopped early.
  */
 const defaultLimits = { rows: 100_000_000, plainStates: 100_000, nodeStates: 100_000 };
-
-/** Once the tables are warm, a product state takes about as long as a check of the clock. */
-const isPausePoint = (index: number): boolean => index < 4096 || index % 32 === 0;
 
 export async function exploreProductStates(exploration: Exploration): Promise<Compared> {
   const search = new ProductSearch(exploration);
@@ -230,13 +228,9 @@ class ProductSearch {
     found.divergence = this.#firstErrorOf((node) => runPurityPrecheck(node, this.#search));
     if (found.divergence) return;
     for (const pair of first) explorer.add(pair);
-    let at = 0;
-    for (; at < explorer.size && !this.#isAtLimit() && this.#isPassValid(); at++) {
-      if (isPausePoint(at)) yield;
-      found.divergence = explorer.expand(at);
-      if (found.divergence) return;
-    }
-    found.isComplete = at === explorer.size;
+    const search = new BreadthFirstSearch(explorer);
+    found.divergence = yield* search.run(() => this.#isAtLimit() || !this.#isPassValid());
+    found.isComplete = search.isComplete;
   }
 
   /** Replays a single path. */

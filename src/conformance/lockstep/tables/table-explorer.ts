@@ -10,7 +10,8 @@ import { assert } from "../../../base/source/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { FaultFreeStart } from "../goal/fault-free-run.ts";
-import { IntList, TupleSet } from "../memo/int-tables.ts";
+import { VisitedRows } from "../memo/breadth-first.ts";
+import { IntList } from "../memo/int-tables.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Explorer } from "../product/explored-states.ts";
@@ -37,9 +38,7 @@ export class TableExplorer implements Explorer {
   readonly #nodes: readonly NodeTable[];
   /** A synchronous round reads the whole row, so no table would be hit twice. */
   readonly #isSynchronous: boolean;
-  readonly #rows: TupleSet;
-  /** For each row, the row from which it was first reached. The initial rows have none. */
-  readonly #parents = new IntList();
+  readonly #rows: VisitedRows;
   /** For each row, the effect on timers of the step that first reached it. Only the goal needs it. */
   readonly #timerEffects: IntList | undefined;
   readonly #initial: ProductState[] = [];
@@ -67,7 +66,7 @@ export class TableExplorer implements Explorer {
     const shared = { within, classes: new Map() };
     this.#nodes = nodes.map((_node, at) => new NodeTable(cursor, sides, successors, shared, at));
     this.#isSynchronous = model.machine.model.variables.some(({ role }) => role === "round");
-    this.#rows = new TupleSet(this.#layout.width);
+    this.#rows = new VisitedRows(this.#layout.width);
     this.#timerEffects = timerEffects && new IntList();
     this.#target = this.#layout.newRow();
   }
@@ -77,11 +76,11 @@ export class TableExplorer implements Explorer {
   }
 
   get depth(): number {
-    return this.size === 0 ? 0 : this.#pathTo(this.size - 1).length - 1;
+    return this.#rows.depth;
   }
 
   add(state: ProductState): void {
-    if (this.#rows.intern(this.#layout.encode(state)) === this.#initial.length) this.#initial.push(state);
+    if (this.#rows.add(this.#layout.encode(state), -1)) this.#initial.push(state);
   }
 
   expand(index: number): Divergence | undefined {
@@ -107,7 +106,7 @@ export class TableExplorer implements Explorer {
   }
 
   withPath(index: number): ProductState {
-    const [first, ...later] = this.#pathTo(index);
+    const [first, ...later] = this.#rows.pathTo(index);
     return later.reduce((state, next) => this.#stepTo(state, next), this.#initial[first!]!);
   }
 
@@ -125,7 +124,7 @@ export class TableExplorer implements Explorer {
     let converted = this.#initial.length;
     return (index) => {
       for (; converted <= index; converted++)
-        timers.set(converted, starts.running.after(timers.get(this.#parents.get(converted)), timers.get(converted)));
+        timers.set(converted, starts.running.after(timers.get(this.#rows.parentOf(converted)), timers.get(converted)));
       this.#moveTo(index);
       return rowStarts.startOf(timers.get(index));
     };
@@ -185,26 +184,16 @@ export class TableExplorer implements Explorer {
 
   readonly #count = (transition: Transition, target: Row | undefined): void => {
     transition.counter!.count++;
-    if (!target) return;
-    const { size } = this.#rows;
-    if (this.#rows.intern(target) < size) return;
-    this.#parents.set(size, this.#index);
-    this.#timerEffects?.set(size, transition.timerEffect);
+    if (target && this.#rows.add(target, this.#index))
+      this.#timerEffects?.set(this.#rows.size - 1, transition.timerEffect);
   };
-
-  /** Returns the indexes of the rows on a shortest path, starting with an initial one. */
-  #pathTo(index: number): readonly number[] {
-    const path = [index];
-    while (path.at(-1)! >= this.#initial.length) path.push(this.#parents.get(path.at(-1)!));
-    return path.reverse();
-  }
 
   /** Recomputes the step to the row with this index. `state` is the product state of its parent. */
   #stepTo(state: ProductState, index: number): ProductState {
     const layout = this.#layout;
     const wanted = layout.newRow();
     this.#rows.read(index, wanted);
-    this.#moveTo(this.#parents.get(index));
+    this.#moveTo(this.#rows.parentOf(index));
     for (const successor of this.#candidates(state, wanted))
       if (successor.kind === "pair" && layout.isSame(layout.encode(successor.pair, wanted), wanted))
         return successor.pair;
