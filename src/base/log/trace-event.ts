@@ -24,7 +24,16 @@ export interface TracePointEvent {
   readonly set?: Variables;
   /** The previous values of the variables in `set`. */
   readonly pre?: Variables;
-  readonly msg?: { readonly received?: MessageView; readonly sent?: readonly MessageView[] };
+  readonly msg?: {
+    readonly received?: MessageView;
+    readonly sent?: readonly MessageView[];
+    /** For a step of code: the messages that the node is still working on. The step may have handled any of them. */
+    readonly held?: readonly MessageView[];
+    /** Further messages that this step has handled, besides `received`. */
+    readonly finished?: readonly MessageView[];
+    /** The messages that an earlier event listed in `held`, and that the node is now done with. */
+    readonly released?: readonly MessageView[];
+  };
 }
 
 /** For each node, the number of its events that happened before this one, counting this one itself. */

@@ -75,6 +75,11 @@ export function validateCode(model: Model, processes: Processes): string | undef
       (part) => part !== "recover" && part !== "step" && !optionalProcessProperties.includes(part),
     );
     if (unsupported !== undefined) return `the code of ${name} has \`${unsupported}\`, which is not supported`;
+    const { holds, maxHeld } = process;
+    if (holds !== undefined && typeof holds !== "function")
+      return `\`holds\` of ${name} must be a function that returns the messages that the node is working on`;
+    if (maxHeld !== undefined && !(Number.isSafeInteger(maxHeld) && maxHeld > 0))
+      return `\`maxHeld\` of ${name} must be a positive integer`;
   }
   return validateReadings(model, processes);
 }

@@ -2,6 +2,7 @@
  * Explains a divergence between code and model: the steps that lead to it, what the code did, what the model could have
  * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
  */
+import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import type { OutputViolation } from "../protocol/definition/index.ts";
 import { writersOf } from "./blame.ts";
@@ -156,6 +157,7 @@ function describeDivergence(
       ],
       differences: [],
     };
+  if (divergence.heldForever) return { ...explainHeldForever(divergence.heldForever, model), rows };
   if (overdue) return { ...explainMissedUrgentAction(overdue, model), rows };
   const last = event ? [lastRow(divergence, nodes, model)] : [];
   if (breach) return { ...explainContractViolation(breach), rows: [...rows, ...last] };
@@ -205,6 +207,25 @@ function explainMissedUrgentAction(
     repairs: {
       code: `make \`step\` of ${action.process?.name} perform ${action.name}, using a timer that fires immediately`,
       model: `remove \`urgent\` from ${action.name} (${where})`,
+    },
+  };
+}
+
+function explainHeldForever(
+  { node, envelope }: NonNullable<Divergence["heldForever"]>,
+  { machine }: ModelSide,
+): Omit<DivergenceExplanation, "rows"> {
+  const { name } = envelope.message;
+  return {
+    kind: "model",
+    title: `${node.name} holds ${messageText(envelope, valueFormatter(machine))} from ${envelope.from} forever`,
+    notes: [
+      { label: "why", text: "the model can handle this message, but the code waits and nothing else can happen" },
+    ],
+    differences: [],
+    repairs: {
+      code: `finish handling ${name}; look for a lock that is not released, or a promise that never settles`,
+      model: `give \`on ${name}\` a guard that is false here`,
     },
   };
 }

@@ -96,5 +96,10 @@ export function replayPath(
       return { pairs, divergence: { pair: pairs[0]!, lost: { text, possible: [...possible].sort() } } };
     pairs = next;
   }
+  // The path to a message that is held forever ends with a state, not with the event that diverges.
+  for (const pair of pairs.filter(({ nodes }) => nodes.some(({ held }) => held)))
+    for (const successor of successors.of(pair))
+      if (successor.kind === "divergence" && successor.divergence.heldForever)
+        return { pairs, divergence: successor.divergence };
   return { pairs };
 }

@@ -102,8 +102,9 @@ function codeText(event: CodeEvent, steps: readonly Step[], machine: Machine): s
   const end = `${readingsText(event.readings)}${crash}`;
   const { received, opening, input } = event;
   const forged = steps[0]?.label.forged || (received && isInjected(received)) ? "forged " : "";
+  const isHeld = typeof opening === "object" && opening.held?.at(-1)?.isFinished === false && steps.length === 0;
   if (received)
-    return `receives ${forged}${messageText(received, valueFormatter(machine))} from ${received.from}${end}`;
+    return `${isHeld ? "takes" : "receives"} ${forged}${messageText(received, valueFormatter(machine))} from ${received.from}${end}`;
   return `${opening === "restart" ? "restarts" : inputText(input)}${end}`;
 }
 

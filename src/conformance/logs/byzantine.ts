@@ -11,7 +11,11 @@ export const byzantineNodes = ({ byzantine }: Model, state: State): ImmutableSet
   byzantine ? (state.get(byzantine.variable) as ImmutableSet<string>) : ImmutableSet();
 
 /** Whether the message may be forged, by its Byzantine sender or by the attacker. */
-export const isForged = (model: Model, state: State, { message, from }: LoggedMessage): boolean =>
+export const isForged = (
+  model: Model,
+  state: State,
+  { message, from }: Pick<LoggedMessage, "message" | "from">,
+): boolean =>
   model.attacker?.forgeries.has(message.id) ||
   (byzantineNodes(model, state).has(from) && model.byzantine?.forges.includes(message) === true);
 

@@ -152,6 +152,18 @@ export function eventProblem(machine: Machine, event: EventContext, starts: read
 const unwatched: ReadonlySet<Variable> = new Set();
 const unloggedByActions = new WeakMap<NodeActions, Map<string, ReadonlySet<Variable>>>();
 
+/** Returns the variables without a target. Equal sets are the same object, because searches are cached by it. */
+export function unloggedVariablesOf(
+  { variables }: Model,
+  actions: NodeActions,
+  targets: readonly TargetValue[],
+): ReadonlySet<Variable> {
+  const logged = targets.map(({ variable }) => variable);
+  const known = cached(unloggedByActions, actions, () => new Map<string, ReadonlySet<Variable>>());
+  const find = () => new Set(variables.filter((variable) => !logged.includes(variable)));
+  return cached(known, logged.map(({ id }) => id).join(), find);
+}
+
 function problemOf(machine: Machine, event: StepEvent): MatchProblem<Path> | undefined {
   const { followUps, opened, start, asked, maxUnobserved } = event;
   const { actions, mayBeIgnored, hasUnloggedVariables, isCut: isInterrupted = false } = followUps;
@@ -163,17 +175,11 @@ function problemOf(machine: Machine, event: StepEvent): MatchProblem<Path> | und
     starts.map(({ steps, target }) => ({ steps, state: target })),
   );
   const isExhaustive = hasUnloggedVariables || isInterrupted;
-  const unlogged = () => {
-    const logged = problem.targets.map(({ variable }) => variable);
-    const known = cached(unloggedByActions, actions, () => new Map<string, ReadonlySet<Variable>>());
-    const find = () => new Set(machine.model.variables.filter((variable) => !logged.includes(variable)));
-    return cached(known, logged.map(({ id }) => id).join(), find);
-  };
   return {
     ...problem,
     actions,
     allowsOthers: problem.allowsOthers || isInterrupted,
-    watched: isExhaustive ? unlogged() : unwatched,
+    watched: isExhaustive ? unloggedVariablesOf(machine.model, actions, problem.targets) : unwatched,
     isExhaustive,
     maxUnobserved,
     rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),

@@ -16,6 +16,7 @@ import type { Envelope, Machine, Refusal, State, Step } from "../../checker/inte
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
+import { type HeldEnvelopes, matchHeldEvent, nearMissesOfHeldEvent } from "./held-events.ts";
 import {
   type EventContext,
   type EventMatches,
@@ -76,6 +77,8 @@ interface ParsedEvent {
   /** For an implementation step, the action that its input requested. */
   readonly asked?: RequestedAction | undefined;
   readonly received?: MessageView;
+  /** For an implementation step of a node that holds messages: those that it may handle, instead of `received`. */
+  readonly held?: HeldEnvelopes;
   readonly sent?: readonly MessageView[];
   readonly set: readonly (readonly [Variable, Json])[];
   readonly pre: readonly (readonly [Variable, Json])[];
@@ -96,6 +99,9 @@ const maxEnumeratedActions = 3;
 
 const hasParameter = (action: Action, name: string): boolean =>
   action.parameters.some(({ local }) => local.name === name);
+
+const envelopesOf = ({ finished, released, unfinished }: HeldEnvelopes): readonly Envelope[] =>
+  [finished, released, unfinished].flat();
 
 /** Whether an event has several actions, or logs messages from which missing parameters may follow. */
 const isOpen = ({ sequence, sent, args }: ParsedEvent): boolean =>
@@ -176,7 +182,9 @@ export class Matcher {
   /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
     const parsed = this.#read(item);
-    const actions = "problem" in parsed ? [] : parsed.sequence.flat();
+    if ("problem" in parsed) return new Set();
+    if (parsed.held) return new Set(envelopesOf(parsed.held).map(({ message }) => message));
+    const actions = parsed.sequence.flat();
     return new Set(actions.flatMap(({ receives }) => (receives ? [receives.message] : [])));
   }
 
@@ -187,6 +195,7 @@ export class Matcher {
     if (item.kind === "gap") return true;
     const parsed = this.#read(item);
     if ("problem" in parsed) return false;
+    if (parsed.held) return envelopesOf(parsed.held).length > 0;
     const receives = parsed.sequence.some((actions) => actions.some((action) => action.receives));
     return receives && !(parsed.received && this.views.isComplete(parsed.received));
   }
@@ -257,6 +266,20 @@ export class Matcher {
     const { sequence, followUps, args, asked } = parsed;
     const parametersOf = (action: Action) =>
       !asked ? loggedParameters(this.#values, action, args) : action.name === asked.name ? asked.parameters : new Map();
+    if (followUps && parsed.held) {
+      const event = {
+        ...context(parametersOf),
+        finished: parsed.held.finished,
+        released: parsed.held.released.filter(received),
+        unfinished: parsed.held.unfinished.filter(received),
+        followUps,
+        asked,
+        isForged: (envelope: Envelope) => isForged(this.#model, state, envelope),
+      };
+      const matches = matchHeldEvent(this.machine, event);
+      if (explained && matches.explanations.length === 0) filterMatching(nearMissesOfHeldEvent(this.machine, event));
+      return { ...matches, mismatches, refusals };
+    }
     if (!followUps) for (const action of sequence.flat()) refusals.push(...outOfRangeParameters(action, self, asked));
     if (!followUps && (explained ? sequence.length > maxEnumeratedActions : isOpen(parsed))) {
       const event = { ...context(parametersOf), sequence, take };
@@ -350,6 +373,7 @@ export class Matcher {
     const { logged } = this.#header;
     const names = this.#actionNames(event.action);
     const isStep = logged.steps === true && names === undefined;
+    const held = isStep ? this.#heldOf(event) : undefined;
     const sequence =
       names?.map((name) => {
         const found = this.#model.actions.filter(
@@ -357,7 +381,7 @@ export class Matcher {
         );
         if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${kind.name} in the model`);
         return found;
-      }) ?? (isStep && !event.msg?.received ? [] : [this.#candidateActions(kind, event)]);
+      }) ?? (held || (isStep && !event.msg?.received) ? [] : [this.#candidateActions(kind, event)]);
     // The `args` of a step of code are the fields of its input, which may be more than the action's parameters.
     const isRequested = logged.steps === true && event.input !== undefined && names?.includes(event.input) === true;
     for (const name of isStep || isRequested ? [] : Object.keys(event.args ?? {}))
@@ -369,11 +393,27 @@ export class Matcher {
     return {
       sequence,
       args: event.args ?? {},
-      ...(event.msg?.received ? { received: event.msg.received } : {}),
+      ...(held ? { held } : event.msg?.received ? { received: event.msg.received } : {}),
       ...(sent ? { sent } : {}),
       ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
       ...(isStep ? { followUps: this.#followUps(kind, event.node, event) } : {}),
       ...(isStep || isRequested ? { asked: this.#asked(kind, event) } : {}),
+    };
+  }
+
+  #heldOf({ msg }: EventLine): HeldEnvelopes | undefined {
+    if (!msg?.held && !msg?.finished && !msg?.released) return undefined;
+    const envelopeOf = (view: MessageView): Envelope => {
+      const { message } = this.views.pattern(view);
+      const envelope = this.views.envelope(view);
+      if (!envelope) throw new ConversionError(`an event with held messages must log every field of ${message.name}`);
+      return envelope;
+    };
+    const { received = [], finished = [], released = [], held = [] } = msg;
+    return {
+      finished: [received, finished].flat().map(envelopeOf),
+      released: released.map(envelopeOf),
+      unfinished: held.map(envelopeOf),
     };
   }
 

@@ -16,6 +16,8 @@ export interface ResetEffects {
   readonly resets: ImmutableSet<string>;
 }
 
+type Position = Pick<SearchNode, "state" | "resets">;
+
 const channelOf = (network: number, { from, to }: Pick<Envelope, "from" | "to">): string => `${network} ${from} ${to}`;
 
 export class ObservedResets {
@@ -38,15 +40,27 @@ export class ObservedResets {
 
   /** Returns what a reset must have done for the item to receive its message, or undefined if no reset is involved. */
   before(item: Item, searchNode: SearchNode): ResetEffects | undefined {
-    const received = this.#discard && item.kind === "event" ? item.event.msg?.received : undefined;
-    const envelope = received && this.#views.patternIfValid(received);
-    if (!envelope || !this.#connections.some((ends) => ends.includes(envelope.from) && ends.includes(envelope.to)))
-      return undefined;
+    if (!this.#discard || item.kind !== "event") return undefined;
+    const { received = [], finished = [], released = [], held = [] } = item.event.msg ?? {};
+    const all = [received, finished, released, held].flat().flatMap((view) => this.#views.patternIfValid(view) ?? []);
+    // The event may handle any of the messages that its node holds, and none of them has been discarded.
+    const fits = (envelope: Envelope) => all.some((one) => one.fits(envelope));
+    let effects: ResetEffects | undefined;
+    for (const one of all) {
+      const state = effects?.steps.at(-1)?.target ?? searchNode.state;
+      const next = this.#before({ ...one, fits }, { state, resets: effects?.resets ?? searchNode.resets });
+      if (next) effects = { steps: [...(effects?.steps ?? []), ...next.steps], resets: next.resets };
+    }
+    return effects;
+  }
+
+  #before(envelope: LoggedMessage, searchNode: Position): ResetEffects | undefined {
+    if (!this.#connections.some((ends) => ends.includes(envelope.from) && ends.includes(envelope.to))) return undefined;
     if (envelope.from === envelope.to) return undefined;
     return envelope.message.isNotice ? this.#notice(envelope, searchNode) : this.#skipTo(envelope, searchNode);
   }
 
-  #notice({ from, to }: LoggedMessage, { state, resets = ImmutableSet() }: SearchNode): ResetEffects {
+  #notice({ from, to }: LoggedMessage, { state, resets = ImmutableSet() }: Position): ResetEffects {
     const parameters = new Map([
       ["from", from],
       ["to", to],
@@ -61,7 +75,7 @@ export class ObservedResets {
    * Discards the messages ahead of the first one that matches. If several match, a later one may have been received, so
    * the channel may go on with discarded messages.
    */
-  #skipTo(wanted: LoggedMessage, { state, resets = ImmutableSet() }: SearchNode): ResetEffects | undefined {
+  #skipTo(wanted: LoggedMessage, { state, resets = ImmutableSet() }: Position): ResetEffects | undefined {
     const { networks } = this.#machine.model;
     const { network } = wanted.message;
     const channel = channelOf(network, wanted);

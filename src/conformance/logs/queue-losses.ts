@@ -22,7 +22,8 @@ export function blockingMessage(
   views: MessageViews,
 ): Envelope | "any" | undefined {
   if (item?.kind === "gap") return "any";
-  const received = item?.kind === "event" ? item.event.msg?.received : undefined;
+  const { received, held = [], finished = [], released = [] } = (item?.kind === "event" && item.event.msg) || {};
+  if (held.length + finished.length + released.length > 0) return "any";
   if (!received) return undefined;
   const wanted = views.envelope(received);
   if (!wanted) return "any";

@@ -14,18 +14,26 @@ export interface FaultInjector {
   resume(node: string): void;
   partition(side: readonly string[]): void;
   heal(): void;
+  /** Whether the fault would lose or cut off a held message in a way that the model cannot follow. */
+  mustWait(kind: PlannedFault["kind"], nodes: readonly string[]): boolean;
+  isFaultPhase(): boolean;
   /** Resets the connection between two processes. */
   disconnect(one: string, other: string): void;
 }
 
+const retryDelay = 5;
+
 export function scheduleFaults(faults: readonly PlannedFault[], eventQueue: EventQueue, injector: FaultInjector): void {
   const { names } = injector;
   let partitions = 0;
-  const inject = ({ kind, lasts, whom, amidst }: PlannedFault) => {
+  const inject = (fault: PlannedFault) => {
+    const { kind, lasts, whom, amidst } = fault;
     const all = whom === "driver" ? [injector.driver() ?? names[0]!] : whom;
     const [first] = all;
     if (first === undefined) return;
-    if (kind === "crash") {
+    if (amidst === undefined && injector.mustWait(kind, all))
+      eventQueue.after(retryDelay, () => injector.isFaultPhase() && inject(fault));
+    else if (kind === "crash") {
       if (amidst === undefined) for (const node of all) injector.crash(node, lasts);
       else injector.crashMidStep(first, amidst, lasts);
     } else if (kind === "disconnect") injector.disconnect(first, all[1]!);

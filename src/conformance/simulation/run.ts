@@ -376,6 +376,11 @@ class Simulation implements NodeEnvironment {
     else this.#clientTracer?.traceFault("loss", message);
   }
 
+  mayLoseHeld(type: string, isUnhandled: boolean): boolean {
+    // A lost message that the trace does not show would block its queue.
+    return this.#config.enabledFaults.loses(type) && (isUnhandled || !this.#config.queues.has(type));
+  }
+
   #begin(node: SimulatedNode, type: "start" | "restart"): void {
     const memory = node.recover();
     if (!this.#isByzantine(node.name)) this.#checker.recovered(node.plan.me, memory, this.#eventLog.last);
@@ -476,10 +481,21 @@ class Simulation implements NodeEnvironment {
     scheduleFaults(plan.faults, eventQueue, {
       names: this.#nodes.map(({ name }) => name),
       driver: () => this.#driver,
+      isFaultPhase: () => this.#isFaultPhase,
+      mustWait: (kind, names) =>
+        kind !== "pause" &&
+        this.#nodes.some(({ name, heldMessages }) =>
+          heldMessages.some(({ message: { type, from }, isLogged }) =>
+            kind === "crash"
+              ? names.includes(name) && !this.mayLoseHeld(type, !isLogged)
+              : this.#nodesByName.has(from) && [name, this.#node(from).name].some((end) => names.includes(end)),
+          ),
+        ),
       crash: (name, downFor) => {
         const node = this.#node(name);
         if (node.condition === "down" || !this.#mayCrash(name)) return;
         this.#downFor.set(name, downFor);
+        for (const held of node.heldMessages) if (!held.isLogged) this.lost(held);
         node.crash();
         node.traceFault("crash");
         this.crashed(node);

@@ -3,6 +3,7 @@ import type { TraceLog } from "../../base/log/index.ts";
 import {
   type Code,
   type DiskData,
+  type HeldMessage,
   LiveNode,
   type ModelNames,
   type NodeBackend,
@@ -42,7 +43,9 @@ export interface NodeEnvironment {
   stepped(node: SimulatedNode, runEvent: RunEvent): void;
   /** Called if the node crashed in the middle of a step. */
   crashed(node: SimulatedNode): void;
-  lost(message: InFlight): void;
+  lost(message: Outgoing): void;
+  /** Whether the model allows a crash to lose a held message. `isUnhandled` is true if the trace can show the loss. */
+  mayLoseHeld(type: string, isUnhandled: boolean): boolean;
 }
 
 export class SimulatedNode implements NodeBackend {
@@ -62,6 +65,8 @@ export class SimulatedNode implements NodeBackend {
   readonly #timers = new Map<string, number>();
   #started = 0;
   #runEvent: RunEvent | undefined;
+  /** The messages that the node held when its current step began. */
+  #heldBefore: readonly HeldMessage[] = [];
 
   constructor(plan: NodePlan, environment: NodeEnvironment) {
     this.plan = plan;
@@ -75,6 +80,10 @@ export class SimulatedNode implements NodeBackend {
 
   get condition(): "up" | "down" | "paused" {
     return !this.#live ? "down" : this.isPaused ? "paused" : "up";
+  }
+
+  get heldMessages(): readonly HeldMessage[] {
+    return this.#live?.heldMessages ?? [];
   }
 
   /** Starts or restarts the node. Returns the state recovered from its disk. */
@@ -99,9 +108,10 @@ export class SimulatedNode implements NodeBackend {
     this.#runEvent = runEvent;
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) environment.log?.events(name, [], flight.clock);
+    this.#heldBefore = live.heldMessages;
     const { happened, unsent } = live.apply(call, isMessage);
     if (flight && !flight.isForged && !happened) environment.lost(flight);
-    for (const outgoing of unsent) environment.lost({ ...outgoing, cause: runEvent.number });
+    for (const outgoing of unsent) environment.lost(outgoing);
     if (happened) environment.stepped(this, runEvent);
     if (!this.#live) {
       runEvent.isInterrupted = true;
@@ -132,8 +142,13 @@ export class SimulatedNode implements NodeBackend {
   // ------------------------------------------------------------------------------------------------- step effects
 
   isUp(): boolean {
-    if (this.#live && this.crashAfter !== undefined && this.crashAfter-- <= 0) this.crash();
+    if (this.#live && this.crashAfter !== undefined && this.#mayBeInterrupted && this.crashAfter-- <= 0) this.crash();
     return this.#live !== undefined;
+  }
+
+  get #mayBeInterrupted(): boolean {
+    const held = [...this.#heldBefore, ...this.heldMessages];
+    return held.every(({ message }) => this.#environment.mayLoseHeld(message.type, false));
   }
 
   write(_change: unknown, disk: DiskData, notes: readonly TraceNote[]): void {

@@ -189,14 +189,14 @@ export class ModelWalk {
     if (event.kind === "crash") return delays.crash;
     if (event.kind === "round")
       return event.shares.some(({ failure }) => failure) ? delays.interruption : delays.delivery;
-    const { opening, effects, input, node } = event;
+    const { opening, received, effects, input, node } = event;
     if (effects?.interrupted) return delays.interruption;
     if (opening === "restart") return delays.recovery;
-    return opening || input.from === node.name ? delays.delivery : delays.action;
+    return received || input.from === node.name ? delays.delivery : delays.action;
   }
 
   #dueOf({ event }: Reached): number | undefined {
-    if (event.kind !== "code" || event.opening) return undefined;
+    if (event.kind !== "code" || !isLocalInput(event)) return undefined;
     const { from, ...timer } = event.input;
     return from === event.node.name ? this.#due.get(timerKey(event.node, timer)) : undefined;
   }
@@ -245,7 +245,7 @@ export class ModelWalk {
   /** A key that is equal for steps that are alternatives to each other. */
   #groupOf(candidate: Reached): string {
     const { event } = candidate;
-    if (event.kind === "code" && !event.opening && !event.effects?.interrupted)
+    if (event.kind === "code" && isLocalInput(event) && !event.effects?.interrupted)
       return `${event.node.name} ${event.input.type} ${event.input.from}`;
     return this.#textOf(candidate);
   }
@@ -261,5 +261,9 @@ export class ModelWalk {
     return [self, action.name, ...parameters.map(({ value, type }) => this.#show(value, type)), message].join(" ");
   }
 }
+
+/** Whether the input of a step is a timer or an action, rather than a message or a restart. */
+const isLocalInput = ({ opening, received }: Extract<Reached["event"], { readonly kind: "code" }>): boolean =>
+  !received && opening !== "restart";
 
 const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${canonicalText(timer, "a timer")}`;

@@ -9,6 +9,7 @@ import type { Action, Message, Model, ProcessKind } from "../../../language/ir/i
 import { ConversionError, type RequestedAction } from "../../logs/index.ts";
 import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
+  areListed,
   canonicalText,
   ImplementationError,
   modelValueOf,
@@ -17,9 +18,11 @@ import {
   type StepPart,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
+import { isInjected } from "../model/in-flight-messages.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
+import { defaultMaxHeld, type HeldInput } from "./held-inputs.ts";
 import { Implementation, type ModelView } from "./implementation.ts";
 import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
@@ -43,6 +46,8 @@ export interface NodeState {
    */
   readonly selfSent: readonly Envelope[];
   readonly history: ReadingHistory;
+  /** The messages that the node holds, in order of arrival. Absent if there are none. */
+  readonly held?: readonly HeldInput[];
   /** Identifies the state within its node. States are interned, so equal states are one object. */
   readonly id: number;
   /**
@@ -120,6 +125,8 @@ export class CodeNode {
   readonly #known = new Map<string, NodeState>();
   /** For each state of a node that has taken readings: the same state without that history. */
   readonly #plainStates = new Map<NodeState, NodeState>();
+  /** For each state with held messages: the same state without them. */
+  readonly #statesWithoutHeld = new Map<NodeState, NodeState>();
   /** Caches the model's variables for each class of memory. */
   readonly #abstractions = new Map<number, NodeState["shown"]>();
   #isWalked = false;
@@ -253,6 +260,30 @@ export class CodeNode {
     const other = this.#intern(`read ${plain.id} ${time} ${nonces}`, () => ({ ...plain, history }));
     this.#plainStates.set(other, plain);
     return other;
+  }
+
+  /** The number of messages that the node may hold, or 0 if its code has no `holds`. */
+  get maxHeld(): number {
+    const { holds, maxHeld = defaultMaxHeld } = this.#implementation.process;
+    return holds ? maxHeld : 0;
+  }
+
+  /** Returns the state with other held messages. */
+  withHeld(state: NodeState, held: readonly HeldInput[]): NodeState {
+    const plain = state.held ? this.#statesWithoutHeld.get(state)! : state;
+    if (held.length === 0) return plain;
+    const texts = held.map((one) => [this.keyOf(one.input), isInjected(one.envelope), one.isHandled, one.isFinished]);
+    const other = this.#intern(`held ${plain.id} ${texts.join("\n")}`, () => ({ ...plain, held }));
+    this.#statesWithoutHeld.set(other, plain);
+    return other;
+  }
+
+  /** Marks the messages that the code no longer lists in this state as finished. */
+  withFinished(held: readonly HeldInput[], { memory }: NodeState): readonly HeldInput[] {
+    const open = held.filter(({ isFinished }) => !isFinished);
+    const inputs = open.map(({ input }) => input);
+    const listed = areListed(this.#implementation.process, this.name, memory, inputs);
+    return held.map((one) => (listed[open.indexOf(one)] ? one : { ...one, isFinished: true }));
   }
 
   /** Returns the history after a step whose `input` includes these readings. */

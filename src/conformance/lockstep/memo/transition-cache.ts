@@ -23,9 +23,9 @@ export interface Query {
   /**
    * The view on which the answer depends: what the node's own steps access (`steps`); also what its faults access
    * (`faults`); or also the variables that its code exposes, needed if the code is down while the model is not
-   * (`memory`).
+   * (`memory`). An answer that depends on `everything` is not cached.
    */
-  readonly on: "steps" | "faults" | "memory";
+  readonly on: "steps" | "faults" | "memory" | "everything";
 }
 
 interface Recorded {
@@ -45,7 +45,7 @@ export class TransitionCache {
   readonly #recorder: ReadRecorder;
   readonly #known = new Map<object, Map<string, CachedTransition>>();
   readonly #answers = new Map<object, Map<string, Recorded>>();
-  readonly #views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
+  readonly #views: ReadonlyMap<Actor, { readonly [On in Exclude<Query["on"], "everything">]: View }>;
 
   /** Only queries about `nodes` are cached. A hit reports the reads of the original computation to `recorder`. */
   constructor(machine: Machine, nodes: readonly Actor[], recorder = new ReadRecorder(machine.model)) {
@@ -102,7 +102,8 @@ export class TransitionCache {
   }
 
   #keyOf({ node, text, on }: Query, [state, ...others]: readonly State[]): string | undefined {
-    const view = state && others.length === 0 ? this.#views.get(node)?.[on].of(state) : undefined;
+    const view =
+      state && others.length === 0 && on !== "everything" ? this.#views.get(node)?.[on].of(state) : undefined;
     return view === undefined ? undefined : `${text} ${on} ${view}`;
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
+import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
 import type { NodeState } from "../code/node.ts";
 import { timersOf } from "../code/timers.ts";
 import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.ts";
@@ -51,9 +52,24 @@ export class FaultFreeStarts {
     return {
       nodes: state.nodes.map((own, at) => this.nodeOf(at, own, environment.isSilent[at] ? noTimers : lists[at]!)),
       first: this.firstInputs(state),
-      messages: envelopes.map((envelope) => this.messageOf(envelope, state)),
+      messages: this.undelivered(envelopes, state.nodes, (one) => one).map((one) => this.messageOf(one, state)),
       environment,
     };
+  }
+
+  /** Returns the messages in flight without those that the nodes hold. */
+  undelivered<Message>(
+    messages: readonly Message[],
+    nodes: readonly NodeState[],
+    envelopeOf: (message: Message) => Envelope,
+  ): readonly Message[] {
+    const { textOf } = this.#sides.model.inFlightMessages;
+    return nodes
+      .flatMap(({ held }) => unhandledEnvelopesOf(held))
+      .reduce((left, envelope) => {
+        const at = left.findIndex((message) => textOf(envelopeOf(message)) === textOf(envelope));
+        return at < 0 ? left : left.toSpliced(at, 1);
+      }, messages);
   }
 
   /** Returns a node's state at the start. `timers` is the id of a list from `RunningTimers`. */

@@ -4,7 +4,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import { type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
+import { type Attempt, type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import { defaultMaxMatchStates, mismatchedParameters } from "../../logs/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
@@ -14,14 +14,27 @@ import type { Input, StepEffects } from "../code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "../code/widening.ts";
 import { type Actor, Adversary, type Explained, type MoveSource } from "../model/adversary.ts";
 import { Clocks } from "../model/clocks.ts";
+import { HeldMessages, type UnhandledMessage } from "../model/held-messages.ts";
 import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";
 import { ObservableProjection } from "../model/observable-projection.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { Synchrony } from "../model/synchrony.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
-/** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */
-export type Opening = { readonly envelope: Envelope } | "restart" | undefined;
+/**
+ * How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. If the node
+ * holds messages, they may be delivered at any point instead.
+ */
+export type Opening =
+  | { readonly envelope: Envelope; readonly held?: undefined }
+  | { readonly held: readonly UnhandledMessage[]; readonly envelope?: undefined }
+  | "restart"
+  | undefined;
+
+export const envelopeOf = (opening: Opening): Envelope | undefined =>
+  typeof opening === "object" ? opening.envelope : undefined;
+
+const heldOf = (opening: Opening) => (typeof opening === "object" ? opening.held : undefined);
 
 /** One difference between the code and the model. */
 export interface Disagreement {
@@ -38,7 +51,9 @@ export interface Disagreement {
 }
 
 interface Expected {
+  /** The messages in flight if no held message is handled. */
   readonly messages: readonly string[];
+  readonly held: readonly UnhandledMessage[] | undefined;
   readonly sent: StepEffects["sent"];
   readonly before: State;
   readonly asked: StepEffects["asked"];
@@ -68,6 +83,7 @@ export class ModelSide {
   readonly isCaching: boolean;
   readonly memory: SharedVariables;
   readonly inFlightMessages: InFlightMessages;
+  readonly heldMessages: HeldMessages;
   readonly clocks: Clocks;
   readonly cutCauses: CutCauses;
   readonly synchrony: Synchrony;
@@ -85,6 +101,7 @@ export class ModelSide {
     this.machine = machine;
     this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
+    this.heldMessages = new HeldMessages(this.inFlightMessages);
     this.clocks = new Clocks(machine);
     this.cutCauses = new CutCauses(machine);
     this.synchrony = new Synchrony(machine, this.inFlightMessages, this.cutCauses);
@@ -171,7 +188,7 @@ export class ModelSide {
       const lost = [...this.inFlightMessages.inFlight(explained.state)];
       if (!this.memory.differences(states[0]!, part.writes, explained.state).next().done) return [];
       expected ??= this.expected(states[0]!, opening, part);
-      const settled = this.inFlightMessages.settled(expected, explained.steps, isInternal(actor));
+      const settled = this.#wanted(expected, explained, actor);
       for (const text of settled) {
         const at = lost.indexOf(text);
         if (at < 0) return [];
@@ -189,7 +206,7 @@ export class ModelSide {
     const isExplained = this.matcher.match(step, (explained) => finish(explained).length > 0).length > 0 || unsent;
     // If the code has only written data that the model does not have, the model may lose the message instead of
     // handling it.
-    if (!isExplained && typeof opening === "object" && this.machine.model.actions.some(({ kind }) => kind === "loss"))
+    if (!isExplained && envelopeOf(opening) && this.machine.model.actions.some(({ kind }) => kind === "loss"))
       for (const state of states) finish({ state, steps: [], origin: state });
     // If several sets of messages could be delayed, choose the smallest. Drops by a full network are not a choice, so
     // every such outcome counts.
@@ -306,7 +323,7 @@ export class ModelSide {
     for (const { name, variable, ...values } of this.memory.differences(expected.before, expected.writes, state))
       yield { what: name, code: show(values.code), model: show(values.model), variable };
     const found = this.inFlightMessages.inFlight(state);
-    const wanted = this.inFlightMessages.settled(expected, steps, isInternal(actor));
+    const wanted = this.#wanted(expected, explained, actor);
     if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at]))
       yield { what: "messages in flight", code: onlyIn(wanted, found), model: onlyIn(found, wanted) };
     if (expected.asked)
@@ -322,9 +339,10 @@ export class ModelSide {
 
   /** Returns what the model must have outside the node's variables after a step of its code. */
   expected(before: State, opening: Opening, { sent, writes, started, asked, after }: StepEffects): Expected {
-    const messages = this.inFlightMessages.after(before, typeof opening === "object" ? [opening.envelope] : [], sent);
+    const received = envelopeOf(opening);
+    const messages = this.inFlightMessages.after(before, received ? [received] : [], sent);
     const running = new Set((after.timers as readonly Input[]).map(({ type }) => type));
-    return { messages, sent, before, writes, started, asked, running };
+    return { messages, held: heldOf(opening), sent, before, writes, started, asked, running };
   }
 
   /** Whether receiving the message leaves the network unchanged. */
@@ -342,36 +360,59 @@ export class ModelSide {
   adoptedEffects = (actor: Actor, effects: StepEffects): StepEffects =>
     cached(this.#adoptedEffects, effects, () => widenedEffects(this.machine.model, actor, effects));
 
-  adoptedOpening = (opening: Opening): Opening =>
-    typeof opening === "object"
-      ? { ...opening, envelope: widenedEnvelope(this.machine.model, opening.envelope) }
-      : opening;
+  adoptedOpening = (opening: Opening): Opening => {
+    if (typeof opening !== "object") return opening;
+    const adopted = <One extends { readonly envelope: Envelope }>(one: One): One => ({
+      ...one,
+      envelope: widenedEnvelope(this.machine.model, one.envelope),
+    });
+    return opening.held ? { held: opening.held.map(adopted) } : adopted(opening);
+  };
 
   // ------------------------------------------------------------------------------------------------------ internals
 
+  /**
+   * Returns the messages that must be in flight after these steps. A held message that the code is done with must be
+   * gone, unless the model has no enabled handler for it.
+   */
+  #wanted(expected: Expected, { state, steps, origin = state }: Explained, actor: Actor): readonly string[] {
+    const { held, before, sent } = expected;
+    const inFlight = this.inFlightMessages;
+    if (!held) return inFlight.settled(expected, steps, isInternal(actor));
+    const fates = this.heldMessages.fatesOf(held, steps);
+    const mayStay = (envelope: Envelope) =>
+      this.mayWait(inFlight.blocksChannel(envelope) ? [state] : [origin, state], actor, { envelope });
+    const gone = held
+      .filter(({ envelope }, at) => fates[at] === "handled" || (fates[at] === "due" && !mayStay(envelope)))
+      .map(({ envelope }) => envelope);
+    return inFlight.settled({ messages: inFlight.after(before, gone, sent), sent }, steps, isInternal(actor));
+  }
+
   #codeStep(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): CodeStep {
-    const received = typeof opening === "object" ? opening.envelope : undefined;
+    const received = envelopeOf(opening);
     const starts = (): readonly Explained[] => {
       const idle = states.map((state): Explained => ({ state, steps: [], origin: state }));
-      if (opening === undefined) return idle;
       if (opening === "restart") return idle.flatMap((one) => this.#adversary.applyFault(one, actor, "restart"));
+      if (!received) return idle;
       const handled = states.flatMap((origin) =>
         this.openings(origin, actor, opening).flatMap(({ steps }) =>
           steps.map((step): Explained => ({ state: step.target, steps: [step], origin })),
         ),
       );
       // A message that stays in its network may have been delivered without any effect.
-      return this.leavesNetworkUnchanged(states[0]!, opening.envelope) ? [...idle, ...handled] : handled;
+      return this.leavesNetworkUnchanged(states[0]!, received) ? [...idle, ...handled] : handled;
     };
-    return { states, actor, received, starts, effects };
+    return { states, actor, received, held: heldOf(opening)?.map(({ envelope }) => envelope), starts, effects };
   }
 
-  openings(state: State, actor: Actor, opening: Opening, explained = false) {
+  openings(state: State, actor: Actor, opening: Opening, explained = false): readonly Attempt[] {
     if (opening === undefined) return [];
     if (opening === "restart")
       return actor.parts.flatMap(({ name, kind }) =>
         this.actionsOf(kind, "restart").map((action) => this.machine.take(state, { action, self: name, explained })),
       );
+    if (opening.held)
+      return opening.held.flatMap(({ envelope }) => this.openings(state, actor, { envelope }, explained));
     const text = this.inFlightMessages.textOf(opening.envelope);
     const forgeries = this.inFlightMessages.isForged(state, opening.envelope) ? [opening.envelope] : [];
     const envelope = (other: Envelope) => this.inFlightMessages.textOf(other) === text;

@@ -3,11 +3,12 @@ import type { State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import { withinBound } from "../bounds/bound-names.ts";
 import type { CallResult } from "../code/calls.ts";
+import { type HeldInput, heldBound, remainingOf, unhandledOf } from "../code/held-inputs.ts";
 import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
-import type { ModelSide, Opening } from "./model-side.ts";
+import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
   asImplementationError,
   reachedBy,
@@ -43,7 +44,7 @@ export class NodeSteps {
   /** Returns the successors for an input: for each choice of readings, the complete step and a crash at each point in it. */
   take(pair: ProductState, at: number, input: Input, opening: Opening): readonly Successor[] {
     const node = this.#sides.nodes[at]!;
-    const received = typeof opening === "object" ? opening.envelope : undefined;
+    const received = envelopeOf(opening);
     const choices = node.readings.choices(input.type, pair.nodes[at]!.history, pair.states[0]!);
     const take = (readings: CodeEvent["readings"]) =>
       this.#take(pair, at, { kind: "code", node, input, readings, opening, received });
@@ -54,9 +55,13 @@ export class NodeSteps {
     const { node, input, readings } = event;
     const found: Successor[] = [];
     try {
-      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair), readings);
+      const before = node.withHeld(pair.nodes[at]!, []);
+      const taken = this.#sides.calls.take(node, before, input, sharedIn(this.#sides, pair), readings);
       if (taken.exceeded) return [unfollowedSuccessor(pair, { ...event, effects: taken.whole }, taken.exceeded)];
-      const whole = this.#whole(pair, at, event, taken);
+      const held = heldDuring(pair.nodes[at]!, event, taken.whole);
+      const whole = held
+        ? this.#wholeWithHeld(pair, at, event, taken.whole, held)
+        : this.#whole(pair, at, event, taken);
       // An input without any effect cannot be interrupted.
       const isNothing = whole.every(({ kind }) => kind === "nothing");
       if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "divergence")) return whole;
@@ -65,7 +70,10 @@ export class NodeSteps {
         const divergence = { pair, event: { ...event, effects: taken.whole }, breach: taken.breach };
         found.push({ kind: "divergence", divergence });
       }
-      if (!isNothing) for (const successor of this.#interrupted(pair, at, event, taken)) found.push(successor);
+      // A crash leaves the unhandled messages in flight, whether or not the code would have finished with them.
+      const unfinished = held && unhandledOf(held).map(({ envelope }) => ({ envelope, isFinished: false }));
+      const partial = unfinished ? { ...event, opening: { held: unfinished } } : event;
+      if (!isNothing) for (const successor of this.#interrupted(pair, at, partial, taken)) found.push(successor);
     } catch (problem) {
       found.push({
         kind: "divergence",
@@ -128,6 +136,53 @@ export class NodeSteps {
     if (standing === "edge" && !result.why)
       return [{ kind: "cut", count: 1, bound: withinBound, event, ways: result.found }];
     return this.#successorsFor(pair, at, event, result);
+  }
+
+  /**
+   * Returns the successors for a complete step during which the node holds messages. The model handles as few of them
+   * as explain the step, and those that the code is done with.
+   */
+  #wholeWithHeld(
+    pair: ProductState,
+    at: number,
+    plain: CodeEvent,
+    whole: StepEffects,
+    held: readonly HeldInput[],
+  ): readonly Successor[] {
+    const { model } = this.#sides;
+    const { node } = plain;
+    const unhandled = unhandledOf(held);
+    const opening = { held: unhandled };
+    const event = { ...plain, opening, effects: whole };
+    const standing = this.#within(pair, at, whole.after);
+    if (!standing) return [unfollowedSuccessor(pair, event, withinBound)];
+    const followed = model.follow(pair.states, node, opening, whole);
+    checkNames(node, whole, followed);
+    model.clocks.checkDurations(followed, node, whole.started, this.#sides.waits);
+    if (followed.length === 0) {
+      const why = this.#withLargerBounds(whole, uncached(node), pair, (side, states) => {
+        return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
+      });
+      return [unfollowedSuccessor(pair, event, why)];
+    }
+    const fatesOf = ({ steps }: Explained) => model.heldMessages.fatesOf(unhandled, steps);
+    const fates = fatesOf(followed[0]!);
+    // An ignored message has left its queue in the code, so the model must lose it.
+    const lost = unhandled
+      .filter(({ envelope }, index) => fates[index] === "due" && model.inFlightMessages.blocksChannel(envelope))
+      .map(({ envelope }) => model.inFlightMessages.textOf(envelope));
+    const found = followed.filter((one) => `${fatesOf(one)}` === `${fates}`).flatMap((one) => model.lose(one, lost));
+    if (found.length === 0) return [unfollowedSuccessor(pair, event, "divergence")];
+    const remaining = remainingOf(held, fates);
+    const bound = remaining.length > node.maxHeld ? heldBound(node.maxHeld) : standing === "edge" && withinBound;
+    if (bound) return [{ kind: "cut", count: 1, bound, event, ways: found }];
+    const after = node.withHeld(whole.after, remaining);
+    const isIdle =
+      after === pair.nodes[at] && whole.sent.length === 0 && found.every(({ steps }) => steps.length === 0);
+    if (isIdle) return [{ kind: "nothing", event }];
+    return model.projection
+      .grouped(found)
+      .map((group) => reachedBy(model, pair, event, group, pair.nodes.with(at, after)));
   }
 
   /** Returns the successors for a crash at each boundary inside a step. */
@@ -226,10 +281,29 @@ export class NodeSteps {
  * The cache query for a step with this opening. For a node that is down only momentarily, the model still has its
  * memory.
  */
-const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =>
-  opening === "restart"
-    ? { node, text: opening, on: isUp() ? "memory" : "faults" }
-    : { node, text: !opening ? "" : isInjected(opening.envelope) ? "forged message" : "message", on: "steps" };
+function queryOf(node: CodeNode, opening: Opening, isUp: () => boolean): Query {
+  if (opening === "restart") return { node, text: opening, on: isUp() ? "memory" : "faults" };
+  if (opening?.held) return uncached(node);
+  return { node, text: !opening ? "" : isInjected(opening.envelope) ? "forged message" : "message", on: "steps" };
+}
+
+/** A step with held messages depends on the node's whole inbox, which is in none of the cache's views. */
+const uncached = (node: CodeNode): Query => ({ node, text: "", on: "everything" });
+
+/**
+ * Returns the messages that the node holds during a step, including the one that arrives. Undefined if the step deals
+ * with no message but its own input, and finishes that.
+ */
+function heldDuring(
+  { held = [] }: NodeState,
+  { node, input, received }: CodeEvent,
+  { after }: StepEffects,
+): readonly HeldInput[] | undefined {
+  if (node.maxHeld === 0) return undefined;
+  const arrived = received ? [{ input, envelope: received, isHandled: false, isFinished: false }] : [];
+  const all = node.withFinished([...held, ...arrived], after);
+  return held.length === 0 && all.every(({ isFinished }) => isFinished) ? undefined : all;
+}
 
 /**
  * If the code names the model actions of its step, checks that they are correct, because they also appear in its logs.

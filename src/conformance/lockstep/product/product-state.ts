@@ -58,6 +58,8 @@ export interface Divergence {
   readonly implementationError?: ImplementationError;
   /** Set if a node fails to take an urgent action, which the model requires before time passes. */
   readonly overdue?: { readonly node: CodeNode; readonly action: Action };
+  /** Set if a node holds a message that the model would handle, and no event is left that could make it do so. */
+  readonly heldForever?: { readonly node: CodeNode; readonly envelope: Envelope };
   /** Set if the model can follow the step, but the step violates the contract. */
   readonly breach?: ContractViolation;
   /** Set if the code never reaches its goal from this product state. */

@@ -27,6 +27,8 @@ export interface CodeStep {
   readonly states: readonly State[];
   readonly actor: Actor;
   readonly received: Envelope | undefined;
+  /** If the node holds messages: those that the model may handle at any point of the step. */
+  readonly held: readonly Envelope[] | undefined;
   /** Returns the ways in which the model can begin the step. */
   readonly starts: () => readonly Explained[];
   readonly effects: StepEffects;
@@ -59,6 +61,7 @@ export class StepMatcher {
   /** The variables whose values after a crash say nothing about those before it. */
   readonly #reset: ReadonlySet<Variable>;
   readonly #actions = new Map<Actor["parts"], NodeActions>();
+  readonly #actionsWithHandlers = new Map<Actor["parts"], NodeActions>();
 
   constructor(machine: Machine, inFlight: InFlightMessages, memory: SharedVariables, settings: MatcherSettings) {
     const { variables, actions } = machine.model;
@@ -100,7 +103,7 @@ export class StepMatcher {
   }
 
   #problemOf(
-    { states, actor, starts, effects, whole }: CodeStep,
+    { states, actor, starts, effects, whole, held }: CodeStep,
     targets: readonly TargetValue[],
     messages: readonly SentMessage[],
     accepts: (explained: Explained) => boolean,
@@ -110,7 +113,10 @@ export class StepMatcher {
     const { asked } = whole ?? effects;
     return {
       machine,
-      actions: cached(this.#actions, actor.parts, () => NodeActions.of(machine.model, actor.parts, true)),
+      actions: cached(held ? this.#actionsWithHandlers : this.#actions, actor.parts, () =>
+        NodeActions.of(machine.model, actor.parts, true, held !== undefined),
+      ),
+      ...(held && { held: { envelopes: held, receive: this.#receive } }),
       before: states,
       starts: starts(),
       targets,
@@ -126,6 +132,12 @@ export class StepMatcher {
       rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),
     };
   }
+
+  readonly #receive: NonNullable<MatchProblem<Explained>["held"]>["receive"] = (state, { action, self }, wanted) => {
+    const { textOf, isForged } = this.#inFlight;
+    const envelope = (other: Envelope) => textOf(other) === textOf(wanted);
+    return this.#machine.take(state, { action, self, envelope, forgeries: isForged(state, wanted) ? [wanted] : [] });
+  };
 
   /** An entry is undefined if the code has no valid value for a variable. */
   #targetsOf({ states, actor, effects, whole }: CodeStep, isLenient = false): readonly (TargetValue | undefined)[] {
@@ -162,13 +174,14 @@ export class StepMatcher {
   }
 
   /** Whether the required messages exceed the capacity of a network that does not drop them. */
-  #overflows({ states, received }: CodeStep, messages: readonly SentMessage[]): boolean {
+  #overflows({ states, received, held = [] }: CodeStep, messages: readonly SentMessage[]): boolean {
     return this.#machine.model.networks.some(({ id, capacity, each, discipline, overflow, handshake }) => {
       if (capacity === undefined || each || handshake || overflow === "drop") return false;
       if (discipline !== "unordered" && discipline !== "fifo") return false;
       let count = messages.filter(({ message, isRequired }) => isRequired && message.network === id).length;
       if (count === 0) return false;
       for (const parcel of states[0]!.envelopes(id)) count += parcel.count;
+      count -= held.filter(({ message }) => message.network === id).length;
       return count - (received?.message.network === id ? 1 : 0) > capacity;
     });
   }

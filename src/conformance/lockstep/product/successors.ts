@@ -6,6 +6,7 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
+import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
 import { inputsInAny } from "../code/inputs.ts";
 import { type CodeNode, hasSentToSelf, type Input, type NodeState } from "../code/node.ts";
 import type { MoveSource } from "../model/adversary.ts";
@@ -118,8 +119,12 @@ export class Successors {
       yield* this.after(pair, restarting, restart);
       return;
     }
-    yield* this.ofAdversary(pair);
-    yield* roundsOf(this.#sides, pair);
+    let isDeadlock = true;
+    for (const successors of [this.ofAdversary(pair), roundsOf(this.#sides, pair)])
+      for (const successor of successors) {
+        isDeadlock = false;
+        yield successor;
+      }
     const active = new Set<CodeNode>();
     for (const [at, node] of nodes.entries()) {
       const { first, isReceiving, last } = this.triggersOf(pair, at);
@@ -128,10 +133,11 @@ export class Successors {
       for (const trigger of [...first, ...messages, ...last])
         for (const successor of this.after(pair, at, trigger)) {
           if (this.preventsDelay(pair, at, trigger, successor)) active.add(node);
+          if (trigger !== crash && successor.kind !== "nothing") isDeadlock = false;
           yield successor;
         }
     }
-    const divergence = this.overdue(pair, active);
+    const divergence = this.overdue(pair, active) ?? (isDeadlock ? this.heldForever(pair) : undefined);
     if (divergence) yield { kind: "divergence", divergence };
   }
 
@@ -157,6 +163,8 @@ export class Successors {
     if (model.isByzantine(state, node)) return only();
     if (!own.up) return model.canRestart(state, node) ? only(restart) : only();
     if (model.isPaused(state, node)) return only(crash);
+    // A fault that hits a held message is explored before its arrival, or together with a crash of its holder.
+    if (own.held && !model.heldMessages.areDeliverable(state, unhandledEnvelopesOf(own.held))) return only(crash);
     if (pair.waiting.includes(at)) return only(crash, start);
     const inputs = this.steps.cache.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
       node
@@ -184,7 +192,11 @@ export class Successors {
         return states.length === 0 ? [] : this.steps.take({ ...pair, states }, at, trigger.input, undefined);
       }
       case "message": {
-        const { envelope } = trigger;
+        const { held } = pair.nodes[at]!;
+        const envelope = held
+          ? model.heldMessages.next(pair.states[0]!, unhandledEnvelopesOf(held), trigger.envelope)
+          : trigger.envelope;
+        if (!envelope) return [];
         // Skip messages that the node sent to itself only in the model.
         const isModelOnly =
           node.isCalled(envelope.from) &&
@@ -263,6 +275,22 @@ export class Successors {
       overdue = { node: found.node, action: found.action };
     }
     return overdue && { pair, overdue };
+  }
+
+  /**
+   * Reports a held message that the model could handle, in a state in which nothing but a crash can happen. Without
+   * this, code that holds every message would conform to any model.
+   */
+  heldForever(pair: ProductState): Divergence | undefined {
+    const { nodes, model } = this.#sides;
+    for (const [at, node] of nodes.entries()) {
+      if (!pair.nodes[at]!.held || !this.triggersOf(pair, at).isReceiving) continue;
+      const envelope = unhandledEnvelopesOf(pair.nodes[at]!.held).find((envelope) =>
+        pair.states.every((state) => model.openings(state, node, { envelope }).some(({ steps }) => steps.length > 0)),
+      );
+      if (envelope) return { pair, heldForever: { node, envelope } };
+    }
+    return undefined;
   }
 
   /** Returns a node's running timers, cached so that each state always yields the same inputs. */

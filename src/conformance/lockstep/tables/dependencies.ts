@@ -95,5 +95,8 @@ function localViewOf({ model: side, values }: Sides, node: CodeNode): Reader {
   for (const action of actionsOfNode(model, node)) reads |= bits.ofAction(action) & sent;
   // Two messages that differ only in their extra payload must not be in flight together.
   const hasOwnPayload = ({ message, from }: Envelope) => message.name in values.views && node.isCalled(from);
+  // Which messages a node can receive, and whether those that it holds are still in flight, depends on its whole inbox.
+  if (node.maxHeld > 0)
+    return { reads, parts: node.parts, messages: (one) => node.isCalled(one.to) || hasOwnPayload(one) };
   return { reads, parts: node.parts, messages: Object.keys(values.views).length > 0 ? hasOwnPayload : undefined };
 }

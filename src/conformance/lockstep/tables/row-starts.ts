@@ -41,14 +41,18 @@ export class RowStarts {
     const lists = starts.running.get(running);
     const nodes: TimedNode[] = [];
     let isRunning = true;
+    let isHolding = false;
     for (let at = 0; at < lists.length; at++) {
       const { node, isWaiting } = layout.variables[at]!.values[row[at]!]!;
       isRunning &&= node!.up && !isWaiting;
+      isHolding ||= node!.held !== undefined;
       nodes.push(this.#timed[this.#timedIndexes[at]!.get(row[at]!, environment.isSilent[at] ? noTimers : lists[at]!)]!);
     }
     const first = isRunning ? noMessages : starts.firstInputs(layout.nodesOf(row));
-    const messages = starts.deliversMessages ? layout.messagesOf(row).map(this.#convert) : noMessages;
-    return { nodes, first, messages, environment };
+    if (!starts.deliversMessages) return { nodes, first, messages: noMessages, environment };
+    const all = layout.messagesOf(row);
+    const messages = isHolding ? starts.undelivered(all, layout.nodesOf(row).nodes, (one) => one.envelope) : all;
+    return { nodes, first, messages: messages.map(this.#convert), environment };
   }
 
   readonly #learnEnvironment = (): Environment => this.#starts.environmentOf(this.#cursor.state);

@@ -47,6 +47,10 @@ export class TableExplorer implements Explorer {
   /** The index of the cursor's row. */
   #index = -1;
   #divergence: Divergence | undefined;
+  readonly #mayHold: boolean;
+  /** The number of transitions from the cursor's row so far, and how many of them are crashes of nodes. */
+  #transitions = 0;
+  #crashes = 0;
 
   /** `timerEffects` must be given if `faultFreeStarts` will be called. */
   constructor(
@@ -57,6 +61,7 @@ export class TableExplorer implements Explorer {
   ) {
     const { model, nodes } = sides;
     this.#sides = sides;
+    this.#mayHold = nodes.some(({ maxHeld }) => maxHeld > 0);
     this.#layout = new RowLayout(model, nodes);
     const cursor = new Cursor(this.#layout, tally, timerEffects);
     const within = sides.within && new WithinTable(cursor, sides, sides.within);
@@ -151,6 +156,7 @@ export class TableExplorer implements Explorer {
       nodes[at]!.expand(status, this.#follow);
       return;
     }
+    this.#transitions = this.#crashes = 0;
     this.#adversary.expand(this.#count);
     let mayBeOverdue = false;
     for (let at = 0; at < nodes.length; at++) {
@@ -158,9 +164,12 @@ export class TableExplorer implements Explorer {
       if (!node.expand(statuses[at]!, this.#follow)) return;
       mayBeOverdue ||= statuses[at]!.hasUrgent && !node.preventsDelay;
     }
-    if (!mayBeOverdue) return;
-    const active = this.#sides.nodes.filter((_node, at) => nodes[at]!.preventsDelay);
-    this.#divergence = this.#successors.overdue(this.#cursor.state, new Set(active));
+    if (mayBeOverdue) {
+      const active = this.#sides.nodes.filter((_node, at) => nodes[at]!.preventsDelay);
+      this.#divergence = this.#successors.overdue(this.#cursor.state, new Set(active));
+    }
+    if (this.#mayHold && this.#transitions === this.#crashes)
+      this.#divergence ??= this.#successors.heldForever(this.#cursor.state);
   }
 
   #expandWithoutTables(): void {
@@ -171,11 +180,12 @@ export class TableExplorer implements Explorer {
       if (!this.#follow(cursor.learn(successor, everything))) return;
   }
 
-  readonly #follow = (transition: Transition): boolean => {
+  readonly #follow = (transition: Transition, trigger?: Trigger): boolean => {
     if (transition.divergence) {
       this.#divergence = transition.divergence;
       return false;
     }
+    if (trigger?.kind === "crash") this.#crashes++;
     const isMoving = transition.writes.length + transition.edits.length > 0;
     if (isMoving) this.#cursor.apply(transition, this.#target);
     this.#count(transition, isMoving ? this.#target : undefined);
@@ -184,6 +194,7 @@ export class TableExplorer implements Explorer {
 
   readonly #count = (transition: Transition, target: Row | undefined): void => {
     transition.counter!.count++;
+    this.#transitions++;
     if (target && this.#rows.add(target, this.#index))
       this.#timerEffects?.set(this.#rows.size - 1, transition.timerEffect);
   };

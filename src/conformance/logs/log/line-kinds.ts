@@ -30,7 +30,9 @@ export const isMessage: Shape = (value) =>
 const isMessageList = arrayOf(isMessage);
 const isClock: Shape = (value) => isObject(value) && Object.values(value).every(isCount);
 export const isMessages: Shape = (value) =>
-  isObject(value) && orAbsent(isMessage, value.received) && orAbsent(isMessageList, value.sent);
+  isObject(value) &&
+  orAbsent(isMessage, value.received) &&
+  [value.sent, value.held, value.finished, value.released].every((list) => orAbsent(isMessageList, list));
 export const isFault = oneOf("crash", "restart", "pause", "resume", "loss", "duplication", "partition", "heal");
 export const isOperationType = oneOf("invoke", "ok", "fail", "info");
 const isNames = arrayOf(isString);
@@ -122,6 +124,9 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
 export const messagesFields = fields({
   received: optional(isMessage, "a message"),
   sent: optional(isMessageList, "a list of messages"),
+  held: optional(isMessageList, "a list of messages"),
+  finished: optional(isMessageList, "a list of messages"),
+  released: optional(isMessageList, "a list of messages"),
 });
 export const messageFields = fields({ message: name, from: name, to: name, fields: optional(isObject, "an object") });
 

@@ -174,7 +174,8 @@ function ownMessages(msg: JsonObject, ignored: string[]): Json {
   const stray = ignored.length > before && ignored.slice(before).find((key) => [msg[key]].flat().some(isMessage));
   if (stray || isMessage(msg)) throw new LineProblem("a message in `msg` must be under `received` or `sent`");
   if (own.received) own.received = ownMessage(own.received, ignored);
-  if (own.sent) own.sent = (own.sent as readonly Json[]).map((message) => ownMessage(message, ignored));
+  for (const list of ["sent", "held", "finished", "released"])
+    if (own[list]) own[list] = (own[list] as readonly Json[]).map((message) => ownMessage(message, ignored));
   return own;
 }
 

@@ -1,10 +1,17 @@
 /** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
 import { cached } from "../../../base/source/index.ts";
-import { type Attempt, equal, type ImmutableSet, type State, type Step } from "../../../checker/interpreter/index.ts";
+import {
+  type Attempt,
+  type Envelope,
+  equal,
+  type ImmutableSet,
+  type State,
+  type Step,
+} from "../../../checker/interpreter/index.ts";
 import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
-import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany } from "./outbox.ts";
+import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
@@ -124,11 +131,12 @@ export class Expansion<Start extends Path> {
       if (isRequired && !outbox.done[at]) required.add(message);
     // If the code's messages are unknown, any send may be needed by a later step.
     const sendsMatter = allowsOthers && isExhaustive && this.#problem.areMessagesUnknown === true;
+    const receivable = [...outbox.pending, ...this.#unreceived(outbox)];
     const forced = actions.all.filter(
       ({ action, sends }) =>
         (including.includes(action.name) && !marks.includes(action.name)) ||
         (sendsMatter && sends.length > 0) ||
-        outbox.pending.some(({ message }) => message === action.receives?.message),
+        receivable.some(({ message }) => message === action.receives?.message),
     );
     const agreeing = targets.filter((one) => !differing.includes(one)).map(({ variable }) => variable);
     return actions.select(
@@ -137,12 +145,20 @@ export class Expansion<Start extends Path> {
     );
   }
 
+  #unreceived(outbox: Outbox): readonly Envelope[] {
+    const { held } = this.#problem;
+    return held ? unreceived(this.#problem, outbox, held.envelopes) : [];
+  }
+
   #stepsOf(by: NodeAction, match: PartialMatch<Start>): readonly Step[] {
-    const { machine, take } = this.#problem;
+    const { machine, take, held } = this.#problem;
     const { action, self } = by;
     const { state, outbox } = match;
     const attempts: Attempt[] = [];
-    if (action.receives && !take)
+    for (const one of action.receives ? this.#unreceived(outbox) : [])
+      if (one.message.id === action.receives!.message.id && one.to === self)
+        attempts.push(held!.receive(state, by, one));
+    if (action.receives && (held || !take))
       for (const one of outbox.pending) {
         if (one.message !== action.receives.message || one.to !== self) continue;
         const envelope = (other: typeof one) => hasSameAddress(one, other) && one.fields.equals(other.fields);

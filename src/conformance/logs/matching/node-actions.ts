@@ -38,8 +38,11 @@ export class NodeActions {
   readonly isOpaque: boolean;
   readonly #selections = new WeakMap<Remainder["watched"], Map<string, readonly NodeAction[]>>();
 
-  /** The spontaneous actions of these processes and, if requested, the handlers of the messages among them. */
-  static of(model: Model, processes: readonly Process[], handlesInternal: boolean): NodeActions {
+  /**
+   * The spontaneous actions of these processes and, if requested, the handlers of the messages among them, or all of
+   * their handlers.
+   */
+  static of(model: Model, processes: readonly Process[], handlesInternal: boolean, handlesAll = false): NodeActions {
     const actionsOf = (what: readonly Action["kind"][]) =>
       processes.flatMap(({ name: self, kind }) =>
         what
@@ -47,6 +50,7 @@ export class NodeActions {
           .map((action) => nodeAction(action, self, handlesInternal ? processes : [])),
       );
     const [found, handlers] = [actionsOf(["action", "step"]), actionsOf(["handler"])];
+    if (handlesAll) return new NodeActions(model, [...handlers, ...found]);
     for (const one of found) found.push(...handlers.filter((other) => triggers(one, other) && !found.includes(other)));
     return new NodeActions(model, found);
   }

@@ -120,6 +120,15 @@ export function afterStep(rules: OutboxRules, before: Outbox, { label, sent }: S
   return { done, pending, notes, invented };
 }
 
+/** Returns the distinct held messages of which the steps so far have not received every copy. */
+export function unreceived(rules: OutboxRules, { notes }: Outbox, held: readonly Envelope[]): readonly Envelope[] {
+  const texts = held.map((envelope) => `received ${textOf(rules, envelope)}`);
+  const count = (list: readonly string[], text: string) => list.filter((other) => other === text).length;
+  return held.filter(
+    (_one, at) => texts.indexOf(texts[at]!) === at && count(notes, texts[at]!) < count(texts, texts[at]!),
+  );
+}
+
 /** On a network without a capacity, nothing else would keep a node from queueing messages to itself without end. */
 const maxPendingCopies = 2;
 

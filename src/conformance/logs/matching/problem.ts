@@ -1,5 +1,5 @@
 /** The input and the result of the search that matches one step of code with any number of model actions. */
-import type { Attempt, State, Step, Value } from "../../../checker/interpreter/index.ts";
+import type { Attempt, Envelope, State, Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
@@ -48,6 +48,11 @@ export interface MatchProblem<Start extends Path> extends OutboxRules {
   readonly including?: readonly string[];
   /** If set, exactly these actions are taken, in order. Each entry lists alternatives. */
   readonly sequence?: readonly (readonly NodeAction[])[];
+  /** The messages that the node holds. Each may be handled once, at any point. `actions` must include the handlers. */
+  readonly held?: {
+    readonly envelopes: readonly Envelope[];
+    readonly receive: (state: State, handler: NodeAction, envelope: Envelope) => Attempt;
+  };
   /** Replaces the way in which actions are taken. By default, a handler receives only internal messages. */
   readonly take?: (state: State, action: NodeAction, parameters: Row) => Attempt;
 }

@@ -22,7 +22,9 @@ interface PropertyRule {
 export const optionalProcessProperties: readonly string[] = [
   "also",
   "detector",
+  "holds",
   "inputs",
+  "maxHeld",
   "readings",
   "shows",
   "status",

@@ -2,6 +2,7 @@
  * A running node: the code of a process together with its in-memory state and its disk. It applies the effects of each
  * step in order. Disk, network and clock are supplied by its environment, which is a simulation or an OS process.
  */
+import { type HeldDuringCall, HeldLog, type HeldMessage, withHeldMessages } from "./held-log.ts";
 import { assertSynchronous, canonicalText, ImplementationError, isRecord, wrapThrown } from "./plain-data.ts";
 import {
   type DeclaredReadings,
@@ -14,12 +15,20 @@ import {
 import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "./step-parts.ts";
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
+/**
+ * The key of readings that a process gets only in a running node, unless it declares others. The process may come from
+ * another copy of this package, so the symbol is a global one.
+ */
+export const runningReadings: unique symbol = Symbol.for("lockstep.runningReadings");
+
 /** The implementation that a node runs: a `Process` of the public API. */
 export interface Code {
   recover(disk: never, me: never): unknown;
   step(state: never, input: never, me: never): unknown;
   readonly readings?: DeclaredReadings | undefined;
+  readonly [runningReadings]?: DeclaredReadings;
   readonly detector?: (failed: string) => TypedData;
+  holds?(state: never): unknown;
   status?(state: never, me: never): unknown;
   readonly shows?: { readonly [variable: string]: ((state: never) => unknown) | undefined };
 }
@@ -101,6 +110,7 @@ export class LiveNode {
   /** For a node with several roles: the process that sends each message type. */
   readonly #senders: ReadonlyMap<string, string>;
   readonly #readingsOf: (type: string) => FieldReadings;
+  readonly #held: HeldLog | undefined;
   #memory: unknown;
   #disk: DiskData = {};
   /** The parsed steps of the last call, which is usually applied next. */
@@ -118,7 +128,13 @@ export class LiveNode {
     this.#backend = backend;
     this.#names = names;
     this.#senders = senders;
-    this.#readingsOf = readingsByInput(resolveReadings(code.readings, me));
+    this.#readingsOf = readingsByInput(resolveReadings(code.readings ?? code[runningReadings], me));
+    this.#held = code.holds && new HeldLog(code, me.name, Object.keys(me.names).length > 1);
+  }
+
+  /** The messages that the node has received and is still working on. */
+  get heldMessages(): readonly HeldMessage[] {
+    return this.#held?.messages ?? [];
   }
 
   get state(): unknown {
@@ -156,9 +172,10 @@ export class LiveNode {
    * from another node.
    */
   apply(call: StepCall, isMessage = false): ApplyResult {
+    const held = this.#held?.advance(isMessage ? (call.delivered ?? call.input) : undefined, call.after);
     // Fast path: most messages are retransmissions, which have no effect.
     if (call.steps.length === 0 && !this.#names) return { happened: this.#backend.isUp(), unsent: [] };
-    for (const [at, step] of this.#prepare(call, isMessage).entries()) {
+    for (const [at, step] of this.#prepare(call, isMessage, held).entries()) {
       const unsent = this.#applyStep(step);
       if (unsent) return { happened: at > 0 || unsent !== notHappened, unsent };
     }
@@ -182,6 +199,7 @@ export class LiveNode {
   #prepare(
     { input, delivered = input, steps, before, isAfterWipe }: StepCall,
     isMessage: boolean,
+    held: HeldDuringCall | undefined,
   ): readonly PreparedStep[] {
     const names = this.#names;
     const all = this.#partsOf(steps);
@@ -193,10 +211,14 @@ export class LiveNode {
       for (const part of parts) if (part.kind === "send") outgoing.push(...this.#outgoing(part.message));
       const was = memory;
       for (const part of parts) if (part.kind === "state") memory = part.state;
-      const cause = at === 0 ? { input: delivered, isMessage, isAfterWipe } : undefined;
+      const cause = at === 0 && !(held && isMessage) ? { input: delivered, isMessage, isAfterWipe } : undefined;
       const happened = { shows: this.#code.shows, cause, step, before: was, after: memory, outgoing };
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });
+    if (held && names) {
+      const notes = prepared.map((step) => step.notes);
+      prepared[0] = { ...prepared[0]!, notes: withHeldMessages(names, notes, held) };
+    }
     if (prepared.length === 1) return prepared;
     const continuesAfter = ({ node }: TraceNote, at: number) =>
       prepared.slice(at + 1).some(({ notes }) => notes.some((later) => later.node === node));
