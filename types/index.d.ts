@@ -648,6 +648,14 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    */
   readonly detector?: (failed: any) => Typed;
   /**
+   * Returns the messages that the node has received and is still working on, as they were given to `step`. Such a
+   * message stays in flight for the model until a step has the effects of its handler. By default, a message takes
+   * effect in the step that receives it.
+   */
+  holds?(state: StateOf<K, O>): readonly object[];
+  /** The number of messages that a node may hold at once in lock-step (default 4). A step beyond it is cut. */
+  readonly maxHeld?: number;
+  /**
    * The model's global variables that the nodes use as shared memory (default: none). Other globals are not compared.
    */
   readonly uses?: readonly string[];
@@ -1064,6 +1072,8 @@ interface AnyProcess {
   readonly inputs?: (me: any) => readonly object[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
+  holds?(state: any): readonly object[];
+  readonly maxHeld?: number;
   readonly uses?: readonly string[];
   status?(state: any, me: any): object;
   readonly shows?: {
