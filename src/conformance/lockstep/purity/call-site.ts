@@ -45,7 +45,7 @@ export function siteOf(frame: NodeJS.CallSite | undefined): CallSite {
 }
 
 /** Makes a path relative to the working directory, if the file is inside it. */
-function shortPath(file: string): string {
+export function shortPath(file: string): string {
   const path = file.startsWith("file:") ? (builtin("node:url")?.fileURLToPath(file) ?? file) : file;
   const folder = process.cwd();
   return path.startsWith(folder) && /[\\/]/.test(path.charAt(folder.length)) ? path.slice(folder.length + 1) : path;

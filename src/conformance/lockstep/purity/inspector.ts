@@ -106,6 +106,17 @@ export class Inspector {
     return Array.from(entries, ({ key, value }) => [key ?? value, value]);
   }
 
+  promiseStateOf(promise: object): { readonly state: string; readonly value: unknown } {
+    const { internalProperties = [] } = this.#propertiesOf(promise);
+    const read = (name: string) => this.#valueOf(internalProperties.find((one) => one.name === name)?.value);
+    return { state: read("[[PromiseState]]") as string, value: read("[[PromiseResult]]") };
+  }
+
+  /** The inspector keeps every object that it has been asked about alive until this is called. */
+  releaseObjects(): void {
+    this.#post("Runtime.releaseObjectGroup", { objectGroup: boxName });
+  }
+
   /** Calls `handler` when `fn` is next entered. */
   onEntry(fn: AnyFunction, handler: (entry: Entry) => void): void {
     const known = [...this.#breakpoints.values()].find((breakpoint) => breakpoint.fn === fn);
@@ -177,11 +188,19 @@ export class Inspector {
 
   #idOf(value: object, boxId = this.#boxId): string {
     this.#box.value = value;
-    const request = { objectId: boxId, functionDeclaration: "function () { return this.value; }" };
+    const request = {
+      objectId: boxId,
+      functionDeclaration: "function () { return this.value; }",
+      objectGroup: boxName,
+    };
     return this.#post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", request).result.objectId!;
   }
 
   #valueOf(remote: Runtime.RemoteObject | undefined, boxId = this.#boxId): unknown {
+    if (remote?.unserializableValue !== undefined)
+      return remote.type === "bigint"
+        ? BigInt(remote.unserializableValue.slice(0, -1))
+        : Number(remote.unserializableValue);
     if (remote?.objectId === undefined) return remote?.value;
     this.#post("Runtime.callFunctionOn", {
       objectId: boxId,

@@ -143,16 +143,20 @@ function replace(source: Source): readonly (() => void)[] {
 }
 
 /** Updates named imports of Node's modules. Fake timers must not get into them, since nothing would take them out again. */
-function syncImports(): void {
+export function syncImports(): void {
   const faked = timerModules.flatMap(({ owner, real }) =>
     Object.entries(owner).flatMap(([key, fake]) =>
-      typeof fake === "function" && Object.hasOwn(fake, "clock") ? [{ owner, key, fake, real: real[key] }] : [],
+      isFake(fake, real[key]) ? [{ owner, key, fake, real: real[key] }] : [],
     ),
   );
   for (const { owner, key, real } of faked) owner[key] = real;
   builtin("node:module")?.syncBuiltinESMExports();
   for (const { owner, key, fake } of faked) owner[key] = fake;
 }
+
+/** The fake timers of vitest and Jest have a `clock`. Those of `node:test` are only known by not being the real ones. */
+const isFake = (value: unknown, real: unknown): boolean =>
+  typeof value === "function" && (Object.hasOwn(value, "clock") || (value !== real && !isHook(value as AnyFunction)));
 
 export const isHook = (value: AnyFunction): boolean => hooks.get(value) === value;
 

@@ -13,7 +13,6 @@ import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
 import { Snapshot } from "./snapshot.ts";
 import { currentSources, type Source } from "./sources.ts";
 
-const maxFunctions = 500;
 /** The maximum total number of properties and entries. */
 const maxValues = 200_000;
 
@@ -70,7 +69,7 @@ export class Reachable {
   #size = 0;
 
   /** `roots` maps names to the values from which to start. */
-  constructor(inspector: Inspector, roots: object) {
+  constructor(inspector: Inspector, roots: object, maxFunctions = 500) {
     this.#inspector = inspector;
     this.#addRealm(globalThis);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);

@@ -1,0 +1,107 @@
+/**
+ * Watches the async resources that user code creates, which shows what no hook on a function can. A timer that was set through
+ * a kept reference becomes virtual, an exception in a tick becomes an effect, and any other resource is real I/O.
+ */
+import { type AsyncHook, createHook } from "node:async_hooks";
+import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../activity.ts";
+import { callerSite } from "../source-lines.ts";
+import { refuseIo } from "./real-io.ts";
+import { adopted } from "./timers.ts";
+
+type Callback = (...given: unknown[]) => void;
+
+/** The fields of Node's `Timeout` and `Immediate`. */
+interface RealTimer {
+  readonly _onTimeout?: Callback;
+  readonly _onImmediate?: Callback;
+  readonly _idleTimeout?: number;
+  readonly _repeat?: number | null;
+  readonly _timerArgs?: unknown[];
+  readonly _argv?: unknown[];
+  close?(): void;
+  hasRef(): boolean;
+}
+
+/** After this many promises and ticks in one step, the running line is noted in case the step never ends. */
+const busyMicrotasks = 50_000;
+
+/** The resources of Node's native code, by what they do. Packages name their own resources in other ways. */
+const nativeResources: readonly (readonly [RegExp, string])[] = [
+  [/^(?:FS|FILEHANDLE|DIRHANDLE|STATWATCHER)[A-Z]*$/, "uses the file system"],
+  [/^(?:GETADDRINFO|GETNAMEINFO|QUERY|DNS)[A-Z]+$/, "looks up a host name"],
+  [/^(?:TCP|UDP|TLS|PIPE|HTTP|QUIC|SHUTDOWN|WRITE)[A-Z0-9_]+$/, "uses a socket"],
+  [/^PROCESSWRAP$/, "starts a process"],
+  [/^WORKER$/, "starts a worker thread"],
+  [/^SIGNALWRAP$/, "listens for a signal"],
+  [/^BLOBREADER$/, "reads a Blob"],
+];
+
+export const createResourceHook = (): AsyncHook => createHook({ init });
+
+/** An exception here would end the process, so a refusal is only recorded. */
+function init(_id: number, type: string, _trigger: number, resource: object): void {
+  const activity = currentActivity();
+  if (!activity) return;
+  if (type === "PROMISE" || type === "TickObject" || type === "Microtask") {
+    if (++activity.microtasks >= busyMicrotasks && activity.microtasks < busyMicrotasks + 8 && !activity.busySite?.file)
+      activity.busySite = outsideActivity(callerSite);
+    if (type !== "PROMISE" && activity.node) guardCallback(resource, activity, activity.node);
+  } else if (type === "Timeout" || type === "Immediate") adopt(resource as RealTimer, activity);
+  else if (type === "RANDOMBYTESREQUEST")
+    activity.refuse(
+      "nondeterminism",
+      "draws real random bytes",
+      "It calls a function of `crypto` that cannot be made virtual. Pass the value in, or call `crypto.randomBytes` directly.",
+    );
+  else {
+    const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
+    if (what) refuseIo(activity, what);
+  }
+}
+
+/** Node sets the callback of a microtask only after it has announced the resource. */
+function guardCallback(resource: { callback?: Callback }, activity: Activity, node: NodeServices): void {
+  let { callback } = resource;
+  function guarded(this: unknown, ...given: unknown[]): void {
+    // The step was terminated, and its ticks must not go on without it.
+    if (currentActivity() !== activity) return;
+    try {
+      callback!.apply(this, given);
+    } catch (error) {
+      node.threw("callback", error);
+    }
+  }
+  if (callback) resource.callback = guarded;
+  else Object.defineProperty(resource, "callback", { get: () => guarded, set: (given) => (callback = given) });
+}
+
+function adopt(real: RealTimer, activity: Activity): void {
+  const key = real._onImmediate ? "_onImmediate" : "_onTimeout";
+  const [callback, given = []] = [real[key]!, real._timerArgs ?? real._argv];
+  const { close } = real;
+  let isReleased = false;
+  // An immediate cannot be cleared once it is destroyed, so it is left to run a callback that does nothing.
+  activity.deferred.push(() => {
+    isReleased = true;
+    close?.call(real);
+    isReleased = false;
+  });
+  const { node } = activity;
+  if (!node) {
+    activity.refuse("usage", "sets a timer", "Only a node can wait: stores and checks must return at once.");
+    Object.assign(real, { [key]: () => {} });
+    return;
+  }
+  const timer = node.timers.create({
+    callback: () => callback.apply(real, given),
+    delay: Math.trunc(real._idleTimeout ?? 0),
+    repeats: Boolean(real._repeat),
+  });
+  if (!real.hasRef()) timer.unref();
+  adopted.set(real, timer);
+  Object.defineProperty(real, key, { get: () => () => {}, set: () => void (isReleased || timer.close()) });
+  for (const method of ["ref", "unref", "refresh", "close"] as const)
+    Object.defineProperty(real, method, { value: () => timer[method]() && real });
+  Object.defineProperty(real, "hasRef", { value: () => timer.hasRef() });
+  Object.defineProperty(real, Symbol.toPrimitive, { value: () => Number(timer) });
+}

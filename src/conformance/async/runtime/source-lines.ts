@@ -1,0 +1,41 @@
+/** Finds the line of the user's code that made a call or created an error. */
+import path from "node:path";
+import { cached } from "../../../base/source/index.ts";
+import { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "../../lockstep/index.ts";
+
+/** Mapping a position through a source map is slow. Positions change when a test runner reloads a file. */
+const sites = new Map<string, CallSite>();
+const ownFiles = new Map<string, boolean>();
+let ownFolder: string | undefined;
+
+export const forgetSites = (): void => sites.clear();
+
+/** Whether a file is Lockstep's own: in the folder of the bundle, or below this one in the source. */
+function isOwn(file: string): boolean {
+  ownFolder ??= path.resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""), "..") + path.sep;
+  return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
+}
+
+/** The stack of the caller. It is empty while another stack is being formatted. */
+export const currentFrames = (): readonly NodeJS.CallSite[] => framesAbove(currentFrames);
+
+/** The innermost line of the user's own files that is running or awaiting, or else that of a package. */
+export function callerSite(frames = currentFrames()): CallSite {
+  const frame = userFrame(frames.filter((one) => !isOwn(one.getFileName() ?? "")));
+  if (!frame) return {};
+  return cached(sites, `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, () =>
+    siteOf(frame),
+  );
+}
+
+/** The innermost line of the user's own files in an error's stack, or else that of a package. */
+export function errorSite(error: unknown): CallSite {
+  const stack: unknown = (error as { stack?: unknown } | null | undefined)?.stack;
+  if (typeof stack !== "string") return {};
+  const position = /^\s+at (?:async )?(?:.*? \()?((?:file:|\/|[A-Za-z]:\\).*?):(\d+):\d+\)?$/gm;
+  const found = Array.from(stack.matchAll(position), ([, file, line]) => ({
+    file: shortPath(file!),
+    line: Number(line),
+  })).filter(({ file }) => !isOwn(file));
+  return found.find(({ file }) => !/(?:^|[\\/])node_modules[\\/]/.test(file)) ?? found[0] ?? {};
+}
