@@ -1,6 +1,6 @@
 /** Compares two runs of one step that must be alike: a step and its replay, or the same step from two merged states. */
-import { effectText } from "./step-text.ts";
-import type { NodeEffect, NodeState, StepResult } from "./steps.ts";
+import { effectText } from "./step/step-text.ts";
+import type { NodeEffect, NodeState, StepResult } from "./step/steps.ts";
 import { describeValue } from "./values/describe.ts";
 import type { Encoded } from "./values/encode.ts";
 

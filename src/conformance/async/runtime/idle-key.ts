@@ -9,8 +9,8 @@ import { cached } from "../../../base/source/index.ts";
 import { type Inspector, variablesIn } from "../../lockstep/index.ts";
 import type { AnyFunction } from "./globals/patches.ts";
 import type { NodeInstance } from "./node-instance.ts";
+import { VirtualTimer } from "./step/virtual-timers.ts";
 import { handleNames } from "./values/encode.ts";
-import { VirtualTimer } from "./virtual-timers.ts";
 
 /** A label that both instances must agree on, and the values below it. */
 type Contents = readonly [label: string, parts: readonly unknown[]];

@@ -1,28 +1,35 @@
 /** One run of a node's function, from its start to a crash. It takes one input at a time, and runs until it waits. */
 import { inspect } from "node:util";
 import type { CallSite } from "../../lockstep/index.ts";
-import { Activity, attempt, currentActivity, type NodeServices, outsideActivity, setActivity } from "./activity.ts";
-import { NodeError } from "./node-error.ts";
-import { RandomStream } from "./random-stream.ts";
+import { NodeError } from "./errors/node-error.ts";
+import { callerSite, errorSite } from "./errors/source-lines.ts";
 import type { Runtime } from "./runtime.ts";
-import { callerSite, errorSite } from "./source-lines.ts";
-import { inputText } from "./step-text.ts";
 import {
-  firstFree,
-  type NodeEffect,
-  type NodeInput,
-  type NodeOptions,
-  type NodeState,
-  type PendingCall,
-  type StepResult,
-  type ThrowOrigin,
-} from "./steps.ts";
+  Activity,
+  attempt,
+  currentActivity,
+  type NodeServices,
+  outsideActivity,
+  setActivity,
+} from "./step/activity.ts";
+import { Numbered } from "./step/numbered.ts";
+import { RandomStream } from "./step/random-stream.ts";
+import { inputText } from "./step/step-text.ts";
+import type {
+  NodeEffect,
+  NodeInput,
+  NodeOptions,
+  NodeState,
+  PendingCall,
+  StepResult,
+  ThrowOrigin,
+} from "./step/steps.ts";
+import { VirtualTimers } from "./step/virtual-timers.ts";
 import { drainMicrotasks } from "./turn.ts";
 import { isPlainPrototype } from "./values/classes.ts";
 import { decode } from "./values/decode.ts";
 import { type Encoded, encode, encodeThrown, handleNames } from "./values/encode.ts";
 import { userRealm } from "./values/realm.ts";
-import { VirtualTimers } from "./virtual-timers.ts";
 
 interface OpenCall {
   readonly effect: PendingCall;
@@ -42,8 +49,8 @@ export class NodeInstance {
   readonly #who: string;
   readonly #stream: RandomStream;
   readonly #services: NodeServices;
-  readonly #calls = new Map<number, OpenCall>();
-  readonly #requests = new Set<number>();
+  readonly #calls = new Numbered<OpenCall>();
+  readonly #requests = new Numbered<string>();
   /** The call with which each error arrived. A copied error has no stack of its own. */
   readonly #failedCalls = new WeakMap<object, CallSite>();
   #status: NodeState["status"] = "new";
@@ -92,7 +99,7 @@ export class NodeInstance {
     const status = this.#status;
     const calls = Array.from(this.#calls.values(), ({ effect }) => effect);
     const timers = this.#services.timers.describe();
-    const requests = [...this.#requests];
+    const requests = [...this.#requests.keys()];
     const isIdle = status === "returned" && calls.length + timers.length + requests.length === 0;
     return { status, hasMethods: hasMethods(this.#result), calls, timers, requests, isIdle, shown: this.#shown };
   }
@@ -167,8 +174,8 @@ export class NodeInstance {
   }
 
   async #serve(method: string, args: Encoded): Promise<void> {
-    const request = firstFree(this.#requests);
-    this.#requests.add(request);
+    const request = this.#requests.firstFree();
+    this.#requests.set(request, method);
     this.#emit({ kind: "accept", request });
     let reply: { readonly ok: boolean; readonly value: Encoded };
     try {
@@ -211,7 +218,7 @@ export class NodeInstance {
   #call(target: string, method: string, given: readonly unknown[]): Promise<unknown> {
     this.#running();
     const args = this.#copy(given, `passes to ${target}.${method}`);
-    const effect = { kind: "call", call: firstFree(this.#calls), target, method, args, site: this.#site() } as const;
+    const effect = { kind: "call", call: this.#calls.firstFree(), target, method, args, site: this.#site() } as const;
     this.#effects.push(effect);
     return new (userRealm().Promise)((resolve, reject) => this.#calls.set(effect.call, { effect, resolve, reject }));
   }

@@ -4,12 +4,12 @@
  */
 import { cached } from "../../../base/source/index.ts";
 import { type Difference, differenceOf, type Observation } from "./difference.ts";
+import { NodeError } from "./errors/node-error.ts";
 import { idleKeyOf } from "./idle-key.ts";
-import { NodeError } from "./node-error.ts";
 import { NodeInstance, sharingAdvice } from "./node-instance.ts";
 import type { Runtime } from "./runtime.ts";
-import { inputText } from "./step-text.ts";
-import type { NodeInput, NodeOptions, NodeState, StepResult } from "./steps.ts";
+import { inputText } from "./step/step-text.ts";
+import type { NodeInput, NodeOptions, NodeState, StepResult } from "./step/steps.ts";
 import { decode } from "./values/decode.ts";
 import { type Encoded, encodeData } from "./values/encode.ts";
 

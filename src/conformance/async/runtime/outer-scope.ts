@@ -4,9 +4,9 @@
  */
 import { types } from "node:util";
 import { type Capture, type Inspector, Reachable, variablesIn } from "../../lockstep/index.ts";
+import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, type Patches } from "./globals/patches.ts";
 import { readingSubstitutes } from "./globals/readings.ts";
-import { NodeError } from "./node-error.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;

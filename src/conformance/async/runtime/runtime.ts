@@ -1,7 +1,7 @@
 /** Installs the virtual globals for the duration of one search, and restores the real ones however it ends. */
 import { syncBuiltinESMExports } from "node:module";
 import { Inspector, syncImports } from "../../lockstep/index.ts";
-import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./activity.ts";
+import { forgetSites } from "./errors/source-lines.ts";
 import { createResourceHook } from "./globals/async-resources.ts";
 import { hookFetch } from "./globals/fetch.ts";
 import { hookOutput } from "./globals/output.ts";
@@ -11,8 +11,8 @@ import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
 import { hookProcess, hookRealIo } from "./globals/real-io.ts";
 import { hookTimers } from "./globals/timers.ts";
 import { OuterScope } from "./outer-scope.ts";
-import { RandomStream } from "./random-stream.ts";
-import { forgetSites } from "./source-lines.ts";
+import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
+import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
 import { type Realm, realmOf, setUserRealm } from "./values/realm.ts";
 

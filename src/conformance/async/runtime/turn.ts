@@ -3,9 +3,9 @@
  * its end within one call, no other code comes in between, and a watchdog can stop an endless loop.
  */
 import { Script } from "node:vm";
-import { type Attempt, attempt, currentActivity } from "./activity.ts";
+import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
-import { atSite, NodeError } from "./node-error.ts";
+import { type Attempt, attempt, currentActivity } from "./step/activity.ts";
 
 const workKey = "lockstep.turn";
 let script: Script | undefined;

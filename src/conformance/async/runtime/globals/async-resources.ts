@@ -3,8 +3,8 @@
  * a kept reference becomes virtual, an exception in a tick becomes an effect, and any other resource is real I/O.
  */
 import { type AsyncHook, createHook } from "node:async_hooks";
-import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../activity.ts";
-import { callerSite } from "../source-lines.ts";
+import { callerSite } from "../errors/source-lines.ts";
+import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
 

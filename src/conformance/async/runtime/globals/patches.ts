@@ -1,5 +1,5 @@
 /** Replaces functions with hooks that act only while user code runs, and puts the originals back. */
-import { type Activity, currentActivity } from "../activity.ts";
+import { type Activity, currentActivity } from "../step/activity.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
 

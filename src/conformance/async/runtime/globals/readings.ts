@@ -1,6 +1,6 @@
 /** The virtual clocks and random sources. */
 import { currentSources } from "../../../lockstep/index.ts";
-import type { Activity } from "../activity.ts";
+import type { Activity } from "../step/activity.ts";
 import { type Realm, userRealm } from "../values/realm.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";

@@ -2,9 +2,10 @@
  * Refuses real I/O before it happens. Where it can, it hooks the layer below Node's public functions, so that a module that
  * has kept `readFileSync` is covered too.
  */
-import { type Activity, outsideActivity } from "../activity.ts";
-import type { NodeError } from "../node-error.ts";
-import { currentFrames } from "../source-lines.ts";
+
+import type { NodeError } from "../errors/node-error.ts";
+import { currentFrames } from "../errors/source-lines.ts";
+import { type Activity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import { printLater } from "./output.ts";
 import type { Patches, Substitute } from "./patches.ts";

@@ -1,6 +1,7 @@
 /** Routes every way of setting a timer to the running node's virtual timers. */
+
+import { VirtualTimer } from "../step/virtual-timers.ts";
 import { type Realm, userRealm } from "../values/realm.ts";
-import { VirtualTimer } from "../virtual-timers.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
 import { realNextTick, realQueueMicrotask } from "./real-functions.ts";
 

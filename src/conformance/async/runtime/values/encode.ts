@@ -3,7 +3,7 @@
  * own JSON text. Anything else is an object with a `$` tag; `decode.ts` has the list.
  */
 import { types } from "node:util";
-import { NodeError } from "../node-error.ts";
+import { NodeError } from "../errors/node-error.ts";
 import { classKey, errorClasses, isPlainPrototype } from "./classes.ts";
 
 export type Encoded = string;

@@ -1,8 +1,8 @@
 /** The user code that is running: one step of a node, or one synchronous call. Without one, every global is the real one. */
-import type { CallSite } from "../../lockstep/index.ts";
-import { atSite, NodeError, type NodeErrorReason } from "./node-error.ts";
+import type { CallSite } from "../../../lockstep/index.ts";
+import { atSite, NodeError, type NodeErrorReason } from "../errors/node-error.ts";
+import { callerSite } from "../errors/source-lines.ts";
 import type { RandomStream } from "./random-stream.ts";
-import { callerSite } from "./source-lines.ts";
 import type { ThrowOrigin } from "./steps.ts";
 import type { VirtualTimers } from "./virtual-timers.ts";
 

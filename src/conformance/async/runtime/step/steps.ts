@@ -1,6 +1,6 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
-import type { CallSite } from "../../lockstep/index.ts";
-import type { Encoded } from "./values/encode.ts";
+import type { CallSite } from "../../../lockstep/index.ts";
+import type { Encoded } from "../values/encode.ts";
 
 export type NodeInput = (
   | { readonly kind: "start" }
@@ -82,11 +82,4 @@ export interface NodeOptions {
   readonly mergeIdle?: boolean | undefined;
   /** Varies the random values (default 0). */
   readonly seed?: number | undefined;
-}
-
-/** Returns the smallest number that is not in use. */
-export function firstFree(used: { has(id: number): boolean }): number {
-  let id = 0;
-  while (used.has(id)) id++;
-  return id;
 }

@@ -1,6 +1,7 @@
 /** The timers of one node. Setting and clearing them are effects, and each fires when the node is given that input. */
-import type { CallSite } from "../../lockstep/index.ts";
-import { firstFree, type NodeEffect, type NodeState } from "./steps.ts";
+import type { CallSite } from "../../../lockstep/index.ts";
+import { Numbered } from "./numbered.ts";
+import type { NodeEffect, NodeState } from "./steps.ts";
 
 export interface TimerSettings {
   readonly callback: (this: unknown) => void;
@@ -84,7 +85,7 @@ export class VirtualTimer {
 
 export class VirtualTimers {
   readonly #owner: TimerOwner;
-  readonly #running = new Map<number, { readonly timer: VirtualTimer; readonly site: CallSite }>();
+  readonly #running = new Numbered<{ readonly timer: VirtualTimer; readonly site: CallSite }>();
   readonly #ids = new Map<VirtualTimer, number>();
   /** The timers that the code has converted to numbers. */
   readonly #numbered: VirtualTimer[] = [];
@@ -107,7 +108,7 @@ export class VirtualTimers {
 
   start(timer: VirtualTimer, delay: number, site?: CallSite): void {
     this.#owner.checkRunning();
-    const id = this.#ids.get(timer) ?? firstFree(this.#running);
+    const id = this.#ids.get(timer) ?? this.#running.firstFree();
     site ??= this.#owner.site();
     this.#ids.set(timer, id);
     this.#running.set(id, { timer, site });

@@ -1,6 +1,6 @@
 /** A reproducible stream of random values, named by a text. Streams with different names are unrelated. */
 import { createHash } from "node:crypto";
-import { sfc32 } from "../../../base/random/index.ts";
+import { sfc32 } from "../../../../base/random/index.ts";
 
 export class RandomStream {
   readonly #name: string;

@@ -1,7 +1,7 @@
 /** Describes inputs and effects in error messages. */
-import { atSite } from "./node-error.ts";
+import { atSite } from "../errors/node-error.ts";
+import { describeArguments, describeValue } from "../values/describe.ts";
 import type { NodeEffect, NodeInput, PendingCall } from "./steps.ts";
-import { describeArguments, describeValue } from "./values/describe.ts";
 
 const maxLength = 120;
 

@@ -1,7 +1,7 @@
 /** Finds the line of the user's code that made a call or created an error. */
 import path from "node:path";
-import { cached } from "../../../base/source/index.ts";
-import { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "../../lockstep/index.ts";
+import { cached } from "../../../../base/source/index.ts";
+import { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "../../../lockstep/index.ts";
 
 /** Mapping a position through a source map is slow. Positions change when a test runner reloads a file. */
 const sites = new Map<string, CallSite>();
@@ -10,9 +10,11 @@ let ownFolder: string | undefined;
 
 export const forgetSites = (): void => sites.clear();
 
-/** Whether a file is Lockstep's own: in the folder of the bundle, or below this one in the source. */
+/** Whether a file is Lockstep's own: in the folder of the bundle, or in `async` of the source. */
 function isOwn(file: string): boolean {
-  ownFolder ??= path.resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""), "..") + path.sep;
+  ownFolder ??= path
+    .resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""))
+    .replace(/(?:runtime.errors.)?[^\\/]*$/, "");
   return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
 }
 
