@@ -26,6 +26,7 @@ export {
   type Kind,
   type Me,
   type Membership,
+  type MergedStates,
   type Model,
   type NodeContext,
   type OneOrMany,

@@ -13,6 +13,7 @@ import {
 } from "../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../conformance/protocol/runtime/index.ts";
 import {
+  assumptionFields,
   comparisonText,
   extentOf,
   hasSeveralSearches,
@@ -151,7 +152,14 @@ async function compare(
   );
 }
 
-const countsOf = ({ pairs, steps, cut, unsent, never }: Report): Report => ({ pairs, steps, cut, unsent, never });
+const countsOf = ({ pairs, steps, cut, unsent, never, ...others }: Report): Report => ({
+  pairs,
+  steps,
+  cut,
+  unsent,
+  never,
+  ...assumptionFields(others),
+});
 
 /** Adds properties that are not enumerable, because tests compare whole results with `toEqual`. */
 const withExtent = <T extends object>(result: T, { cutBy, reachable }: SearchExtent): T & SearchExtent =>

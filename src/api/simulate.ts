@@ -2,7 +2,13 @@
 import { inspect } from "node:util";
 import type { CodeWarning, Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds, validationModes } from "../conformance/simulation/index.ts";
-import { simulatedChecks, simulatedRunsText, sizeStatistics } from "../output/report/conform/index.ts";
+import {
+  type Assumptions,
+  assumptionFields,
+  simulatedChecks,
+  simulatedRunsText,
+  sizeStatistics,
+} from "../output/report/conform/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
@@ -36,7 +42,7 @@ export interface SimulatedSize {
 }
 
 /** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
-export interface SimulateResult {
+export interface SimulateResult extends Assumptions {
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
@@ -104,7 +110,13 @@ export async function simulate(
     };
     const checks = simulatedChecks(facts);
     if (allHold(checks)) {
-      const statistics = { runs, steps, operations, ...emittedWarnings(result.warnings) };
+      const statistics = {
+        runs,
+        steps,
+        operations,
+        ...emittedWarnings(result.warnings),
+        ...assumptionFields({ ...result.scope, merged: result.merged }),
+      };
       return withChecks(Object.defineProperty(statistics, "sizes", { value: sizeStatistics(result) }), checks);
     }
     if (!failure) signal?.throwIfAborted();

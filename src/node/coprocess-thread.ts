@@ -13,12 +13,15 @@ export interface CoprocessData {
   readonly folder: string;
   /** Carries requests in and replies out. */
   readonly port: MessagePort;
-  /** A single flag, set to 1 when a reply is ready. */
+  /** A flag that is set to 1 when a reply is ready, and the number of answers received so far. */
   readonly signal: Int32Array;
 }
 
-/** A line to send to the program, a request to end it, or a request to kill it, which gets no reply. */
-export type CoprocessRequest = { readonly line: string } | "end" | "kill";
+/**
+ * Lines to send to the program, or a request to end it, to reply with the answers received so far, or to kill it. The
+ * last gets no reply.
+ */
+export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "flush" | "kill";
 
 export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
   const maxLineLength = 16 * 2 ** 20;
@@ -41,11 +44,14 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   /** Unexpected lines printed since the last answer, and the current incomplete line. */
   let surplus: string[] = [];
   let unfinished = "";
+  /** The answers to the current request. */
+  let answers: string[] = [];
 
   const reply = (found: Reply) => {
     if (request === undefined) return;
     request = undefined;
-    port.postMessage(found);
+    port.postMessage(answers.length === 0 ? found : { answer: answers.join("\n"), ...found });
+    answers = [];
     Atomics.store(signal, 0, 1);
     Atomics.notify(signal, 0);
   };
@@ -81,9 +87,11 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
       output.destroy();
       fail("printed a line longer than 16 MB");
     }
-    const answer = typeof request === "object" ? lines.shift() : undefined;
+    const wanted = typeof request === "object" ? request.lines.length : 0;
+    answers = answers.concat(lines.splice(0, wanted - answers.length));
+    Atomics.store(signal, 1, answers.length);
     surplus = [...surplus, ...lines].slice(0, 10);
-    if (answer !== undefined) reply({ answer, ...printed() });
+    if (wanted > 0 && answers.length === wanted) reply(printed());
   });
 
   port.on("message", (given: CoprocessRequest) => {
@@ -93,12 +101,13 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
       port.close();
       return;
     }
+    if (given === "flush") return reply({});
     request = given;
     if (failure !== undefined) fail(failure);
     else if (given === "end") {
       input.end();
       setTimeout(() => reply(printed()), 1000);
     } else if (surplus.length > 0 || unfinished !== "") reply(printed());
-    else input.write(`${given.line}\n`);
+    else input.write(`${given.lines.join("\n")}\n`);
   });
 }

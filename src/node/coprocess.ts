@@ -11,7 +11,7 @@ export class Coprocess implements ProgramConnection {
   readonly #port: MessageChannel["port1"];
   /** The timeout for an answer. */
   readonly #seconds: number;
-  readonly #signal = new Int32Array(new SharedArrayBuffer(4));
+  readonly #signal = new Int32Array(new SharedArrayBuffer(8));
   #isClosed = false;
 
   constructor(words: CoprocessData["words"], folder: string, seconds: number) {
@@ -26,7 +26,12 @@ export class Coprocess implements ProgramConnection {
   }
 
   ask(line: string): Reply {
-    const reply: Reply = this.#exchange({ line }) ?? {
+    return this.askAll([line]);
+  }
+
+  askAll(lines: readonly string[]): Reply {
+    const reply: Reply = this.#exchange({ lines }) ?? {
+      ...(Atomics.load(this.#signal, 1) > 0 && this.#exchange("flush")),
       problem: `did not answer within ${this.#seconds} s`,
       isSilent: true,
     };
@@ -43,10 +48,15 @@ export class Coprocess implements ProgramConnection {
   #exchange(request: CoprocessRequest): Reply | undefined {
     if (this.#isClosed) return undefined;
     Atomics.store(this.#signal, 0, 0);
+    Atomics.store(this.#signal, 1, 0);
     this.#port.postMessage(request);
     // A late notification for the previous reply may wake this thread early.
-    while (Atomics.load(this.#signal, 0) === 0)
-      if (Atomics.wait(this.#signal, 0, 0, this.#seconds * 1000) === "timed-out") return undefined;
+    while (Atomics.load(this.#signal, 0) === 0) {
+      const answered = Atomics.load(this.#signal, 1);
+      const isLate = Atomics.wait(this.#signal, 0, 0, this.#seconds * 1000) === "timed-out";
+      // The timeout applies to each answer.
+      if (isLate && Atomics.load(this.#signal, 1) === answered) return undefined;
+    }
     return receiveMessageOnPort(this.#port)?.message as Reply | undefined;
   }
 

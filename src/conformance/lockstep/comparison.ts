@@ -8,11 +8,11 @@ import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
+import { uncomparedNames } from "./code/compared-fields.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
 import { readingDomainsOf } from "./code/node-readings.ts";
-import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
 import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
 import {
@@ -22,9 +22,11 @@ import {
   matchLimitOf,
 } from "./divergence-explanation.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
+import { mergedStatesOf } from "./merged-states.ts";
 import type { Stop } from "./pausable.ts";
 import { ModelSide } from "./product/model-side.ts";
 import { withinOf } from "./product/outcome.ts";
+import { abandonPrograms } from "./program/program.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
@@ -135,7 +137,13 @@ async function compare(
     engine,
     onCalls,
   });
-  const compared = { ...searched, isNarrowed, readings: readingDomainsOf(model, processes) };
+  const compared = {
+    ...searched,
+    isNarrowed,
+    readings: readingDomainsOf(model, processes),
+    merged: mergedStatesOf(nodes),
+    uncompared: uncomparedNames(model, processes),
+  };
   const { divergence, goal } = compared;
   if (!divergence)
     return goal.givenUp

@@ -7,7 +7,9 @@ import { closest } from "../../base/source/index.ts";
 import type { Fault, Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
 import { optionalProcessProperties } from "../protocol/definition/index.ts";
+import { comparedVariables } from "./code/compared-fields.ts";
 import { validateReadings } from "./code/validate-readings.ts";
+import { isListed } from "./model/uncompared.ts";
 
 /** The faults that affect a whole node, and so all of its processes at once. */
 const nodeFaults: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);
@@ -71,6 +73,8 @@ export function validateCode(model: Model, processes: Processes): string | undef
     const unknown = process.uses?.find((used) => !global.some((variable) => variable.name === used));
     if (unknown !== undefined)
       return `the code of ${name} uses ${unknown}, which is not a global variable of the model (global variables: ${global.map((variable) => variable.name).join(", ") || "none"})`;
+    const invalid = validateUncompared(model, name, process);
+    if (invalid !== undefined) return invalid;
     const unsupported = Object.keys(process).find(
       (part) => part !== "recover" && part !== "step" && !optionalProcessProperties.includes(part),
     );
@@ -82,6 +86,21 @@ export function validateCode(model: Model, processes: Processes): string | undef
       return `\`maxHeld\` of ${name} must be a positive integer`;
   }
   return validateReadings(model, processes);
+}
+
+function validateUncompared(
+  model: Model,
+  name: string,
+  { uncompared = [], also = [] }: Partial<Processes[string]>,
+): string | undefined {
+  if (!Array.isArray(uncompared) || uncompared.some((one) => typeof one !== "string"))
+    return `\`uncompared\` of ${name} must be a list of variable names`;
+  const variables = [name, ...also].flatMap((kind) => comparedVariables(model, kind));
+  const unknown = uncompared.find((one) => !variables.some((variable) => isListed(variable, [one])));
+  if (unknown === undefined) return undefined;
+  const names = variables.map((variable) => variable.name);
+  const near = closest(unknown.replace(/.*\./, ""), names);
+  return `${name} has no variable ${unknown} to leave uncompared; ${near ? `did you mean ${near}?` : `it has ${names.join(", ") || "none"}`}`;
 }
 
 /**

@@ -9,20 +9,10 @@ export {
   withByzantineImplementation,
 } from "./code/byzantine-nodes.ts";
 export { Calls } from "./code/calls.ts";
-export { comparedFields } from "./code/compared-fields.ts";
+export { comparedFields, uncomparedNames } from "./code/compared-fields.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
-export {
-  abandonPrograms,
-  endProgram,
-  hasSilentProgram,
-  isProgram,
-  type ProgramConnection,
-  programProcess,
-  type Reply,
-  withReplacedCode,
-} from "./code/program.ts";
 export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";
@@ -37,6 +27,7 @@ export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
 export { BreadthFirstSearch, VisitedRows } from "./memo/breadth-first.ts";
 export { Interner, PairMemo, TupleSet } from "./memo/int-tables.ts";
+export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export {
@@ -55,7 +46,17 @@ export { ModelSide } from "./product/model-side.ts";
 export type { Sides, Successor } from "./product/outcome.ts";
 export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
 export { Successors } from "./product/successors.ts";
+export {
+  abandonPrograms,
+  endProgram,
+  hasSilentProgram,
+  isProgram,
+  programProcess,
+  withReplacedCode,
+} from "./program/program.ts";
+export type { ProgramConnection, Reply } from "./program/program-channel.ts";
 export { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "./purity/call-site.ts";
+
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { Inspector } from "./purity/inspector.ts";
 export { loadingWithHooks, syncImports } from "./purity/interception.ts";

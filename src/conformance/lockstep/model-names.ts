@@ -3,14 +3,18 @@
  * clusters.
  */
 import type { Model } from "../../language/ir/index.ts";
-import type { NodeContext } from "../protocol/definition/index.ts";
+import type { NodeContext, Protocol } from "../protocol/definition/index.ts";
 import type { ModelNames } from "../protocol/runtime/index.ts";
-import { comparedVariables } from "./code/compared-fields.ts";
+import { comparedVariables, uncomparedOf } from "./code/compared-fields.ts";
 
-export const modelNamesOf = (model: Model, { names }: NodeContext, views?: ModelNames["views"]): ModelNames => ({
+export const modelNamesOf = (
+  model: Model,
+  { names }: NodeContext,
+  { processes, messages: views }: Pick<Protocol, "processes" | "messages">,
+): ModelNames => ({
   parts: Object.entries<string>(names).map(([kind, process]) => ({
     process,
-    variables: comparedVariables(model, kind).map(({ name, type }) => ({
+    variables: comparedVariables(model, kind, uncomparedOf(processes, kind)).map(({ name, type }) => ({
       name,
       isSequence: type.kind === "seq",
       isMap: type.kind === "map",

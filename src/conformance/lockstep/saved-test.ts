@@ -13,6 +13,8 @@ export interface SavedTest {
   readonly code: { readonly definition: string; readonly model?: string } | { readonly model: string };
   /** For each process type, the command of the program that implements it. */
   readonly programs?: { readonly [kind: string]: string };
+  /** For each process type, the variables to leave uncompared, where the definition does not say so already. */
+  readonly uncompared?: { readonly [kind: string]: readonly string[] };
   readonly options: Pick<Options, "search" | "config" | "set">;
   readonly replaySteps: readonly string[];
 }
@@ -30,12 +32,16 @@ export function validateReplayFormat(format: unknown = replayFormat): string | u
   return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${replayFormat}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
 }
 
-export function savedTestText({ runner, title, report, code, programs = {}, options, replaySteps }: SavedTest): string {
+export function savedTestText(test: SavedTest): string {
+  const { runner, title, report, code, programs = {}, uncompared = {}, options, replaySteps } = test;
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
   const model = code.model === undefined ? "" : text(code.model);
   const whole = model === "" ? "definition" : `{ ...definition, model: ${model} }`;
-  const programEntries = Object.entries(programs).map(([kind, command]) => `${kind}: program(${text(command)})`);
+  const entries = Object.keys({ ...programs, ...uncompared }).map((kind) => {
+    const process = kind in programs ? `program(${text(programs[kind])})` : `definition.processes.${kind}`;
+    return `${kind}: ${kind in uncompared ? `{ ...${process}, uncompared: ${text(uncompared[kind])} }` : process}`;
+  });
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   return `/**
  * Saved by \`check compare\`. This test fails until the code is fixed:
@@ -46,11 +52,11 @@ ${report
   .map((line) => ` * ${line}`.trimEnd())
   .join("\n")}
  */
-import { lockstep${programEntries.length > 0 ? ", program" : ""} } from "lockstep";
+import { lockstep${Object.keys(programs).length > 0 ? ", program" : ""} } from "lockstep";
 import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
 test(${text(title)}, () =>
-  lockstep(${isDefinition ? whole : model}, {${programEntries.length > 0 ? ` ${programEntries.join(", ")} ` : ""}}, {
+  lockstep(${isDefinition ? whole : model}, {${entries.length > 0 ? ` ${entries.join(", ")} ` : ""}}, {
 ${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(replayFormat)},
     replay: [
 ${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],

@@ -14,6 +14,7 @@ import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import { BreadthFirstSearch, isPausePoint } from "./memo/breadth-first.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
+import { refutationOf, testMerges } from "./merged-states.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
 import { type ExploredCalls, exploredCalls } from "./product/explored-calls.ts";
@@ -143,7 +144,8 @@ class ProductSearch {
       if (this.#isPassValid()) break;
       this.#pass = this.#newPass();
     }
-    const { found } = this.#pass;
+    const { found, sides } = this.#pass;
+    found.divergence &&= refutationOf(found.divergence, sides) ?? found.divergence;
     // If a program printed extra output, its answers cannot be matched to the calls, so that error takes precedence.
     found.divergence = this.#firstErrorOf((node) => node.end(), found.divergence?.pair) ?? found.divergence;
   }
@@ -205,10 +207,13 @@ class ProductSearch {
     // Impurity would invalidate any other finding, so all calls are repeated to detect it.
     if ((!replay || "pair" in first) && !found.divergence?.implementationError)
       found.divergence = this.#firstErrorOf((node) => node.repeat()) ?? found.divergence;
+    found.divergence ??= this.#firstErrorOf(testMerges);
     if (found.divergence) return;
     found.isSearched = true;
     if (!replay && !("pair" in first) && this.#isPassValid()) found.claims = yield* this.#checkClaims(first);
     yield* this.#checkGoal();
+    // The runs of the goal check go beyond the model's bounds, where they may merge further states.
+    if (this.#search.protocol.goal) found.divergence ??= this.#firstErrorOf(testMerges);
   }
 
   #checkClaims(initial: readonly ProductState[]): Pausable<ClaimResults> {
@@ -235,10 +240,10 @@ class ProductSearch {
 
   /** Replays a single path. */
   #replayOnly(path: readonly string[], first: readonly ProductState[]): void {
-    const { found, explorer, successors } = this.#pass;
+    const { found, explorer, successors, sides } = this.#pass;
     const { pairs, divergence } = replayPath(path, first, successors, this.#search.model.machine);
     for (const pair of pairs) explorer.add(pair);
-    found.divergence = divergence;
+    found.divergence = divergence ?? (pairs[0] && refutationOf({ pair: pairs[0] }, sides));
     found.isComplete = true;
   }
 

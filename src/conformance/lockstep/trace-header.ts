@@ -5,18 +5,20 @@
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { comparedVariables } from "./code/compared-fields.ts";
+import type { Processes } from "../protocol/definition/index.ts";
+import { comparedVariables, uncomparedOf } from "./code/compared-fields.ts";
 import { constantOf } from "./code/membership.ts";
 
 /** `bounding` holds the parameters that only bound exploration. A run has no such bounds, so they are omitted. */
 export function traceHeaderOf(
   model: Model,
+  processes: Processes,
   bounding: ReadonlySet<string>,
   { order, faults, source }: Pick<HeaderLine, "order" | "source"> & Pick<HeaderLine["logged"], "faults">,
 ): HeaderLine {
   const constants = model.parameters.filter(({ name }) => !bounding.has(name));
   const variables = model.processes.flatMap(({ name: kind, members }) => {
-    const names = comparedVariables(model, kind).map(({ name }) => name);
+    const names = comparedVariables(model, kind, uncomparedOf(processes, kind)).map(({ name }) => name);
     return members.map((member) => [member, names] as const);
   });
   return {

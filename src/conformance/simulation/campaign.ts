@@ -4,8 +4,8 @@
  * sample of all runs. The budgets count steps rather than time, so the same arguments give the same campaign.
  */
 
-import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
-import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
+import { type Pausable, type Runner, type Stop, sumOfMergedStates } from "../lockstep/index.ts";
+import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
 import { emptyTotals, type RunTotals, SizeRuns, type ValidationMode } from "./size-runs.ts";
@@ -49,6 +49,7 @@ export interface CampaignResult extends Readonly<RunTotals> {
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
+  readonly merged: readonly MergedStates[];
   /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
   /** The run that was in progress at `stop`. */
@@ -98,6 +99,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
       skipped,
     })),
     warnings: warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at),
+    merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
   if ("stop" in ran) {

@@ -104,7 +104,7 @@ export function createSimulationConfig(
   const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
     me,
     code: protocol.processes[code] as unknown as Code,
-    names: modelNamesOf(model, me, protocol.messages),
+    names: modelNamesOf(model, me, protocol),
     senders: sendersOf(model, me),
   }));
   const queues = model.messages.flatMap(({ name, network }) =>
@@ -148,7 +148,7 @@ function clientsOf({ processes, workload }: Protocol, model: Model): readonly Pr
 
 /** Returns the header for the trace of a run. The variables of clients are not logged. */
 export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
-  const header = traceHeaderOf(model, bounding, {
+  const header = traceHeaderOf(model, protocol.processes, bounding, {
     order: ["vc", "ts", "lines"],
     faults: true,
     source: "a simulated run",

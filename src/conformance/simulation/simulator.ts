@@ -6,13 +6,15 @@ import {
   explainDivergenceBriefly,
   guardProtocol,
   hasSilentProgram,
+  mergedStatesOf,
   type Pausable,
   parametersOf,
   processesOf,
   runToEnd,
+  uncomparedNames,
 } from "../lockstep/index.ts";
 import type { Conformance } from "../logs/index.ts";
-import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
+import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
 import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
@@ -60,6 +62,8 @@ export interface SimulationScope {
   readonly hasWorkload: boolean;
   /** The names of the `output` checks. */
   readonly outputChecks: readonly string[];
+  /** The variables that are left uncompared. */
+  readonly uncompared: readonly string[];
   /** The `object`, and whether `linearizable` promises it with these parameters. */
   readonly object?: { readonly name: string; readonly isPromised: boolean } | undefined;
 }
@@ -81,6 +85,8 @@ export interface Simulator {
   readonly scope: SimulationScope;
   /** Calls of clocks, random sources and timers in the runs so far. */
   warnings(): readonly CodeWarning[];
+  /** The states that the runs so far have merged. Only model-driven runs do. */
+  merged?(): readonly MergedStates[];
   /** Whether a promise from the code has used a turn after its rule returned. */
   hasFailedLate(): Promise<boolean>;
   start(seed: number, write?: TraceWriter): Pausable<Attempt>;
@@ -109,6 +115,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
     outputChecks: Object.keys(protocol.output ?? {}),
+    uncompared: uncomparedNames(models.model, protocol.processes),
     object: specification && { name: specification.name, isPromised },
   };
   return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };
@@ -211,7 +218,13 @@ function modelDrivenRuns(play: WalkSetup): Runs {
     return attemptOfWalk(play, seed, yield* new ModelWalk(play).walkRandomly(seed));
   }
   // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
-  return { isModelDriven: true, missing: play.protocol.goal ? ["goal"] : [], start, startWithoutFaults: start };
+  return {
+    isModelDriven: true,
+    missing: play.protocol.goal ? ["goal"] : [],
+    start,
+    startWithoutFaults: start,
+    merged: () => mergedStatesOf(play.sides.nodes),
+  };
 }
 
 function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {

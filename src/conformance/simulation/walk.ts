@@ -15,6 +15,7 @@ import {
   type ProductState,
   parametersOf,
   type RoundPart,
+  refutationOf,
   type Sides,
   type Successor,
   Successors,
@@ -134,6 +135,8 @@ export class ModelWalk {
         }
         pair = next.pair;
       }
+      const refutation = refutationOf({ pair }, this.#setup.sides);
+      if (refutation) return this.#reported(refutation);
     } catch (implementationError) {
       if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
       throw implementationError;
@@ -142,6 +145,10 @@ export class ModelWalk {
   }
 
   #ended(divergence: Divergence): WalkOutcome {
+    return this.#reported(refutationOf(divergence, this.#setup.sides) ?? divergence);
+  }
+
+  #reported(divergence: Divergence): WalkOutcome {
     const matchLimit = matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached);
     if (matchLimit !== undefined) return { matchLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
     const { breach, implementationError } = divergence;

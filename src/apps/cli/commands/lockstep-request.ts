@@ -48,6 +48,7 @@ export function reproduceCommand(
     "compare",
     shellQuote(name),
     ...request.run.flatMap((text) => option("--run", text)),
+    ...option("--uncompared", request.uncompared?.join(",")),
     ...option("--search", search),
     ...option("--model", request.model),
     ...option("--config", request.config),

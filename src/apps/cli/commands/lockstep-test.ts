@@ -23,7 +23,7 @@ interface Saved {
 export function testText(
   path: string,
   { wanted, definition, result, replaySteps }: Saved,
-  { run, set, fault, model, config }: LockstepRequest,
+  { run, uncompared, set, fault, model, config }: LockstepRequest,
   host: Host,
 ): string {
   const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
@@ -44,6 +44,11 @@ export function testText(
       ? { model: relativeToTest(definition.model) }
       : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },
     programs: Object.fromEntries(run.map(splitSetting)),
+    uncompared: Object.fromEntries(
+      Object.entries(uncompared ? definition.protocol.processes : {}).flatMap(([kind, process]) =>
+        process.uncompared ? [[kind, process.uncompared]] : [],
+      ),
+    ),
     options: {
       search: result.search?.name,
       config,

@@ -4,6 +4,7 @@
  * named `lockstep`. The exit code reflects the verdict.
  */
 import { Option } from "commander";
+import { uncomparedOption } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions } from "../invocation/reports.ts";
 import { atLeast, collect, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
@@ -25,6 +26,7 @@ export const lockstep: Subcommand = {
         collect,
         [],
       )
+      .addOption(uncomparedOption())
       .option(
         "--search <name>",
         "run only this named search of the protocol (repeatable; default: all, unless --config, --set, --fault or --model asks for a single search)",

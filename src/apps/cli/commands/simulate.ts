@@ -27,7 +27,7 @@ import {
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { type CodeRequest, concludeWhileLoading, loadCode, uncomparedOption } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
@@ -54,6 +54,7 @@ export const simulateCommand: Subcommand = {
         collect,
         [],
       )
+      .addOption(uncomparedOption())
       .option(
         "--seeds <n>",
         `number of runs at the definition's own size, one per seed (default: ${defaultSeeds}, or as many as --max-time allows); other cluster sizes get fewer`,
@@ -193,6 +194,7 @@ function reproduceCommand(wanted: string, seed: number, request: SimulateRequest
     "simulate",
     shellQuote(wanted),
     ...request.run.flatMap((text) => option("--run", text)),
+    ...option("--uncompared", request.uncompared?.join(",")),
     ...option("--seed", seed),
     ...option("--nodes", request.nodes),
     ...option("--config", request.config),

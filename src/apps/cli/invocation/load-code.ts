@@ -1,5 +1,6 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
+import { Option } from "commander";
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type Stop, withReplacedCode } from "../../../conformance/lockstep/index.ts";
@@ -17,15 +18,26 @@ export interface CodeRequest {
   readonly model?: string;
   /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
+  /** The values of `--uncompared`, such as `votesGranted,Server.nextIndex`. */
+  readonly uncompared?: readonly string[];
   /** The time limit in seconds. */
   readonly maxTime?: number;
 }
+
+export const uncomparedOption = (): Option =>
+  new Option(
+    "--uncompared <variables>",
+    "variables of the model that the code does not show, such as `votes,Server.next` (repeatable)",
+  ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
 
 type Loaded = Definition | { readonly diagnostic: Diagnostic };
 
 /** Loads the code within `--max-time`. No interrupt handler is installed yet, so Ctrl-C kills the process. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
-  const load = () => codeOf(wanted, request, host);
+  const load = async () => {
+    const loaded = await codeOf(wanted, request, host);
+    return "diagnostic" in loaded ? loaded : withUncompared(loaded, request.uncompared ?? []);
+  };
   if (request.maxTime === undefined || !host.withDeadline) return load();
   const loaded = await host.withDeadline(load, request.maxTime * 1000);
   return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
@@ -45,8 +57,31 @@ export function concludeWhileLoading(
   return conclude(request, context, { checks: [check] });
 }
 
+const usage = (message: string, hint?: string): Loaded => ({ diagnostic: { rule: "usage", message, hint } });
+
+/** Adds the variables of `--uncompared` to the code that implements their process. */
+function withUncompared(definition: Definition, texts: readonly string[]): Loaded {
+  if (texts.length === 0) return definition;
+  const processes = { ...definition.protocol.processes };
+  const kinds = Object.keys(processes);
+  for (const name of texts.flatMap((text) => text.split(",")).map((one) => one.trim())) {
+    const [, kind, variable] = /^(?:([^.]+)\.)?([^.]+)$/.exec(name) ?? [];
+    if (variable === undefined)
+      return usage(`invalid value \`${name}\` for \`--uncompared\`; expected VARIABLE or PROCESS.VARIABLE`);
+    const owners = kinds.filter((one) => kind === undefined || [one, ...(processes[one]?.also ?? [])].includes(kind));
+    const [owner] = owners;
+    if (owner === undefined)
+      return usage(`\`--uncompared ${name}\` names no process that has code`, `there is code for ${kinds.join(", ")}`);
+    if (owners.length > 1)
+      return usage(`\`--uncompared ${name}\` is ambiguous`, `name its process, as in \`${owner}.${variable}\``);
+    const process = processes[owner]!;
+    const uncompared = [process.uncompared ?? [], name].flat();
+    processes[owner] = Object.assign(Object.create(Object.getPrototypeOf(process)), process, { uncompared });
+  }
+  return { ...definition, protocol: { ...definition.protocol, processes } };
+}
+
 async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
-  const usage = (message: string, hint?: string) => ({ diagnostic: { rule: "usage", message, hint } as const });
   const programs: { [kind: string]: Processes[string] } = {};
   for (const text of request.run) {
     const [, kind, command = ""] = /^\s*([\p{L}_][\p{L}\p{N}_]*)\s*=(.*)$/su.exec(text) ?? [];

@@ -7,6 +7,7 @@ import {
   type DiskData,
   ImplementationError,
   LiveNode,
+  LostStateError,
   type NodeBackend,
   type Outgoing,
   type StepPart,
@@ -247,7 +248,7 @@ export class ProcessNode implements NodeBackend {
       if (call.after !== call.before) this.#requests.noteEffect();
       this.#live.apply(call, isMessage);
     } catch (problem) {
-      if (!call && problem instanceof ImplementationError) {
+      if (!call && problem instanceof ImplementationError && !(problem instanceof LostStateError)) {
         // The step had no effect, so treat the input as lost.
         this.#reportOnce([this.#withoutNodeName(problem), ...problem.details].join("; "));
         return this.#withoutNodeName(problem);

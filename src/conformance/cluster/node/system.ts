@@ -68,7 +68,7 @@ export function systemOf(
     ({ code, me }): SystemNode => ({
       me,
       code: processes[code] as unknown as Code,
-      names: modelNamesOf(model, me, protocol.messages),
+      names: modelNamesOf(model, me, protocol),
       kinds: Object.keys(me.names),
       senders: sendersOf(model, me),
     }),
@@ -107,7 +107,7 @@ export function systemOf(
       // Message loss cannot be observed, so it is not listed. Duplication is listed because the network never
       // duplicates, so the log is complete for it.
       const faults = ["crash", "restart", "duplication"] as const;
-      const header = traceHeaderOf(model, bounding, {
+      const header = traceHeaderOf(model, protocol.processes, bounding, {
         order: ["vc"],
         faults,
         source: `processes; this file: ${about}`,

@@ -2,16 +2,33 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Model, Variable } from "../../../language/ir/index.ts";
+import type { Processes } from "../../protocol/definition/index.ts";
 import type { Actor } from "../model/adversary.ts";
+import { isListed } from "../model/uncompared.ts";
 
 /**
- * Returns the compared variables of a process type: its durable and volatile fields, but not ghosts or internal
- * variables.
+ * Returns the compared variables of a process type: its durable and volatile fields, but not ghosts, internal variables,
+ * or those that its code lists as `uncompared`.
  */
-export const comparedVariables = (model: Model, kind: string): readonly Variable[] =>
+export const comparedVariables = (model: Model, kind: string, uncompared?: readonly string[]): readonly Variable[] =>
   model.variables.filter(
-    ({ process, role, storage }) =>
-      process?.name === kind && role === "field" && (storage === "durable" || storage === "volatile"),
+    (variable) =>
+      variable.process?.name === kind &&
+      variable.role === "field" &&
+      (variable.storage === "durable" || variable.storage === "volatile") &&
+      !isListed(variable, uncompared),
+  );
+
+/** Returns the `uncompared` list of the code that implements a process type. */
+export const uncomparedOf = (processes: Processes, kind: string): readonly string[] | undefined =>
+  (processes[kind] ?? Object.values(processes).find(({ also }) => also?.includes(kind)))?.uncompared;
+
+/** Returns the qualified names of all variables that are left uncompared. */
+export const uncomparedNames = (model: Model, processes: Processes): readonly string[] =>
+  model.processes.flatMap(({ name: kind }) =>
+    comparedVariables(model, kind)
+      .filter((variable) => isListed(variable, uncomparedOf(processes, kind)))
+      .map(({ name }) => `${kind}.${name}`),
   );
 
 export type ComparedFields = readonly { readonly variable: Variable; readonly owner: string }[];
@@ -19,11 +36,11 @@ export type ComparedFields = readonly { readonly variable: Variable; readonly ow
 const fieldsOfModels = new WeakMap<Model, Map<Actor["parts"], ComparedFields>>();
 
 /** Returns the compared variables of all processes that a node implements. */
-export function comparedFields(model: Model, { parts }: Actor): ComparedFields {
+export function comparedFields(model: Model, { parts, uncompared }: Actor): ComparedFields {
   const known = cached(fieldsOfModels, model, () => new Map<Actor["parts"], ComparedFields>());
   return cached(known, parts, () =>
     parts.flatMap(({ name: owner, kind }) =>
-      comparedVariables(model, kind.name).map((variable) => ({ variable, owner })),
+      comparedVariables(model, kind.name, uncompared).map((variable) => ({ variable, owner })),
     ),
   );
 }

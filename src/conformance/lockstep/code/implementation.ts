@@ -15,13 +15,13 @@ import {
   stepsOf,
   wrapThrown,
 } from "../../protocol/runtime/index.ts";
+import { endProgram, isProgram } from "../program/program.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { HiddenState, RepeatableCall } from "../purity/hidden-state.ts";
 import { Prober } from "../purity/probes.ts";
 import { Domain, type Variant, Variants } from "../purity/variants.ts";
 import { DataSnapshot } from "./data-snapshot.ts";
 import { Payloads, withPayload } from "./payloads.ts";
-import { endProgram, isProgram } from "./program.ts";
 
 /** The number of calls that are repeated at the end, which is enough to detect state kept between calls. */
 const maxRepeatedCalls = 2000;

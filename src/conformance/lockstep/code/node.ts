@@ -20,6 +20,8 @@ import {
 } from "../../protocol/runtime/index.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
+import { allowBranching, isProgram } from "../program/program.ts";
+import type { StateGraph } from "../program/state-graph.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
 import { defaultMaxHeld, type HeldInput } from "./held-inputs.ts";
@@ -27,7 +29,6 @@ import { Implementation, type ModelView } from "./implementation.ts";
 import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
 import { NodeReadings, nothingRead, type ReadingHistory } from "./node-readings.ts";
-import { isProgram } from "./program.ts";
 import { RedundantTimers } from "./redundant-timers.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
@@ -129,6 +130,7 @@ export class CodeNode {
   readonly #statesWithoutHeld = new Map<NodeState, NodeState>();
   /** Caches the model's variables for each class of memory. */
   readonly #abstractions = new Map<number, NodeState["shown"]>();
+  readonly #stateGraph: () => StateGraph | undefined;
   #isWalked = false;
 
   constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
@@ -139,6 +141,7 @@ export class CodeNode {
       (part) => this.#modelView(part),
       hiddenState,
     );
+    this.#stateGraph = allowBranching(process, me);
     this.name = me.name;
     this.parts = Object.entries(me.names).map(([kind, name]) => ({
       name: name as string,
@@ -172,6 +175,15 @@ export class CodeNode {
   /** The global model variables that the code reads and writes. */
   get uses(): readonly string[] {
     return this.#implementation.process.uses ?? [];
+  }
+
+  get uncompared(): readonly string[] | undefined {
+    return this.#implementation.process.uncompared;
+  }
+
+  /** The recorded states and transitions, if the node is a stateful program. */
+  get stateGraph(): StateGraph | undefined {
+    return this.#stateGraph();
   }
 
   /** The number of distinct states that the node has been in. */

@@ -30,6 +30,8 @@ export interface Actor {
   readonly parts: readonly { readonly name: string; readonly kind: { readonly name: string } }[];
   /** The global variables that its code reads and writes. */
   readonly uses?: readonly string[];
+  /** The variables of its processes that its code does not expose. */
+  readonly uncompared?: readonly string[] | undefined;
   readonly readings?: { readonly clockVariables: readonly string[] };
   /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
   conversionErrorAt?(memory: unknown, at: number): string | undefined;

@@ -7,9 +7,10 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
-import type { Explained } from "./adversary.ts";
+import type { Actor, Explained } from "./adversary.ts";
 import type { InFlightMessages } from "./in-flight-messages.ts";
 import type { SharedVariables } from "./shared-variables.ts";
+import { isListed } from "./uncompared.ts";
 
 const observableRoles: ReadonlySet<Variable["role"]> = new Set([
   "up",
@@ -32,9 +33,15 @@ export class ObservableProjection {
   /** The unobservable variables, excluding ghosts, which no action reads. */
   readonly #hidden: ReadonlySet<Variable>;
 
-  /** `kinds` holds the implemented process types. */
-  constructor(machine: Machine, messages: InFlightMessages, memory: SharedVariables, kinds: ReadonlySet<string>) {
+  /** `nodes` are the implemented nodes. */
+  constructor(machine: Machine, messages: InFlightMessages, memory: SharedVariables, nodes: readonly Actor[]) {
     const { variables } = machine.model;
+    const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
+    const isUncompared = (variable: Variable) =>
+      nodes.some(
+        ({ parts, uncompared }) =>
+          parts.some(({ kind }) => kind.name === variable.process?.name) && isListed(variable, uncompared),
+      );
     this.#machine = machine;
     this.#messages = messages;
     this.#memory = memory;
@@ -44,7 +51,7 @@ export class ObservableProjection {
       variables.filter((variable) => {
         const { process, role, storage } = variable;
         if (storage === "ghost" || observableRoles.has(role) || memory.has(variable)) return false;
-        return process ? kinds.has(process.name) && role !== "field" : true;
+        return process ? kinds.has(process.name) && (role !== "field" || isUncompared(variable)) : true;
       }),
     );
   }

@@ -97,7 +97,6 @@ export class ModelSide {
   /** `nodes` are the implemented nodes. */
   constructor(machine: Machine, nodes: readonly Actor[], options: ModelSideOptions = {}) {
     const { isOneEnough = false, isCaching = true, maxMatchStates = defaultMaxMatchStates } = options;
-    const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
     this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
@@ -112,7 +111,7 @@ export class ModelSide {
       nodes.flatMap(({ uses = [] }) => uses),
       nodes.flatMap(({ readings }) => readings?.clockVariables ?? []),
     );
-    this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, kinds);
+    this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, nodes);
     const hidden = new Set(machine.model.variables.filter(this.projection.isHidden));
     this.matcher = new StepMatcher(machine, this.inFlightMessages, this.memory, {
       hidden,

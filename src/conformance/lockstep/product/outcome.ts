@@ -50,7 +50,7 @@ export const withinOf =
 
 /** Returns the shared memory as the code sees it. */
 export const sharedIn = (
-  { model, values }: Sides,
+  { model, values }: Pick<Sides, "model" | "values">,
   { states: [state] }: Pick<ProductState, "states">,
 ): object | undefined => model.memory.shown(state!, (type, value) => values.write(type, value));
 

@@ -61,6 +61,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    */
   readonly uses?: readonly string[];
   /**
+   * Variables of the model that the code does not expose (default: none). The model may give them any value that explains
+   * the code's steps, and the verdict names them. With `also`, qualify a name as in `"Acceptor.round"`.
+   */
+  readonly uncompared?: readonly string[];
+  /**
    * Returns the fields that `status` prints for this node in a cluster, such as `{ role: "leader", term: 3 }`. By
    * default, these are the model's variables.
    */
@@ -178,6 +183,23 @@ export interface Report {
   readonly never: readonly string[];
   /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
+  /** The variables that were left uncompared, such as `Server.nextIndex`. Absent if there are none. */
+  readonly uncompared?: readonly string[];
+  /** The process types whose states were merged on an assumption. Absent if there are none. */
+  readonly merged?: readonly MergedStates[];
+}
+
+/** States of a stateful program that have different input histories, and were explored as one. */
+export interface MergedStates {
+  readonly process: string;
+  /** What the states have in common: the program's `id`, what they show, or all inputs but those reported as `unchanged`. */
+  readonly by: "id" | "shows" | "unchanged";
+  /** The program's own wording for which states are merged. */
+  readonly assumption?: string;
+  /** How often a boot or a step reached a state that had another history already. */
+  readonly merges: number;
+  /** For how many of these the second history was continued, and its answers compared. */
+  readonly tested: number;
 }
 
 /** A side effect of the code under test that a pure function would not have. */
@@ -247,6 +269,7 @@ interface AnyProcess {
   holds?(state: any): readonly object[];
   readonly maxHeld?: number;
   readonly uses?: readonly string[];
+  readonly uncompared?: readonly string[];
   status?(state: any, me: any): object;
   readonly shows?: { readonly [variable: string]: ((state: any) => unknown) | undefined };
 }
@@ -306,4 +329,6 @@ type Abstraction<K extends Kind, O extends Extensions> = {
 };
 type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K, O>] extends [never]
   ? { readonly shows?: Abstraction<K, O> }
-  : { readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>> };
+  :
+      | { readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>> }
+      | { readonly shows?: Abstraction<K, O>; readonly uncompared: readonly string[] };

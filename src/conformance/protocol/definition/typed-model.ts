@@ -36,5 +36,6 @@ interface ProcessFor<K extends Kind> {
   readonly inputs?: (me: any) => readonly object[];
   readonly readings?: Readings | ((me: any) => Readings);
   readonly uses?: readonly string[];
+  readonly uncompared?: readonly string[];
   readonly shows?: { readonly [variable: string]: ((state: any) => unknown) | undefined };
 }

@@ -28,6 +28,7 @@ export const optionalProcessProperties: readonly string[] = [
   "readings",
   "shows",
   "status",
+  "uncompared",
   "uses",
 ];
 

@@ -20,13 +20,19 @@ export class ImplementationError extends Error {
 /** The code is not a pure function, so no result obtained with it can be trusted. */
 export class ImpureCodeError extends ImplementationError {}
 
+/** A call has failed and taken the node's memory with it, so the node cannot continue from its previous state. */
+export class LostStateError extends ImplementationError {}
+
 /**
  * Wraps an exception thrown by a node's code. Errors from an external program already carry the request as their
  * details.
  */
 export const wrapThrown = (node: string, thrown: unknown, call: string): ImplementationError =>
   thrown instanceof ImplementationError
-    ? new ImplementationError(`${node}: ${thrown.message}`, thrown.details)
+    ? new (thrown instanceof LostStateError ? LostStateError : ImplementationError)(
+        `${node}: ${thrown.message}`,
+        thrown.details,
+      )
     : new ImplementationError(`${node} throws ${String(thrown)}`, [`call   ${call}`]);
 
 /** Data nested deeper than this is assumed to be cyclic. */

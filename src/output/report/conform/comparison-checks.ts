@@ -2,6 +2,7 @@
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { count, plural } from "../text/numbers.ts";
+import { assumptionChecks } from "./assumptions.ts";
 import { legacyGoalOmission } from "./legacy-comparison.ts";
 import { outputCheckName } from "./output-checks.ts";
 import { type EmptySearch, emptySearchReason } from "./search-extent.ts";
@@ -86,7 +87,7 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
         reason: "`partial` excludes them",
       }),
     );
-  return checks;
+  return explanation ? checks : [...checks, ...assumptionChecks(statistics, item)];
 }
 
 /** The outcome of a claim about every step, given that the search did not find it violated. */

@@ -14,6 +14,7 @@ import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { boundsText } from "../verdict/verdict-line.ts";
+import { assumptionFields } from "./assumptions.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
 import { formatDivergence } from "./divergence.ts";
@@ -164,6 +165,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     raise: raiseFieldOf(result.empty),
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
     ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
+    ...assumptionFields(statistics),
     seconds: roundedSeconds(seconds),
     within: boundsText(model, { cut }),
     warnings: statistics.warnings ?? [],

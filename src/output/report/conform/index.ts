@@ -2,6 +2,7 @@
  * Reports about code, logs and histories. This is a separate entry point so that checking a model does not load them.
  */
 
+export { type Assumptions, assumptionFields } from "./assumptions.ts";
 export {
   type BranchKind,
   type CodeCoverage,

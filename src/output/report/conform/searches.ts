@@ -1,12 +1,13 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
-import type { Stop } from "../../../conformance/lockstep/index.ts";
+import { type Stop, sumOfMergedStates } from "../../../conformance/lockstep/index.ts";
 import type { Report } from "../../../conformance/protocol/definition/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../checks/conclusion.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { jsonDocument } from "../verdict/json.ts";
+import { assumptionFields } from "./assumptions.ts";
 import { type CodeCoverage, codeCoverageJson } from "./code-coverage.ts";
 import {
   type ComparisonResult,
@@ -93,6 +94,10 @@ function totalsOf(results: readonly ComparisonResult[]): Report {
     unsent: total("unsent"),
     never: [...candidates].filter((action) => !results.some((result) => hasTaken(result, action))),
     warnings: [...warnings.values()],
+    ...assumptionFields({
+      merged: sumOfMergedStates(results.flatMap(({ statistics }) => statistics.merged ?? [])),
+      uncompared: [...new Set(results.flatMap(({ statistics }) => statistics.uncompared ?? []))],
+    }),
   };
 }
 

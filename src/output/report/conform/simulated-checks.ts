@@ -12,6 +12,7 @@ import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { count, plural } from "../text/numbers.ts";
+import { assumptionChecks } from "./assumptions.ts";
 import { outputCheckName } from "./output-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
 import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
@@ -87,7 +88,7 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
         : notRequested(skipped);
     checks.push(item(`passes with ${sizeText(size)}`, outcome));
   }
-  return checks;
+  return failure ? checks : [...checks, ...assumptionChecks({ ...scope, merged: result.merged }, item)];
 }
 
 function validationOutcome({ result, skipValidation }: SimulationReportInput): CheckOutcome {

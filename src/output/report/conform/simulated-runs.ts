@@ -6,6 +6,7 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
+import { assumptionFields } from "./assumptions.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { codeSubject } from "./comparison.ts";
 import { outputNotes } from "./output-checks.ts";
@@ -125,6 +126,7 @@ export function simulatedRunsJson(
         missing,
         sizes: sizeStatistics(result),
         warnings: result.warnings,
+        ...assumptionFields({ ...result.scope, merged: result.merged }),
       },
       ...(failure
         ? {

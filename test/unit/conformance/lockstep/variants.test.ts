@@ -3,7 +3,7 @@
 import { Set as ImmutableSet } from "immutable";
 import { lockstep, type Process, type Protocol, persistentMap, program, simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
-import { parseAnswer, questionText } from "../../../../src/conformance/lockstep/code/program-json.ts";
+import { parseAnswer, questionText } from "../../../../src/conformance/lockstep/program/program-json.ts";
 import { exactText } from "../../../../src/conformance/lockstep/purity/exact-text.ts";
 import { Domain, Variants } from "../../../../src/conformance/lockstep/purity/variants.ts";
 import { failureOf } from "./failure.ts";
@@ -183,7 +183,7 @@ describe("a child program", () => {
   ])("receives %s exactly as it wrote it", (text) => {
     const state = parseAnswer(text);
     expect(state).toEqual(JSON.parse(text));
-    expect(questionText({ state }, (_name, data) => data)).toBe(`{"state":${text}}`);
+    expect(questionText({ state })).toBe(`{"state":${text}}`);
     expect(exactText(state)).not.toBe(exactText(JSON.parse(JSON.stringify(state))));
   });
 

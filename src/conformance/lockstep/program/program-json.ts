@@ -3,6 +3,7 @@
  * `1`, all of which another language can notice. An affected object or list is therefore sent back to the program
  * exactly as the program wrote it.
  */
+import { ImplementationError, isRecord } from "../../protocol/runtime/index.ts";
 import { sourceTexts } from "../purity/exact-text.ts";
 
 const mayLose = /"\d+"\s*:|\d[.eE]|\d{16}|-0/;
@@ -43,12 +44,27 @@ export function parseAnswer(text: string): unknown {
   return parsed;
 }
 
-/** Serializes a request. `replacer` is as for `JSON.stringify`. */
-export function questionText(question: object, replacer: (name: string, data: unknown) => unknown): string {
+/** Serializes a request. With `sortsKeys`, objects that differ only in key order get the same text. */
+export function questionText(question: object, sortsKeys = false): string {
   const sources: string[] = [];
   const text = JSON.stringify(question, (name, data: unknown) => {
     const source = typeof data === "object" && data !== null ? sourceTexts.get(data) : undefined;
-    return source === undefined ? replacer(name, data) : `\0source ${sources.push(source) - 1}\0`;
+    if (source !== undefined) return `\0source ${sources.push(source) - 1}\0`;
+    rejectNonJson(name, data);
+    return sortsKeys && isRecord(data) ? Object.fromEntries(Object.entries(data).sort(byKey)) : data;
   });
   return sources.length === 0 ? text : text.replace(/"\\u0000source (\d+)\\u0000"/g, (all, at) => sources[at] ?? all);
+}
+
+const byKey = ([one]: [string, unknown], [other]: [string, unknown]): number => (one < other ? -1 : 1);
+
+/** Rejects values that `JSON.stringify` would drop or alter. */
+function rejectNonJson(name: string, data: unknown): void {
+  const isOther =
+    ["bigint", "function", "symbol"].includes(typeof data) ||
+    (typeof data === "number" && !Number.isFinite(data)) ||
+    data instanceof Map ||
+    data instanceof Set;
+  if (isOther)
+    throw new ImplementationError(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
 }

@@ -1,0 +1,134 @@
+/** Exchanges lines of JSON with an external program, starts it when needed, and turns its failures into errors. */
+
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import { parseAnswer } from "./program-json.ts";
+
+/** A connection to a running program. */
+export interface ProgramConnection {
+  ask(line: string): Reply;
+  /** Sends several requests without waiting for each answer. The answers that arrived are joined by line breaks. */
+  askAll?(lines: readonly string[]): Reply;
+  /** Lets the program exit, and returns its remaining output. */
+  end(): Reply;
+  /** Kills the program immediately. */
+  kill(): void;
+}
+
+export interface Reply {
+  readonly answer?: string;
+  /** Why an answer is missing. The program has been terminated. */
+  readonly problem?: string;
+  /** Whether the problem is a timeout. */
+  readonly isSilent?: boolean;
+  /**
+   * Output other than the answer. If there is no answer, it was printed before the request, which was then not sent.
+   */
+  readonly surplus?: string;
+}
+
+const toStderr = "write logs to stderr instead";
+
+export class ProgramChannel {
+  readonly command: string;
+  readonly #start: () => ProgramConnection;
+  #running: ProgramConnection | undefined;
+  #starts = 0;
+  #asked = "";
+  #printed = "";
+  #timeoutError: ImplementationError | undefined;
+
+  constructor(command: string, start: () => ProgramConnection) {
+    this.command = command;
+    this.#start = start;
+  }
+
+  /** Identifies the running instance of the program. Undefined if none is running. */
+  get instance(): number | undefined {
+    return this.#running && this.#starts;
+  }
+
+  /** Whether the program has timed out. It is not called again until `abandon`. */
+  get isSilent(): boolean {
+    return this.#timeoutError !== undefined;
+  }
+
+  /** Sends the requests, and returns the parsed answers. `read` may reject an answer by throwing a `failure`. */
+  exchange<Answer>(lines: readonly string[], read: (answer: unknown, at: number) => Answer): readonly Answer[] {
+    if (this.#timeoutError) throw this.#timeoutError;
+    if (!this.#running) this.#starts++;
+    this.#running ??= this.#start();
+    const running = this.#running;
+    if (lines.length > 1 && !running.askAll)
+      return lines.flatMap((line, at) => this.exchange([line], (answer) => read(answer, at)));
+    const {
+      answer,
+      problem,
+      isSilent,
+      surplus = "",
+    } = lines.length > 1 ? running.askAll!(lines) : running.ask(lines[0]!);
+    const texts = answer?.split("\n") ?? [];
+    const answers = texts.map((text, at) => {
+      const isLast = at === lines.length - 1;
+      [this.#asked, this.#printed] = [lines[at]!, isLast ? `${text}\n${surplus}` : text];
+      if (isLast && surplus !== "") throw this.#strayOutput();
+      let parsed: unknown;
+      try {
+        parsed = parseAnswer(text);
+      } catch {
+        throw this.failure(`answered with invalid JSON; ${toStderr}`);
+      }
+      return read(parsed, at);
+    });
+    if (answers.length === lines.length) return answers;
+    this.#printed = surplus;
+    if (problem === undefined) throw this.#strayOutput();
+    this.#asked = lines[answers.length]!;
+    const error = this.failure(problem);
+    if (isSilent) this.#timeoutError = error;
+    throw error;
+  }
+
+  /** Ends the program, and returns an error that quotes the latest request and answer. */
+  failure(what: string): ImplementationError {
+    this.#end();
+    return new ImplementationError(`\`${this.command}\` ${what}`, [
+      ...detailLines("asked", this.#asked),
+      ...detailLines("printed", this.#printed),
+    ]);
+  }
+
+  /** Lets the program exit. Throws if it has printed more than its answers. */
+  close(): void {
+    const { surplus } = this.#end();
+    if (surplus === undefined) return;
+    this.#printed = surplus;
+    throw this.#strayOutput();
+  }
+
+  /** Kills the program. A later request restarts it. */
+  abandon(): void {
+    this.#running?.kill();
+    this.#running = undefined;
+    this.#timeoutError = undefined;
+  }
+
+  #end(): Reply {
+    const ending = this.#running;
+    this.#running = undefined;
+    return ending?.end() ?? {};
+  }
+
+  #strayOutput(): ImplementationError {
+    return this.failure(`printed something other than answers; ${toStderr}`);
+  }
+}
+
+const maxShownLength = 2000;
+
+/** Formats text as labelled detail lines, or as no lines if it is empty. */
+export function detailLines(title: string, text: string): readonly string[] {
+  if (text === "") return [];
+  const rest = text.length > maxShownLength ? `… (${text.length} characters)` : "";
+  const lines = `${text.slice(0, maxShownLength)}${rest}`.trimEnd().split("\n");
+  return lines.map((line, at) => `${(at === 0 ? title : "").padEnd(7)}  ${line}`);
+}

@@ -1,0 +1,108 @@
+/**
+ * A process implemented by an external program in any language. Each request is one line of JSON, and the program
+ * responds with one line. A stateless program gets the state with every request. A stateful program keeps its nodes in
+ * memory, and says so in its first answer.
+ */
+
+import type { Process, Processes } from "../../protocol/definition/index.ts";
+import { isRecord, type Self } from "../../protocol/runtime/index.ts";
+import { asProgramCall } from "../purity/interception.ts";
+import { LiveNodes } from "./live-nodes.ts";
+import { ProgramChannel, type ProgramConnection } from "./program-channel.ts";
+import { questionText } from "./program-json.ts";
+import { stepsIn } from "./program-steps.ts";
+import { isGreeting, StatefulSession } from "./session.ts";
+import { StateGraph } from "./state-graph.ts";
+
+/** Stops the program that implements a process, if there is one. The next call restarts it. */
+export const endProgram = (process: object): void => (process as Partial<Disposable>)[Symbol.dispose]?.();
+
+export const isProgram = (process: object): boolean => Symbol.dispose in process;
+
+/**
+ * Replaces the code of some process types. A program cannot declare `readings` or `uncompared`, so it keeps those of the
+ * code it replaces.
+ */
+export const withReplacedCode = (own: Processes, others: Processes): Processes => ({
+  ...own,
+  ...Object.fromEntries(
+    Object.entries(others).map(([kind, code]) => {
+      const { readings, uncompared } = own[kind] ?? {};
+      const kept = { ...(readings && { readings }), ...(uncompared && { uncompared }) };
+      return [kind, isRecord(code) && isProgram(code) ? { ...kept, ...code } : code];
+    }),
+  ),
+});
+
+/** The definition may come from another copy of this package, so the symbol is a global one. */
+const control = Symbol.for("lockstep.program");
+
+interface ProgramControl {
+  isSilent(): boolean;
+  abandon(): void;
+  /** Absent in a program from an older copy of this package. */
+  branch?(me: Self): () => StateGraph | undefined;
+}
+
+const controlOf = (process: object | undefined): ProgramControl | undefined =>
+  (process as { readonly [control]?: ProgramControl } | undefined)?.[control];
+
+/** Kills the programs among `processes` at the end of a check, however it ended. A later check restarts them. */
+export function abandonPrograms(processes: readonly (object | undefined)[]): void {
+  for (const process of processes) controlOf(process)?.abandon();
+}
+
+/** Whether one of them is a program that has timed out. It is not called again during this check. */
+export const hasSilentProgram = (processes: readonly (object | undefined)[]): boolean =>
+  processes.some((process) => controlOf(process)?.isSilent());
+
+/**
+ * Announces that the node `me` will be stepped from any of its states, not only from the latest. Returns a function that
+ * gives the graph of these states, once the process has turned out to be a stateful program.
+ */
+export const allowBranching = (process: object, me: Self): (() => StateGraph | undefined) =>
+  controlOf(process)?.branch?.(me) ?? (() => undefined);
+
+/** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */
+export function programProcess(command: string, start: () => ProgramConnection): Process & Disposable {
+  const channel = new ProgramChannel(command, start);
+  const branching = new WeakSet<Self>();
+  const graphs = new WeakMap<Self, StateGraph>();
+  let stateful: { readonly session: StatefulSession; readonly live: LiveNodes } | undefined;
+
+  const statefulNode = (me: Self): StateGraph | LiveNodes | undefined => {
+    if (!stateful || !branching.has(me)) return stateful?.live;
+    if (!graphs.has(me)) graphs.set(me, new StateGraph(stateful.session, me));
+    return graphs.get(me);
+  };
+  const ask = (question: object): unknown => channel.exchange([questionText(question)], (answer) => answer)[0];
+  const programControl: ProgramControl = {
+    isSilent: () => channel.isSilent,
+    abandon: () => channel.abandon(),
+    branch(me) {
+      branching.add(me);
+      return () => graphs.get(me);
+    },
+  };
+
+  return {
+    ...{ [control]: programControl },
+    recover: asProgramCall<Process["recover"]>((disk, me) => {
+      if (!stateful) {
+        const state = ask({ disk, me });
+        if (state === null) throw channel.failure("must answer with the node's initial state");
+        if (!isGreeting(state)) return state;
+        const session = new StatefulSession(channel, questionText({ disk: {}, me }), state);
+        stateful = { session, live: new LiveNodes(session) };
+      }
+      return statefulNode(me)!.recover(disk, me);
+    }),
+    step: asProgramCall<Process["step"]>((state, input, me) => {
+      if (stateful) return statefulNode(me)!.step(state, input, me);
+      const answer = ask({ state, input, me });
+      const steps = stepsIn(answer, me.name, channel);
+      return Array.isArray(answer) ? steps : steps[0];
+    }),
+    [Symbol.dispose]: () => channel.close(),
+  };
+}
