@@ -3,6 +3,15 @@
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";
 export type { Diagnostic, Mistake } from "./api/diagnostic.ts";
+export {
+  type ExploredWorld,
+  type ExploreError,
+  type ExploreOptions,
+  type ExploreResult,
+  explore,
+  type NodeHandles,
+  type Remote,
+} from "./api/explore.ts";
 export type { ModelOptions } from "./api/internal/jobs.ts";
 export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
 export { type LockstepResult, lockstep, type SearchExtent } from "./api/lockstep.ts";
@@ -10,6 +19,7 @@ export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
+export type { ExploreOutcome, SavedFailure } from "./conformance/async/index.ts";
 export type { ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,

@@ -2,13 +2,11 @@
 import { type CheckerEnvironment, Supervisor } from "../../checker/checker/index.ts";
 import { Cancelled } from "../../checker/explore/index.ts";
 import {
-  type Awaiting,
-  type AwaitingRunner,
   type Pausable,
   type Runner,
   type RunResult,
   restoreGlobals,
-  type Stop,
+  type SliceHost,
 } from "../../conformance/lockstep/index.ts";
 import type { Host } from "../../node/host.ts";
 import { MemoryGuard } from "../../node/memory-guard.ts";
@@ -25,7 +23,7 @@ export interface TimeLimit {
   readonly maxTime?: number | undefined;
 }
 
-export class LimitedRunner implements Runner, AwaitingRunner {
+export class LimitedRunner implements Runner {
   readonly #watch: Supervisor;
   readonly #maxTime: number;
   #memory: MemoryGuard | undefined;
@@ -37,33 +35,23 @@ export class LimitedRunner implements Runner, AwaitingRunner {
     this.#watch.enter("");
   }
 
-  async run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
+  async run<T>(
+    work: Pausable<T>,
+    progress?: () => Readonly<Record<string, number>>,
+    within?: SliceHost,
+  ): Promise<RunResult<T>> {
+    const watch = this.#watch;
     for (;;) {
-      const stop = await this.#pause(progress);
-      if (stop) return { stop };
-      const slice = this.runBriefly(() => this.#slice(work));
+      const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
+      if (counts.length > 0) watch.show(counts.join(", "));
+      await watch.pause();
+      if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
+      const exceeded = this.#memory?.exceeded();
+      if (exceeded) return { stop: { limit: "memory", isForced: false, isHeapFull: exceeded === "heap" } };
+      const next = () => this.#slice(work);
+      const slice = within ? { value: await within(next) } : this.runBriefly(next);
       if ("stop" in slice) return slice;
       if (slice.value.done) return { value: slice.value.value };
-    }
-  }
-
-  async runAwaiting<T>(work: Awaiting<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
-    const watch = this.#watch;
-    let rejection: { readonly error: unknown } | undefined;
-    for (;;) {
-      const stop = await this.#pause(progress);
-      if (stop) return { stop };
-      const end = Math.min(watch.seconds + sliceSeconds, this.#maxTime);
-      do {
-        const next = rejection ? work.throw(rejection.error) : work.next();
-        if (next.done) return { value: next.value };
-        rejection = undefined;
-        try {
-          if (next.value) await next.value;
-        } catch (error) {
-          rejection = { error };
-        }
-      } while (rejection || (!watch.limit && watch.seconds < end));
     }
   }
 
@@ -99,17 +87,6 @@ export class LimitedRunner implements Runner, AwaitingRunner {
 
   end(): void {
     this.#watch.end();
-  }
-
-  /** Shows progress and lets the event loop run. Returns the limit that is reached, if any. */
-  async #pause(progress: (() => Readonly<Record<string, number>>) | undefined): Promise<Stop | undefined> {
-    const watch = this.#watch;
-    const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
-    if (counts.length > 0) watch.show(counts.join(", "));
-    await watch.pause();
-    if (watch.limit) return { limit: watch.limit, isForced: false };
-    const exceeded = this.#memory?.exceeded();
-    return exceeded && { limit: "memory", isForced: false, isHeapFull: exceeded === "heap" };
   }
 
   #slice<T>(work: Pausable<T>): IteratorResult<void, T> {

@@ -1,3 +1,6 @@
 /** Explores ordinary async code: every order of calls, answers, timers, failures and crashes. */
 
+export { type Explored, exploreAsyncCode } from "./exploration.ts";
+export { type Settings, settingsOf } from "./options.ts";
 export type * from "./outcome.ts";
+export { readSavedFailure } from "./saved-failure.ts";

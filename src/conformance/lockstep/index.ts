@@ -31,13 +31,12 @@ export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export {
-  type Awaiting,
-  type AwaitingRunner,
   type Pausable,
   pollingRunner,
   type Runner,
   type RunResult,
   runToEnd,
+  type SliceHost,
   type Stop,
 } from "./pausable.ts";
 export { isActiveStep } from "./product/activity.ts";

@@ -6,16 +6,6 @@
 
 export type Pausable<T> = Generator<void, T, void>;
 
-/**
- * Pausable work that may also yield a promise. It resumes when that has settled, with a rejection as an exception. It
- * cannot be terminated between two yields.
- */
-export type Awaiting<T> = Generator<Promise<unknown> | undefined, T, void>;
-
-export interface AwaitingRunner {
-  runAwaiting<T>(work: Awaiting<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>>;
-}
-
 /** Why work ended early. */
 export interface Stop {
   readonly limit: "time" | "memory" | "interrupted";
@@ -27,9 +17,16 @@ export interface Stop {
 
 export type RunResult<T> = { readonly value: T } | { readonly stop: Stop };
 
+/** Runs one time slice of pausable work, in place of the runner. It is then responsible for ending an endless slice. */
+export type SliceHost = <T>(slice: () => T) => Promise<T>;
+
 export interface Runner {
   /** `progress` returns counts by their plural names, `{ pairs: 120 }`, for a progress line. */
-  run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>>;
+  run<T>(
+    work: Pausable<T>,
+    progress?: () => Readonly<Record<string, number>>,
+    within?: SliceHost,
+  ): Promise<RunResult<T>>;
   /** Runs work that cannot yield. After a limit was reached it still gets a moment, so that a result can be reported. */
   runBriefly<T>(work: () => T): RunResult<T>;
 }

@@ -9,6 +9,7 @@ import { cached } from "../../../base/source/index.ts";
 import { type Inspector, variablesIn } from "../../lockstep/index.ts";
 import type { AnyFunction } from "./globals/patches.ts";
 import type { NodeInstance } from "./node-instance.ts";
+import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";
 import { handleNames } from "./values/encode.ts";
 
@@ -25,12 +26,19 @@ const variableNames = new Map<string, readonly string[]>();
  * merged, because part of it cannot be read: a suspended function, an iterator or a proxy.
  */
 export function idleKeyOf(instance: NodeInstance, twin: NodeInstance): string | undefined {
-  const { inspector, outerScopes } = instance.runtime;
-  if (!inspector || !instance.describe().isIdle) return undefined;
+  const { isIdle, shown } = instance.describe();
+  if (!isIdle) return undefined;
+  return heapKeyOf(instance.runtime, instance.result, twin.result, `${instance.randomPosition} ${shown}`);
+}
+
+/** The key of everything that `root` holds and does not share with `twin`, which was made in the same way. */
+export function heapKeyOf(runtime: Runtime, root: unknown, twin: unknown, prefix = ""): string | undefined {
+  const { inspector, outerScopes } = runtime;
+  if (!inspector) return undefined;
   const weakCollections = outerScopes.flatMap((scope) => scope.weakCollections);
-  const hash = createHash("sha256").update(`${instance.randomPosition} ${instance.describe().shown}`);
+  const hash = createHash("sha256").update(prefix);
   const seen = new Map<unknown, number>();
-  const pairs: (readonly [unknown, unknown])[] = [[instance.result, twin.result]];
+  const pairs: (readonly [unknown, unknown])[] = [[root, twin]];
   const contents = (object: object): Contents | undefined => {
     const own = contentsOf(object, inspector);
     const attached = weakCollections.flatMap((one, at) =>

@@ -67,7 +67,7 @@ export class NodeInstance {
     if (targets.includes("http")) void Response;
     this.#runtime = runtime;
     this.#options = options;
-    this.#who = `node ${name}`;
+    this.#who = options.who ?? `node ${name}`;
     this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
     this.#services = {
       targets,
@@ -177,14 +177,14 @@ export class NodeInstance {
     const request = this.#requests.firstFree();
     this.#requests.set(request, method);
     this.#emit({ kind: "accept", request });
-    let reply: { readonly ok: boolean; readonly value: Encoded };
+    let reply: { readonly ok: boolean; readonly value: Encoded; readonly error?: unknown };
     try {
       const serve: unknown = Object(this.#result)[method];
       if (typeof serve !== "function") throw this.#missingMethod(method);
       const value: unknown = await serve.apply(this.#result, decode(args));
       reply = { ok: true, value: this.#copy(value === this.#result ? undefined : value, `returns from ${method}`) };
     } catch (error) {
-      reply = { ok: false, value: encodeThrown(error) };
+      reply = { ok: false, value: encodeThrown(error), error };
     }
     this.#requests.delete(request);
     this.#emit({ kind: "reply", request, ...reply });

@@ -34,6 +34,11 @@ export class OuterScope {
     );
   }
 
+  /** The name of a variable through which a function refers to this object. */
+  variableHolding(object: object): string | undefined {
+    return [...this.#reachable.variables.values()].flat().find(({ value }) => value === object)?.name;
+  }
+
   /** Hooks the captured clocks and random sources. Call it after the globals and named imports have been hooked. */
   hookCaptured(patches: Patches): void {
     const { captures, capturingFields, variables } = this.#reachable;

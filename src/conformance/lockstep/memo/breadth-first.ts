@@ -50,7 +50,7 @@ export class VisitedRows {
 /** States that are numbered in the order in which they were found. */
 export interface Expandable<Finding> {
   readonly size: number;
-  /** Adds the successors of a state. A result suspends the search. */
+  /** Adds the successors of a state. A result ends the search. */
   expand(index: number): Finding | undefined;
 }
 
@@ -77,10 +77,10 @@ export class BreadthFirstSearch<Finding> {
   }
 
   /**
-   * Expands states until none is left, `isAtLimit` holds, or one has a finding, which is returned. Another call resumes
-   * with that state. It yields where the search can be stopped.
+   * Expands states until none is left, `isAtLimit` holds, or one has a finding, which is returned. It yields where
+   * the search can be stopped.
    */
-  *run(isAtLimit: () => boolean): Generator<undefined, Finding | undefined, void> {
+  *run(isAtLimit: () => boolean): Generator<void, Finding | undefined, void> {
     const states = this.#states;
     while (this.index < states.size && !isAtLimit()) {
       if (isPausePoint(this.index)) yield;

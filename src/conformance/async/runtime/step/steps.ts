@@ -30,7 +30,13 @@ export type NodeEffect =
   | ({ readonly kind: "call" } & PendingCall)
   /** The first effect of a `request` input. */
   | { readonly kind: "accept"; readonly request: number }
-  | { readonly kind: "reply"; readonly request: number; readonly ok: boolean; readonly value: Encoded }
+  | {
+      readonly kind: "reply";
+      readonly request: number;
+      readonly ok: boolean;
+      readonly value: Encoded;
+      readonly error?: unknown;
+    }
   /** Replaces a running timer with that number. A timer fires once; an interval sets itself again. */
   | { readonly kind: "setTimer"; readonly timer: number; readonly delay: number; readonly site: CallSite }
   | { readonly kind: "clearTimer"; readonly timer: number }
@@ -72,6 +78,8 @@ export interface NodeState {
 
 export interface NodeOptions {
   readonly name: string;
+  /** Names the code in error messages (default: `node NAME`). */
+  readonly who?: string;
   /** The user's function. Every method of a handle returns a promise, and has a `call` effect. */
   readonly main: (handles: never, name: string) => unknown;
   /** The names of the handles. `fetch` calls `http`. */

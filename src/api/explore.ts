@@ -1,0 +1,169 @@
+/** The `explore` function: runs unchanged async code in every order of calls, answers, timers, failures and crashes. */
+
+import type { ExploreOutcome, SavedFailure } from "../conformance/async/index.ts";
+import { printableLines } from "../output/report/index.ts";
+import { callerOf, errorAt } from "./caller.ts";
+import type { WithChecks } from "./code-checks.ts";
+import { libraryEnvironment } from "./environment.ts";
+import { concludeExploration } from "./exploration-report.ts";
+import { runExploration } from "./internal/exploration.ts";
+import type { ModelOptions } from "./internal/jobs.ts";
+import { diagnosticsError, files, type ModelText } from "./model-file.ts";
+
+/** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
+export type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
+
+/** What a caller receives for the result of a method: `undefined` for the store itself, and an array for an iterator. */
+export type RemoteResult<Result, Store> = 0 extends 1 & Result
+  ? Result
+  : [Result, Store] extends [Store, Result]
+    ? undefined
+    : Result extends IterableIterator<infer Item>
+      ? Item[]
+      : Result;
+
+/** A store as a node sees it: only its methods, each of which returns a promise. */
+export type Remote<Store> = {
+  readonly [Name in keyof Store as Name extends string
+    ? Store[Name] extends (...args: never[]) => unknown
+      ? Name
+      : never
+    : never]: Store[Name] extends (...args: infer Args) => infer Result
+    ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>>
+    : never;
+};
+
+/** The argument of a node's function. Other nodes are untyped, because their types would depend on this one. */
+export type NodeHandles<Stores, Names extends PropertyKey = never> = {
+  readonly [Name in keyof Stores]: Remote<StoreOf<Stores[Name]>>;
+  // biome-ignore lint/suspicious/noExplicitAny: see above
+} & { readonly [Name in Names]: any };
+
+/** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
+export type ExploredWorld<Stores, Results, Shown = unknown> = {
+  readonly [Name in keyof Stores]: StoreOf<Stores[Name]>;
+} & {
+  readonly [Name in keyof Results]: (Name extends keyof Shown ? Shown[Name] : Awaited<Results[Name]>) | undefined;
+};
+
+/** Options of {@link explore}. */
+export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Shown = unknown>
+  extends Pick<ModelOptions, "config" | "set"> {
+  /**
+   * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
+   * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
+   * `fetch` calls the method `fetch` of the store `http`.
+   */
+  readonly stores?: Stores;
+  /**
+   * The code to explore. Each function is called at every start of its node, and must create everything that the node
+   * changes. Other nodes can call the methods of what it returns.
+   */
+  readonly nodes: { readonly [Name in Names]: unknown } & {
+    readonly [Name in keyof Results]: (handles: NodeHandles<Stores, Names>, name: string) => Results[Name];
+  };
+  /** How often each fault may happen in one run (default 0). */
+  readonly faults?: {
+    /** A node loses its memory and timers, and starts again. The calls that it has made may still arrive. */
+    readonly crash?: number;
+    /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
+    readonly fail?: number;
+    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. */
+    readonly late?: number;
+  };
+  /** Checked in every state. It fails if it throws or returns `false`. */
+  readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
+  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */
+  readonly stalls?: readonly number[];
+  /** The virtual time in milliseconds after which no timer fires (default: no limit). */
+  readonly until?: number;
+  /** Whether the calls from one node to one target arrive in order, and so do their answers (default false). */
+  readonly ordered?: boolean;
+  /** The values that each call of `Math.random` may return. By default, it returns one seeded sequence. */
+  readonly random?: readonly number[];
+  /** For a node, the data that checks see in place of its result. */
+  readonly shows?: {
+    readonly [Name in keyof Shown]: (
+      result: Name extends keyof Results ? Awaited<Results[Name]> : never,
+    ) => Shown[Name];
+  };
+  /**
+   * Whether the states in which a node awaits nothing count as one if it holds the same data (default false). A pass
+   * then names this assumption, and a counterexample is confirmed without it.
+   */
+  readonly mergeIdle?: boolean;
+  /** A model that every run must follow: each change of `as` must be what up to three of its steps do. */
+  readonly model?: string | URL | ModelText;
+  /** Returns some of the model's variables. Those of a process are in an object under its name. */
+  readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /** Samples random runs instead of exploring all: this many, or those with these seeds. */
+  readonly seeds?: number | readonly number[];
+  /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
+  readonly replay?: SavedFailure | string | URL;
+  /**
+   * Maximum number of states to explore. Without it and `maxTime`, a search ends at 20 million, or when the nodes have
+   * 100,000 states of their own. A search that reaches any limit is inconclusive.
+   */
+  readonly maxStates?: number;
+  /** Maximum number of steps in one run (default 10,000). */
+  readonly maxDepth?: number;
+  /** Time limit in seconds (default: no limit). */
+  readonly maxTime?: number;
+  /** Memory limit in bytes (default: most of the free memory). */
+  readonly maxMemory?: number;
+  /** Once aborted, the search stops and the promise rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+  /** The name of the code in reports. */
+  readonly name?: string;
+  /** A file for an HTML report. */
+  readonly html?: string | URL;
+  /** A file in which a failure is saved for `replay`. */
+  readonly traceOut?: string | URL;
+}
+
+/** The result of {@link explore}. */
+export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" }> & WithChecks;
+
+/** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
+export interface ExploreError extends Error, WithChecks {
+  readonly verdict: "violated" | "inconclusive" | "error";
+  readonly outcome: ExploreOutcome;
+  /** Set for a violation. It can be passed back as an option. */
+  readonly replay?: SavedFailure;
+}
+
+/**
+ * Runs unchanged async code in every order of its calls, answers and timers, with the given faults. Besides `always`
+ * and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever.
+ *
+ * The promise rejects with an {@link ExploreError} if a check fails, with a shortest trace, or if anything remains
+ * undecided.
+ *
+ * @example
+ * test("nobody pays twice", () => explore({
+ *   stores: { db: new Map(), bank: new Bank() },
+ *   nodes: { shop: ({ db, bank }) => new Checkout(db, bank).pay("o1").catch(() => {}) },
+ *   faults: { crash: 1, fail: 1 },
+ *   always: ({ bank }) => Object.keys(bank.charges).length < 2,
+ * }));
+ */
+export async function explore<
+  Stores extends { readonly [name: string]: object } = Record<never, never>,
+  Names extends PropertyKey = string,
+  Results = unknown,
+  Shown = unknown,
+>(options: ExploreOptions<Stores, Names, Results, Shown>): Promise<ExploreResult> {
+  const caller = callerOf(explore);
+  // An invalid signal is reported together with the other options.
+  const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;
+  signal?.throwIfAborted();
+  const explored = await runExploration(options, { file: caller.file, files, environment: libraryEnvironment(signal) });
+  if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
+  if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
+  const { outcome, thrown } = explored;
+  if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
+  const { name, html, traceOut } = options;
+  return concludeExploration(outcome, { name, html, traceOut, thrown }, caller);
+}

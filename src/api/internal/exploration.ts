@@ -1,0 +1,79 @@
+/** Validates the options of `explore`, loads the files that they name, and runs the search. */
+import { resolve } from "node:path";
+import type { Diagnostic } from "../../base/source/index.ts";
+import { type CheckerEnvironment, memoryFor } from "../../checker/checker/index.ts";
+import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
+import {
+  type Explored,
+  exploreAsyncCode,
+  readSavedFailure,
+  type SavedFailure,
+  type Settings,
+  settingsOf,
+} from "../../conformance/async/index.ts";
+import { type Files, readSource, withTexts } from "../../node/files.ts";
+import { pathOfModel } from "../../node/model-path.ts";
+import { jobsOf } from "./jobs.ts";
+import { LimitedRunner } from "./runner.ts";
+
+export interface ExplorationHost {
+  /** The file that gives the options. Relative paths are resolved from there, and then from the working directory. */
+  readonly file?: string | undefined;
+  readonly files: Files;
+  readonly environment: CheckerEnvironment;
+}
+
+type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
+
+export async function runExploration(options: unknown, host: ExplorationHost): Promise<Explored | Invalid> {
+  const settings = settingsOf(options);
+  if ("problem" in settings) return settings;
+  const saved = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
+  if (saved && "problem" in saved) return saved;
+  const machine = settings.model === undefined ? undefined : loadModel(settings.model, settings, host);
+  if (machine && !("expand" in machine)) return machine;
+  let runner: LimitedRunner | undefined;
+  const createRunner = () => {
+    runner = new LimitedRunner(host.environment, settings);
+    runner.limitMemory(memoryFor({ memory: settings.maxMemory }, host.environment));
+    return runner;
+  };
+  return exploreAsyncCode({ settings, saved, machine, createRunner }).finally(() => runner?.end());
+}
+
+function loadSavedFailure(
+  replay: unknown,
+  { file, files }: ExplorationHost,
+): SavedFailure | { readonly problem: string } {
+  const isUrl = Object.prototype.toString.call(replay) === "[object URL]";
+  if (typeof replay !== "string" && !isUrl) return readSavedFailure(replay, "`replay`");
+  const given = String(replay);
+  // `traceOut` writes relative to the working directory, so a file there is the most recent one.
+  const path = pathOfModel(given, undefined, files) ?? pathOfModel(given, file, files);
+  const read = path === undefined ? undefined : readSource(files, path);
+  if (!read || !("source" in read)) return { problem: `cannot read the saved failure \`${given}\`` };
+  try {
+    return readSavedFailure(JSON.parse(read.source.text), `\`${path}\``);
+  } catch (problem) {
+    return { problem: `\`${path}\` is not a saved failure of \`explore\`: ${(problem as Error).message}` };
+  }
+}
+
+function loadModel(
+  model: NonNullable<Settings["model"]>,
+  { config, set }: Settings,
+  { file, files }: ExplorationHost,
+): Machine | Invalid {
+  const { file: given = model, text } = Object(model);
+  const path = text === undefined ? pathOfModel(String(given), file, files) : String(given);
+  if (path === undefined)
+    return { problem: `cannot find the model \`${given}\` next to the calling file or in ${resolve(".")}` };
+  const found = jobsOf(
+    path,
+    { config, set },
+    text === undefined ? files : withTexts(files, new Map([[resolve(path), text]])),
+  );
+  if ("diagnostics" in found) return found;
+  const [job, ...others] = found.jobs;
+  return others.length === 0 ? createMachine(job.model) : { problem: `\`${path}\` has several models; keep one` };
+}

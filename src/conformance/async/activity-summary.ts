@@ -1,0 +1,98 @@
+/** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
+import type { CheckedSystem } from "./checked-system.ts";
+import type { Counts, Inconclusive } from "./findings.ts";
+import type { Settings } from "./options.ts";
+import { messageOf } from "./violations.ts";
+
+/** Random runs use one system after the other, and only this summary of them is kept. */
+export class ActivitySummary {
+  nodeStates = 0;
+  readonly #settings: Settings;
+  readonly #made = new Set<string>();
+  readonly #merged = new Set<string>();
+  readonly #drawing = new Set<string>();
+  readonly #suspectErrors = new Map<string, unknown>();
+  /** For each function that has run, whether it has never read anything. */
+  readonly #isBlind = new Map<string, boolean>();
+  #hasSeenResult = false;
+  #hasReadClock = false;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  add({ system, observers }: CheckedSystem): void {
+    for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
+    for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
+    for (const { name, table, hasDrawn, hasReadClock } of system.nodes) {
+      this.nodeStates += table.statistics.states;
+      this.#hasReadClock ||= hasReadClock;
+      if (table.statistics.mergedStates > 0) this.#merged.add(name);
+      if (hasDrawn) this.#drawing.add(name);
+    }
+    for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
+      if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
+      this.#hasSeenResult ||= hasSeenResult;
+    }
+  }
+
+  /** Why a search that found no violation has not decided anything. */
+  vacuity({ ends }: Counts): Inconclusive | undefined {
+    const { atEnd, until } = this.#settings;
+    if (!this.#made.has("arrive") && !this.#made.has("timer") && !this.#hasSeenResult)
+      return {
+        cause: "nothingHappened",
+        reason: "nothing happened: no call arrived and no timer fired, so there was no order to explore",
+        advice: "let a node call the stores or nodes that it receives as its argument, as in `({ db }) => run(db)`",
+      };
+    if (atEnd && ends === 0)
+      return {
+        cause: "noEnd",
+        reason: "no run came to an end, so `atEnd` was never checked",
+        advice:
+          until === Number.POSITIVE_INFINITY
+            ? "let the nodes finish their work, or check with `always`"
+            : "raise `until`, let the code clear its timers, or check with `always`",
+      };
+    const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
+    if (blind === undefined) return undefined;
+    return {
+      cause: "checkReadsNothing",
+      reason: `\`${blind}\` never read a store or a node from its argument, so it has seen none of the explored states`,
+      advice:
+        "the search works on copies, and runs the code many times; read them from the argument, as in `({ db }) => …`",
+    };
+  }
+
+  assumptions(): string[] {
+    const { random, seeds, replay } = this.#settings;
+    const assumptions: string[] = [];
+    if (this.#merged.size > 0)
+      assumptions.push(
+        `idle states of ${[...this.#merged].join(", ")} were merged (\`mergeIdle\`): an idle node's behaviour depends only on the data that its result can reach`,
+      );
+    if (this.#drawing.size > 0 && seeds === undefined && replay === undefined)
+      assumptions.push(
+        random
+          ? `Math.random returns only ${random.join(", ")}`
+          : `Math.random returns one fixed sequence in ${[...this.#drawing].join(", ")}; \`random: [0, 0.999]\` tries both extremes`,
+      );
+    return assumptions;
+  }
+
+  warnings(isComplete: boolean): string[] {
+    const { faults, stalls } = this.#settings;
+    const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
+    if (!isComplete) return warnings;
+    for (const [fault, why] of [
+      ["crash", "no node has work in progress"],
+      ["fail", "no node makes a call"],
+      ["late", "no timer runs while other work is pending"],
+    ] as const)
+      if (faults[fault] > 0 && !this.#made.has(fault))
+        warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
+    if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)
+      warnings.push("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump");
+    return warnings;
+  }
+}

@@ -1,0 +1,94 @@
+/** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
+import type { ModelFollower, Projection } from "./model-follower.ts";
+import type { Move } from "./node-column.ts";
+import { Observer } from "./observer.ts";
+import type { Settings, WorldFunction } from "./options.ts";
+import { describeArguments, errorSite } from "./runtime/index.ts";
+import { type Settled, UnexplorableError } from "./stores/index.ts";
+import { columns, type Progress, type Row, System, type SystemOptions } from "./system.ts";
+import { type Failure, failureFrom, messageOf, sourceOf } from "./violations.ts";
+
+export class CheckedSystem {
+  readonly system: System;
+  readonly seed: number;
+  readonly observers: readonly Observer<unknown>[];
+  /** The progress of the row that `examine` saw last. */
+  progress: Progress = "running";
+  readonly #always: Observer<Failure | null> | undefined;
+  readonly #atEnd: Observer<Failure | null> | undefined;
+  readonly #projection: Observer<Projection> | undefined;
+  readonly #follower: ModelFollower | undefined;
+
+  constructor(settings: Settings, options: SystemOptions, follower: ModelFollower | undefined) {
+    const system = new System(settings, options);
+    const check = (kind: "always" | "atEnd", fn: WorldFunction | undefined) =>
+      fn && new Observer(kind, fn, system, options, (settled) => failureOfCheck(kind, fn, settled));
+    this.system = system;
+    this.seed = options.seed;
+    this.#always = check("always", settings.always);
+    this.#atEnd = check("atEnd", settings.atEnd);
+    this.#follower = follower;
+    this.#projection =
+      follower &&
+      new Observer("as", settings.as!, system, options, (settled) => {
+        if (settled.ok) return follower.projectionOf(settled.value);
+        throw new UnexplorableError(`\`as\` throws ${messageOf(settled.error)}`, errorSite(settled.error));
+      });
+    this.observers = [this.#always, this.#atEnd, this.#projection].filter((observer) => observer !== undefined);
+  }
+
+  initialRow(): Row {
+    const row = this.system.newRow();
+    if (this.#projection) this.#follow(row);
+    return row;
+  }
+
+  /** Checks a row, and lists its moves unless it has a violation. */
+  examine(row: Row): Failure | undefined {
+    const { system } = this;
+    if (row[columns.violation] !== 0) return system.failureOf(row);
+    const failure = this.#always?.of(row);
+    if (failure) return failure;
+    this.progress = system.listMoves(row);
+    if (this.progress !== "end") return undefined;
+    return this.#deadlockIn(row) ?? this.#atEnd?.of(row) ?? undefined;
+  }
+
+  /** Like `System.apply`, and the model follows the step. */
+  apply(row: Row, move: Move, branch: number, target: Row): number {
+    const branches = this.system.apply(row, move, branch, target);
+    if (this.#projection && target[columns.violation] === 0) this.#follow(target);
+    return branches;
+  }
+
+  #follow(row: Row): void {
+    const next = this.#follower!.after(row[columns.model]!, this.#projection!.of(row));
+    if (typeof next === "number") row[columns.model] = next;
+    else row[columns.violation] = this.system.violations.idOf({ kind: "model", message: next });
+  }
+
+  #deadlockIn(row: Row): Failure | undefined {
+    const { system } = this;
+    const waiting = system.nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
+    if (waiting.length === 0) return undefined;
+    const lines = waiting.map((node) => {
+      const { calls } = system.valueOf(row, node).state;
+      const awaited = calls.map(({ target, method, args }) => `${target}.${method}(${describeArguments(args, 60)})`);
+      return calls.length > 0
+        ? `${node.name} waits for the answer to ${awaited.join(", ")}`
+        : `${node.name} waits for a promise that nothing can settle: it has no call in flight and no timer`;
+    });
+    const site = waiting.flatMap((node) => system.valueOf(row, node).state.calls)[0]?.site;
+    return { kind: "deadlock", node: waiting[0]!.name, message: lines.join("\n"), ...sourceOf(site) };
+  }
+}
+
+function failureOfCheck(kind: "always" | "atEnd", fn: WorldFunction, settled: Settled): Failure | null {
+  if (!settled.ok) return failureFrom(kind, settled.error);
+  if (settled.value !== false) return null;
+  // Test runners rewrite imported names.
+  const source = String(fn)
+    .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
+    .replace(/\s+/g, " ");
+  return { kind, message: source.length > 200 ? `${kind} returned false` : `${kind} returned false: ${source}` };
+}

@@ -1,0 +1,98 @@
+/**
+ * The calls that one node has in flight, as an immutable list in a canonical order.
+ *
+ * On ordered connections, the calls to one target arrive in the order in which they were made, and their answers return
+ * in the order in which they were given. A failure or a crash ends a connection, so a call that it abandons does not
+ * hold up the calls that are made afterwards.
+ */
+import type { Answer, Request } from "./stores/index.ts";
+
+export interface PendingCall {
+  /** The caller's number for the call, or `abandoned`. */
+  readonly call: number;
+  /** The index of a store or node. */
+  readonly target: number;
+  readonly request: Request;
+  readonly phase: "sent" | "accepted" | "answered";
+  /** For an accepted call, the target's number for it. For an abandoned one, how many later calls it holds up. */
+  readonly slot: number;
+  readonly answer: NumberedAnswer | undefined;
+}
+
+export interface NumberedAnswer extends Answer {
+  readonly id: number;
+}
+
+export type PendingCalls = readonly PendingCall[];
+
+/** The number of a call whose caller has crashed or has seen it fail. It may still arrive. */
+export const abandoned = -1;
+
+/** The `slot` of a call that has reached a node, until that node has given it a number. */
+export const arriving = -1;
+
+export const keyOfCall = ({ call, target, request, phase, slot, answer }: PendingCall): string =>
+  `${call} ${target} ${request.id} ${phase === "answered" ? `=${answer!.id}` : phase === "sent" ? slot : `#${slot}`}`;
+
+const phases = { answered: 0, accepted: 1, sent: 2 };
+const compareText = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
+
+/** The order does not depend on which states were visited before, so a seed always selects the same run. */
+export function inCanonicalOrder(calls: PendingCalls, isOrdered: boolean): PendingCalls {
+  if (calls.length < 2) return calls;
+  return calls.toSorted((one, other) =>
+    isOrdered
+      ? one.target - other.target ||
+        phases[one.phase] - phases[other.phase] ||
+        (one.phase === "accepted" ? one.slot - other.slot : 0)
+      : one.call - other.call ||
+        one.target - other.target ||
+        compareText(one.request.method, other.request.method) ||
+        compareText(one.request.args, other.request.args),
+  );
+}
+
+/** Whether a call may arrive, or its answer be delivered, before the others in the list. */
+export function isNext(calls: PendingCalls, index: number, isOrdered: boolean): boolean {
+  const { target, phase, call, request } = calls[index]!;
+  if (!isOrdered) {
+    // Of equal abandoned calls, it does not matter which arrives first.
+    const previous = calls[index - 1];
+    return !(
+      call === abandoned &&
+      previous?.call === abandoned &&
+      previous.target === target &&
+      previous.request === request
+    );
+  }
+  for (let at = index - 1; at >= 0 && calls[at]!.target === target && calls[at]!.phase === phase; at--)
+    if (calls[at]!.call !== abandoned || at + calls[at]!.slot >= index) return false;
+  return true;
+}
+
+/** The caller stops waiting for the calls that `isChosen` selects. Those that have not arrived stay in flight. */
+export function abandon(
+  calls: PendingCalls,
+  isChosen: (call: PendingCall) => boolean,
+  isOrdered: boolean,
+): PendingCalls {
+  return calls.flatMap((call, at) => {
+    if (call.call === abandoned || !isChosen(call)) return call;
+    if (call.phase !== "sent") return [];
+    const later = isOrdered ? calls.slice(at + 1).filter(({ target }) => target === call.target).length : 0;
+    return { ...call, call: abandoned, slot: later };
+  });
+}
+
+/** Gives an answer to the calls that `isChosen` selects. */
+export function answer(
+  calls: PendingCalls,
+  isChosen: (call: PendingCall) => boolean,
+  given: NumberedAnswer,
+): PendingCalls {
+  if (!calls.some(isChosen)) return calls;
+  const answered = calls
+    .filter(isChosen)
+    .map((call): PendingCall => ({ ...call, phase: "answered", slot: 0, answer: given }));
+  return [...calls.filter((call) => !isChosen(call)), ...answered];
+}

@@ -1,0 +1,245 @@
+/**
+ * One schedule, taken step by step. It gives each call an identity across its events, and each move a label that does
+ * not depend on the tables, so that the schedule can be saved and taken again.
+ */
+import { assert } from "../../base/source/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import type { Move, NodeColumn, NodeStep } from "./node-column.ts";
+import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "./outcome.ts";
+import { abandoned, type PendingCall } from "./pending-calls.ts";
+import { type CallSite, decode, describeValue, encode, type NodeEffect } from "./runtime/index.ts";
+import type { Answer } from "./stores/index.ts";
+import type { Row, System } from "./system.ts";
+import { type Failure, sourceOf } from "./violations.ts";
+
+interface Call {
+  readonly id: number;
+  readonly from: string;
+  readonly effect: Extract<NodeEffect, { kind: "call" }>;
+  /** Such as `shop > bank.charge #2`. It omits the arguments, which may change when a bug is fixed. */
+  readonly label: string;
+}
+
+interface Timer {
+  readonly delay: number;
+  readonly site: CallSite;
+}
+
+/** A node's calls, requests and timers, by its own numbers for them. */
+class NodeRecord {
+  readonly calls = new Map<number, Call>();
+  readonly requests = new Map<number, Call>();
+  readonly timers = new Map<number, Timer>();
+  /** In the order in which they were made. */
+  abandoned: Call[] = [];
+}
+
+export interface RunStep {
+  readonly label: string;
+  readonly before: Row;
+  readonly after: Row;
+  /** The index of the store or node that takes the step, or -1. */
+  readonly actor: number;
+  /** Formatting values is slow, and most runs are never shown. */
+  describe(): Pick<TraceStep, "event" | "effects">;
+}
+
+const maxValueLength = 2000;
+const valueText = (value: string): string => describeValue(value, maxValueLength);
+
+const traceCall = ({ id, from, effect: { target, method, args, site } }: Call): TraceCall => ({
+  id,
+  from,
+  to: target,
+  method,
+  args: (decode(args) as unknown[]).map((argument) => valueText(encode(argument))),
+  ...sourceOf(site),
+});
+
+function traceAnswer({ ok, value }: Answer): TraceAnswer {
+  if (!ok) return { error: valueText(value) };
+  return decode(value) === undefined ? {} : { value: valueText(value) };
+}
+
+const randomSuffix = (step: NodeStep | undefined): string =>
+  step?.random.length ? ` with random ${step.random.join(", ")}` : "";
+
+export class Run {
+  readonly checked: CheckedSystem;
+  readonly steps: RunStep[] = [];
+  row: Row;
+  /** The moves of the current row, after `examine`. The first `regularCount` are not faults. */
+  moves: readonly Move[] = [];
+  regularCount = 0;
+  readonly #system: System;
+  readonly #records: Map<NodeColumn, NodeRecord>;
+  readonly #callCounts = new Map<string, number>();
+  #calls = 0;
+
+  constructor(checked: CheckedSystem) {
+    this.checked = checked;
+    this.row = checked.initialRow();
+    this.#system = checked.system;
+    this.#records = new Map(checked.system.nodes.map((node) => [node, new NodeRecord()]));
+  }
+
+  get labels(): readonly string[] {
+    return this.steps.map(({ label }) => label);
+  }
+
+  /** Checks the current row, and lists its moves unless it has a violation. */
+  examine(): Failure | undefined {
+    const found = this.checked.examine(this.row);
+    this.moves = found ? [] : this.#system.moves.slice(0, this.#system.moveCount);
+    this.regularCount = found ? 0 : this.#system.regularCount;
+    return found;
+  }
+
+  /** Takes a move. `choose` selects one of its outcomes. */
+  take(move: Move, choose: (branches: number) => number = () => 0): void {
+    const target = this.#system.newRow();
+    const branches = this.checked.apply(this.row, move, 0, target);
+    if (branches > 1) this.checked.apply(this.row, move, choose(branches), target);
+    this.#record(move, target);
+  }
+
+  /** Takes the move with this label, and returns whether there is one. */
+  takeLabelled(label: string): boolean {
+    const wanted = label.replace(/ with random [-+e\d., ]+$/, "");
+    const move = this.moves.find((one) => this.labelOf(one) === wanted);
+    return move !== undefined && this.#takeIf(move, () => this.#fullLabelOf(move) === label);
+  }
+
+  /** Takes a move that leads to this row. */
+  takeTo(wanted: Row): void {
+    for (const move of this.moves)
+      if (this.#takeIf(move, (target) => target.every((value, at) => value === wanted[at]))) return;
+    assert(false, "no move leads to the next row of a path");
+  }
+
+  labelOf(move: Move): string {
+    const { kind, owner, call } = move;
+    if (!owner) return kind === "stall" ? `stall ${move.ms} ms` : "advance to the next timer";
+    return `${kind} ${call ? this.#callOf(owner, call).label : owner.name}`;
+  }
+
+  #fullLabelOf(move: Move): string {
+    return this.labelOf(move) + randomSuffix(this.#system.lastStep);
+  }
+
+  #takeIf(move: Move, isWanted: (target: Row) => boolean): boolean {
+    const target = this.#system.newRow();
+    for (let branch = 0, branches = 1; branch < branches; branch++) {
+      branches = this.checked.apply(this.row, move, branch, target);
+      if (!isWanted(target)) continue;
+      this.#record(move, target);
+      return true;
+    }
+    return false;
+  }
+
+  #callOf(owner: NodeColumn, pending: PendingCall): Call {
+    const record = this.#records.get(owner)!;
+    if (pending.call !== abandoned) return record.calls.get(pending.call)!;
+    const { target, request } = pending;
+    const equal = this.#system
+      .valueOf(this.row, owner)
+      .calls.filter((other) => other.call === abandoned && other.target === target && other.request === request);
+    const name = this.#system.names[target];
+    return record.abandoned.filter(
+      ({ effect }) => effect.target === name && effect.method === request.method && effect.args === request.args,
+    )[equal.indexOf(pending)]!;
+  }
+
+  /** Appends the move that the system has just applied. */
+  #record(move: Move, after: Row): void {
+    const { lastStep, lastStoreStep } = this.#system;
+    const { owner, kind, call: pending } = move;
+    const label = this.#fullLabelOf(move);
+    const call = pending && this.#callOf(owner!, pending);
+    const actor = kind === "arrive" || kind === "lose" ? pending!.target : (owner?.index ?? -1);
+    const event = owner ? this.#eventOf(move, owner, call) : this.#timeEventOf(move, after);
+    const effects: (() => TraceEffect)[] = [];
+    if (lastStoreStep)
+      effects.push(() => ({ kind: "reply", call: traceCall(call!), answer: traceAnswer(lastStoreStep.answer) }));
+    if (lastStep?.random.length) effects.push(() => ({ kind: "random", values: lastStep.random }));
+    for (const effect of lastStep?.effects ?? []) {
+      const described = this.#effectOf(this.#system.nodeAt(actor)!, effect, call);
+      if (described) effects.push(described);
+    }
+    const describe = () => ({ event: event(), effects: effects.map((effect) => effect()) });
+    this.steps.push({ label, before: this.row, after, actor, describe });
+    this.row = after;
+  }
+
+  #timeEventOf(move: Move, after: Row): () => TraceEvent {
+    const ms = this.#system.timeOf(after) - this.#system.timeOf(this.row);
+    const isStall = move.kind === "stall";
+    return () => ({ kind: "time", ms, isStall, isLate: isStall || move === this.#system.lateAdvance });
+  }
+
+  #eventOf({ kind, call: pending }: Move, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
+    const record = this.#records.get(owner)!;
+    const value = this.#system.valueOf(this.row, owner);
+    const abandon = (calls: readonly PendingCall[]) => {
+      const unsent = calls.filter((one) => one.phase === "sent" && one.call !== abandoned);
+      record.abandoned.push(...unsent.map((one) => record.calls.get(one.call)!));
+      record.abandoned.sort((one, other) => one.id - other.id);
+    };
+    switch (kind) {
+      case "start":
+        return () => ({ kind, isRestart: value.incarnation > 0 });
+      case "crash":
+        abandon(value.calls);
+        return () => ({ kind });
+      case "timer": {
+        const { delay, site } = record.timers.get(value.timers[0]!.timer)!;
+        return () => ({ kind, ms: delay, ...sourceOf(site) });
+      }
+      case "answer":
+        return () => ({ kind, call: traceCall(call!), answer: traceAnswer(pending!.answer!) });
+      case "fail": {
+        abandon([pending!]);
+        const hasArrived = pending!.phase !== "sent";
+        return () => ({ kind, call: traceCall(call!), hasArrived, error: valueText(this.#system.failure.value) });
+      }
+      default:
+        record.abandoned = record.abandoned.filter((other) => other !== call);
+        if (kind === "lose") return () => ({ kind, call: traceCall(call!) });
+        return () => ({ kind: "arrive", call: traceCall(call!), isAbandoned: pending!.call === abandoned });
+    }
+  }
+
+  /** `arrived` is the call that the step delivers. */
+  #effectOf(node: NodeColumn, effect: NodeEffect, arrived: Call | undefined): (() => TraceEffect) | undefined {
+    const record = this.#records.get(node)!;
+    switch (effect.kind) {
+      case "call": {
+        const route = `${node.name} > ${effect.target}.${effect.method}`;
+        const count = (this.#callCounts.get(route) ?? 0) + 1;
+        this.#callCounts.set(route, count);
+        const call = { id: ++this.#calls, from: node.name, effect, label: `${route} #${count}` };
+        record.calls.set(effect.call, call);
+        return () => ({ kind: "call", call: traceCall(call) });
+      }
+      case "accept":
+        record.requests.set(effect.request, arrived!);
+        return undefined;
+      case "reply": {
+        const call = record.requests.get(effect.request)!;
+        return () => ({ kind: "reply", call: traceCall(call), answer: traceAnswer(effect) });
+      }
+      case "setTimer":
+        record.timers.set(effect.timer, effect);
+        return () => ({ kind: "setTimer", ms: effect.delay, ...sourceOf(effect.site) });
+      case "clearTimer": {
+        const { delay, site } = record.timers.get(effect.timer)!;
+        return () => ({ kind: "clearTimer", ms: delay, ...sourceOf(site) });
+      }
+      case "return":
+        return () => ({ kind: "return" });
+      case "throw":
+        return undefined;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/** Runs a store's method, or an async check, as one step at a virtual time. */
+import { NodeInstance, type Runtime } from "../runtime/index.ts";
+import { UnexplorableError } from "./unexplorable.ts";
+
+export type Settled = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: unknown };
+
+interface AtomicCall {
+  /** Names the function in error messages. */
+  readonly who: string;
+  readonly now: number;
+  /** Selects the random values. */
+  readonly seed: string;
+  /** What to do instead of waiting. */
+  readonly advice: string;
+}
+
+export class AtomicCalls {
+  readonly runtime: Runtime;
+  #run: (() => unknown) | undefined;
+  #settled: Settled | undefined;
+
+  /** Must be called outside a turn. */
+  constructor(runtime: Runtime) {
+    this.runtime = runtime;
+    runtime.prepare({ main: this.#main });
+  }
+
+  /** `run` may be async, but must not wait for anything other than its own promises. */
+  call(
+    { who, now, seed, advice }: AtomicCall,
+    run: () => unknown,
+  ): Settled & { readonly readsClock: boolean; readonly usesRandom: boolean } {
+    this.#run = run;
+    this.#settled = undefined;
+    const instance = new NodeInstance(this.runtime, { name: seed, who, main: this.#main, targets: [] }, 0);
+    const { effects, readsClock, usesRandom } = instance.runSync({ kind: "start" }, now);
+    const [timer] = instance.describe().timers;
+    if (timer)
+      throw new UnexplorableError(`${who} sets a timer, but it must finish in one step. ${advice}`, timer.site);
+    const thrown = effects.find((effect) => effect.kind === "throw");
+    if (thrown) throw new UnexplorableError(`nothing catches an error in ${who}: ${thrown.message}`, thrown.site);
+    const settled = this.#settled as Settled | undefined;
+    if (!settled) throw new UnexplorableError(`${who} waits for something, but it must finish in one step. ${advice}`);
+    return { ...settled, readsClock, usesRandom };
+  }
+
+  /** One function serves all calls, because the runtime inspects each new one. */
+  readonly #main = async (): Promise<void> => {
+    const run = this.#run!;
+    try {
+      this.#settled = { ok: true, value: await run() };
+    } catch (error) {
+      this.#settled = { ok: false, error };
+    }
+  };
+}

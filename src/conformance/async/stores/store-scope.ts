@@ -1,0 +1,47 @@
+/**
+ * Watches what a store's code can reach outside the store, such as the variables of a closure. All instances share it,
+ * so it cannot be reset between schedules and must never change.
+ */
+import { OuterScope, type Runtime } from "../runtime/index.ts";
+import { UnexplorableError, uncopyableStore } from "./unexplorable.ts";
+
+export class StoreScope {
+  readonly #name: string;
+  readonly #given: object;
+  /** Undefined where Node has no inspector. */
+  readonly #scope: OuterScope | undefined;
+  readonly #weakCollections: OuterScope["weakCollections"];
+  #calls = 0;
+
+  /** `given` is the store, or a function that creates it. */
+  constructor({ inspector }: Runtime, name: string, given: object) {
+    this.#name = name;
+    this.#given = given;
+    this.#scope = inspector && new OuterScope(inspector, { [name]: given });
+    this.#weakCollections = this.#scope?.weakCollections ?? [];
+    const variable = typeof given === "function" ? undefined : this.#scope?.variableHolding(given);
+    if (variable !== undefined)
+      throw uncopyableStore(name, given, `its methods refer to it as \`${variable}\` instead of \`this\``);
+  }
+
+  /** Whether a `WeakMap` or `WeakSet` holds state for an object, as it does for compiled `#private` fields. */
+  hasWeakEntry(object: object): boolean {
+    return this.#weakCollections.some((collection) => collection.has(object));
+  }
+
+  /** A check takes milliseconds, so they get rarer. The search must end with one. */
+  afterCall(): void {
+    const calls = ++this.#calls;
+    if (calls <= 4 || (calls & (calls - 1)) === 0) this.check();
+  }
+
+  check(): void {
+    const [variable] = this.#calls === 0 ? [] : (this.#scope?.changedNames() ?? []);
+    if (variable === undefined) return;
+    if (typeof this.#given !== "function")
+      throw uncopyableStore(this.#name, this.#given, `it keeps state outside its fields: \`${variable}\` has changed`);
+    throw new UnexplorableError(
+      `all instances of the store \`${this.#name}\` share \`${variable}\`, which has changed. Create it inside the function that creates the store`,
+    );
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * A store as a table from its state and a request to its next state and an answer. A missing entry is found by calling
+ * the method on a new instance in that state: a copy, or else one that a function creates and that is given the earlier
+ * requests again.
+ */
+import { types } from "node:util";
+import { decode, type Encoded, encode, encodeThrown, errorSite, heapKeyOf, NodeError } from "../runtime/index.ts";
+import type { AtomicCalls } from "./atomic-calls.ts";
+import { copyOf, isObject, StoreCopies } from "./store-copies.ts";
+import type { StoreScope } from "./store-scope.ts";
+import { UnexplorableError, uncopyableStore } from "./unexplorable.ts";
+
+export interface Request {
+  readonly id: number;
+  readonly method: string;
+  readonly args: Encoded;
+}
+
+export interface Answer {
+  readonly ok: boolean;
+  readonly value: Encoded;
+}
+
+export interface StoreStep {
+  readonly state: number;
+  readonly answer: Answer;
+  /** What the method threw, if it did. */
+  readonly error: unknown;
+}
+
+interface Origin {
+  readonly state: StoreState;
+  readonly request: Request;
+  readonly now: number;
+  readonly answer: Answer;
+}
+
+interface StoreState {
+  /** An instance in this state, which no request may change. Absent until it is needed, if a function creates it. */
+  instance: object | undefined;
+  /** The step that first led here, if a function creates the store. */
+  readonly from: Origin | undefined;
+  /** The number of calls that have used random values. Each gets other ones. */
+  readonly randomCalls: number;
+  /** By request, or by request and time if the method reads the clock. */
+  readonly steps: Map<number | string, StoreStep>;
+}
+
+const waitingAdvice =
+  "The search already delays every call. To let something expire, compare `Date.now()` with a stored time; to wait, make the store a node";
+
+export class StoreTable {
+  readonly name: string;
+  readonly #given: object;
+  readonly #scope: StoreScope;
+  readonly #atomic: AtomicCalls;
+  readonly #states: StoreState[] = [];
+  readonly #ids = new Map<string, number>();
+  /** Set unless a function creates the store. */
+  readonly #copies: StoreCopies | undefined;
+  /** The instances that took the last step. They can take the next one without a replay. */
+  #warm: { readonly state: StoreState; readonly instances: object[] } | undefined;
+
+  /** `given` is the store, or a function that creates it. The initial state is number 0. */
+  constructor(name: string, given: object, scope: StoreScope, atomic: AtomicCalls) {
+    this.name = name;
+    this.#given = given;
+    this.#scope = scope;
+    this.#atomic = atomic;
+    this.#copies = typeof given === "function" ? undefined : new StoreCopies(name, given, scope);
+    const instances = this.#copies ? [copyOf(given)] : [this.#create(), this.#create()];
+    if (instances[0] === instances[1])
+      throw new UnexplorableError(
+        `the function that creates the store \`${name}\` returns the same object each time. It must create a new one`,
+      );
+    this.#stateOf(instances, 0);
+  }
+
+  step(state: number, request: Request, now: number): StoreStep {
+    const { steps } = this.#states[state]!;
+    return (
+      steps.get(request.id) ?? steps.get(`${request.id}@${now}`) ?? this.#learn(this.#states[state]!, request, now)
+    );
+  }
+
+  /** The store in a state, for checks and traces. */
+  view(id: number): object {
+    const state = this.#states[id]!;
+    state.instance ??= this.#instanceIn(state);
+    return this.#copies ? copyOf(state.instance) : state.instance;
+  }
+
+  #learn(state: StoreState, request: Request, now: number): StoreStep {
+    const instances = [this.#instanceIn(state)];
+    const { answer, error, readsClock, usesRandom } = this.#call(instances[0]!, state, request, now);
+    this.#scope.afterCall();
+    const from = { state, request, now, answer };
+    if (!this.#copies) instances.push(this.#repeat(this.#instanceIn(state), from));
+    const step = { state: this.#stateOf(instances, state.randomCalls + Number(usesRandom), from), answer, error };
+    state.steps.set(readsClock ? `${request.id}@${now}` : request.id, step);
+    return step;
+  }
+
+  /**
+   * A store that a function creates is compared through two instances, because what they share is not its state. If
+   * some of it cannot be read, such as a pending promise, each history of requests is a state of its own.
+   */
+  #stateOf(instances: object[], randomCalls: number, from?: Origin): number {
+    const [instance, twin] = instances;
+    const contents = this.#copies ? this.#copies.keyOf(instance!) : heapKeyOf(this.#atomic.runtime, instance, twin);
+    const key = contents === undefined ? undefined : `${randomCalls} ${contents}`;
+    let id = key === undefined ? undefined : this.#ids.get(key);
+    if (id === undefined) {
+      const kept = this.#copies ? { instance, from: undefined } : { instance: undefined, from };
+      id = this.#states.push({ ...kept, randomCalls, steps: new Map() }) - 1;
+      if (key !== undefined) this.#ids.set(key, id);
+    }
+    if (!this.#copies) this.#warm = { state: this.#states[id]!, instances };
+    return id;
+  }
+
+  /** Returns an instance that the caller may change. */
+  #instanceIn(state: StoreState): object {
+    if (this.#copies) return copyOf(state.instance!);
+    const warm = this.#warm?.instances.length ? this.#warm : undefined;
+    const history: Origin[] = [];
+    let start = state;
+    for (; start !== warm?.state && start.from; start = start.from.state) history.push(start.from);
+    const instance = start === warm?.state ? warm.instances.pop()! : this.#create();
+    for (const origin of history.reverse()) this.#repeat(instance, origin);
+    return instance;
+  }
+
+  #repeat(instance: object, { state, request, now, answer }: Origin): object {
+    const again = this.#call(instance, state, request, now).answer;
+    if (again.ok === answer.ok && again.value === answer.value) return instance;
+    this.#scope.check();
+    throw new UnexplorableError(
+      `\`${this.name}.${request.method}\` gives another answer when a new store receives the same calls. The function must create the store and all of its state anew each time`,
+    );
+  }
+
+  #create(): object {
+    const who = `the function that creates the store \`${this.name}\``;
+    const created = this.#atomic.call(
+      { who, now: 0, seed: this.name, advice: waitingAdvice },
+      this.#given as () => unknown,
+    );
+    if (!created.ok) throw new UnexplorableError(`${who} throws ${String(created.error)}`, errorSite(created.error));
+    if (!isObject(created.value)) throw new UnexplorableError(`${who} returns ${String(created.value)}, not an object`);
+    return created.value;
+  }
+
+  #call(instance: object, { randomCalls }: StoreState, { method, args }: Request, now: number) {
+    const who = `\`${this.name}.${method}\``;
+    const fn: unknown = Reflect.get(instance, method);
+    if (typeof fn !== "function")
+      throw new UnexplorableError(
+        `a node calls ${who}, but the store has no such method${fn === undefined ? "" : "; nodes cannot read its fields"}`,
+      );
+    const call = { who, now, seed: `${this.name} ${randomCalls}`, advice: waitingAdvice };
+    const settled = this.#atomic.call(call, () => fn.apply(instance, decode(args)));
+    const { readsClock, usesRandom } = settled;
+    if (!settled.ok) {
+      const { error } = settled;
+      if (
+        this.#copies &&
+        /private (?:member|field|method)|Receiver must be an instance/.test(String(Object(error).message))
+      )
+        throw uncopyableStore(this.name, this.#given, `${who} uses #private members`);
+      return { answer: { ok: false, value: encodeThrown(error) }, error, readsClock, usesRandom };
+    }
+    try {
+      return {
+        answer: { ok: true, value: encode(transferable(settled.value, instance)) },
+        error: undefined,
+        readsClock,
+        usesRandom,
+      };
+    } catch (problem) {
+      if (!(problem instanceof NodeError)) throw problem;
+      throw new UnexplorableError(`${who} must return data, but ${problem.message}`);
+    }
+  }
+}
+
+/** `Map.set` returns the store itself, and `Map.keys` an iterator. A caller gets `undefined` and an array. */
+function transferable(result: unknown, store: object): unknown {
+  if (result === store) return undefined;
+  const isIterator = isObject(result) && !types.isProxy(result) && Symbol.iterator in result && "next" in result;
+  return isIterator ? [...(result as Iterable<unknown>)] : result;
+}

@@ -1,0 +1,181 @@
+/**
+ * A plain reference for `explore`. It has no tables and merges no states: it executes every schedule from the start. It
+ * shares no code with the search, so its nodes are written with callbacks instead of promises.
+ */
+
+export interface Io {
+  /** A call that fails gives `"failed"`. */
+  call(target: string, method: string, argument: unknown, then: (result: unknown) => void): void;
+  /** Returns a function that clears the timer. */
+  timer(ms: number, then: () => void): () => void;
+  now(): number;
+}
+
+export type Service = Record<string, (argument: unknown, reply: (result: unknown) => void) => void>;
+
+export interface Program {
+  readonly stores: () => Record<string, object>;
+  /** A client finishes with data. */
+  readonly clients: Record<string, (io: Io, finish: (result: unknown) => void) => void>;
+  readonly services: Record<string, (io: Io) => Service>;
+  readonly faults: { crash: number; fail: number; late: number };
+  readonly stalls: readonly number[];
+  readonly until: number;
+  readonly ordered: boolean;
+}
+
+interface Call {
+  from: string;
+  to: string;
+  method: string;
+  argument: unknown;
+  resume: (result: unknown) => void;
+  sentAt: number;
+  hasArrived?: boolean;
+  abandonedAt?: number;
+  answeredAt?: number;
+  result?: unknown;
+}
+
+class Execution {
+  readonly stores: Record<string, object>;
+  readonly results: Record<string, unknown> = {};
+  readonly program: Program;
+  readonly started = new Set<string>();
+  readonly services: Record<string, Service | undefined> = {};
+  readonly left: Program["faults"];
+  calls: Call[] = [];
+  timers: { node: string; due: number; resume: () => void }[] = [];
+  now = 0;
+  sequence = 0;
+
+  constructor(program: Program) {
+    this.program = program;
+    this.stores = program.stores();
+    this.left = { ...program.faults };
+  }
+
+  options(): { regular: (() => void)[]; faults: (() => void)[] } {
+    const { clients, services, ordered, until, stalls } = this.program;
+    const nodes = [...Object.keys(clients), ...Object.keys(services)];
+    const regular: (() => void)[] = [];
+    const faults: (() => void)[] = [];
+    for (const node of nodes) {
+      if (!this.started.has(node)) regular.push(() => this.start(node));
+      const [timer] = this.timers.filter((one) => one.node === node).sort((one, other) => one.due - other.due);
+      if (timer && timer.due <= this.now)
+        regular.push(() => {
+          this.timers = this.timers.filter((other) => other !== timer);
+          timer.resume();
+        });
+      const isWorking = this.calls.some((call) => call.from === node && call.abandonedAt === undefined) || timer;
+      if (this.left.crash > 0 && this.started.has(node) && (node in services || isWorking || !(node in this.results)))
+        faults.push(() => this.crash(node));
+    }
+    for (const call of this.calls) {
+      const rivals = ordered ? this.calls.filter(({ from, to }) => from === call.from && to === call.to) : [];
+      const isHeldUp = rivals.some(
+        (other) => !other.hasArrived && other.sentAt < call.sentAt && call.sentAt < (other.abandonedAt ?? Infinity),
+      );
+      if (!call.hasArrived && !isHeldUp) {
+        if (call.to in this.stores || this.services[call.to]) regular.push(() => this.arrive(call));
+        if (call.abandonedAt !== undefined) regular.push(() => this.remove(call));
+      }
+      if (call.answeredAt !== undefined && !rivals.some((other) => other.answeredAt! < call.answeredAt!))
+        regular.push(() => {
+          this.remove(call);
+          call.resume(call.result);
+        });
+      if (call.abandonedAt === undefined && this.left.fail > 0)
+        faults.push(() => {
+          this.left.fail--;
+          this.abandon(call);
+          call.resume("failed");
+        });
+    }
+    const due = Math.min(...this.timers.map((timer) => timer.due));
+    const next = this.timers.length > 0 && due > this.now ? [due] : [];
+    const isBusy = regular.length > 0;
+    const times = !isBusy ? next : this.left.late > 0 ? [...next, ...stalls.map((ms) => this.now + ms)] : [];
+    for (const time of times.filter((one) => one <= until))
+      (isBusy ? faults : regular).push(() => {
+        this.now = time;
+        if (isBusy) this.left.late--;
+      });
+    return { regular, faults };
+  }
+
+  start(node: string) {
+    const io: Io = {
+      call: (to, method, argument, resume) =>
+        void this.calls.push({ from: node, to, method, argument, resume, sentAt: this.sequence++ }),
+      timer: (ms, resume) => {
+        const timer = { node, due: this.now + ms, resume };
+        this.timers.push(timer);
+        return () => {
+          this.timers = this.timers.filter((other) => other !== timer);
+        };
+      },
+      now: () => this.now,
+    };
+    this.started.add(node);
+    this.services[node] = this.program.services[node]?.(io);
+    this.program.clients[node]?.(io, (result) => {
+      this.results[node] = result;
+    });
+  }
+
+  arrive(call: Call) {
+    call.hasArrived = true;
+    if (call.abandonedAt !== undefined) this.remove(call);
+    const reply = (result: unknown) => Object.assign(call, { result, answeredAt: this.sequence++ });
+    if (call.to in this.stores) reply(this.stores[call.to][call.method](call.argument));
+    else this.services[call.to]![call.method]!(call.argument, reply);
+  }
+
+  crash(node: string) {
+    this.left.crash--;
+    this.started.delete(node);
+    delete this.results[node];
+    delete this.services[node];
+    this.timers = this.timers.filter((timer) => timer.node !== node);
+    for (const call of this.calls) if (call.from === node) this.abandon(call);
+    for (const call of this.calls)
+      if (call.to === node && call.hasArrived && call.answeredAt === undefined)
+        Object.assign(call, { result: "failed", answeredAt: this.sequence });
+    this.sequence++;
+  }
+
+  abandon(call: Call) {
+    call.abandonedAt ??= this.sequence++;
+    if (call.hasArrived) this.remove(call);
+  }
+
+  remove(call: Call) {
+    this.calls = this.calls.filter((other) => other !== call);
+  }
+}
+
+/**
+ * Returns the fewest steps to each observation, in any state and in the states that end a run. Undefined if the
+ * schedules have more than `maxPrefixes` prefixes.
+ */
+export function referenceSearch(program: Program, observe: (world: object) => string, maxPrefixes: number) {
+  const all = new Map<string, number>();
+  const ends = new Map<string, number>();
+  const prefixes: number[][] = [[]];
+  for (const prefix of prefixes) {
+    if (prefixes.length > maxPrefixes) return undefined;
+    const execution = new Execution(program);
+    for (const choice of prefix) {
+      const { regular, faults } = execution.options();
+      [...regular, ...faults][choice]!();
+    }
+    const { regular, faults } = execution.options();
+    const seen = observe({ ...execution.stores, ...execution.results });
+    if (!all.has(seen)) all.set(seen, prefix.length);
+    if (regular.length === 0 && execution.timers.length === 0 && !ends.has(seen)) ends.set(seen, prefix.length);
+    for (let choice = 0; choice < regular.length + faults.length; choice++) prefixes.push([...prefix, choice]);
+  }
+  return { all, ends };
+}
