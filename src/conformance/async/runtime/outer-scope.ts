@@ -7,6 +7,7 @@ import { type Capture, type Inspector, Reachable, variablesIn } from "../../lock
 import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, type Patches } from "./globals/patches.ts";
 import { readingSubstitutes } from "./globals/readings.ts";
+import { platformFilter } from "./platform-code.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;
@@ -19,7 +20,8 @@ export class OuterScope {
   /** The real globals must be in place, since captured functions are recognized by identity. */
   constructor(inspector: Inspector, roots: object) {
     this.#inspector = inspector;
-    this.#reachable = new Reachable(inspector, roots, maxFunctions);
+    this.#reachable = new Reachable(inspector, roots, { maxFunctions, ...platformFilter() });
+    inspector.releaseObjects();
     for (const [holder, { name }] of this.#reachable.unreplaceable)
       throw new NodeError(
         "nondeterminism",

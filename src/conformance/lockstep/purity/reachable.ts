@@ -42,6 +42,15 @@ export interface PrivateField {
   readonly value: unknown;
 }
 
+export interface TraversalLimits {
+  /** The maximum number of functions to visit (default 500). */
+  readonly maxFunctions?: number;
+  /** Whether to leave out an object or a function, and what can only be reached through it. */
+  readonly skips?: (value: object) => boolean;
+  /** The same for a function, by its scopes. */
+  readonly skipsScopes?: (scopes: readonly Scope[]) => boolean;
+}
+
 export class Reachable {
   readonly variables = new Map<AnyFunction, readonly Variable[]>();
   /** The reachable objects, each with the name under which it was first found. */
@@ -66,10 +75,13 @@ export class Reachable {
   readonly #queue: (readonly [value: object, name: string])[] = [];
   /** For the global object and compiled modules: the properties that the code refers to. Only these are tracked. */
   readonly #sharedProperties = new Map<object, Set<string>>();
+  readonly #limits: TraversalLimits;
   #size = 0;
 
   /** `roots` maps names to the values from which to start. */
-  constructor(inspector: Inspector, roots: object, maxFunctions = 500) {
+  constructor(inspector: Inspector, roots: object, limits: TraversalLimits = {}) {
+    const { maxFunctions = 500, skips } = limits;
+    this.#limits = limits;
     this.#inspector = inspector;
     this.#addRealm(globalThis);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
@@ -78,6 +90,7 @@ export class Reachable {
         this.mayImportSources = true;
         break;
       }
+      if (skips?.(value)) continue;
       if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
@@ -102,6 +115,7 @@ export class Reachable {
   #visitFunction(fn: AnyFunction, name: string): void {
     if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
     const { scopes, bound, realm = globalThis } = this.#inspector.internalsOf(fn);
+    if (this.#limits.skipsScopes?.(scopes)) return;
     if (!this.#seen.has(realm)) this.#addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.#add(part, name);
     for (const argument of bound?.given ?? []) this.#noteUnreplaceable(argument, name);

@@ -79,13 +79,8 @@ function adopt(real: RealTimer, activity: Activity): void {
   const key = real._onImmediate ? "_onImmediate" : "_onTimeout";
   const [callback, given = []] = [real[key]!, real._timerArgs ?? real._argv];
   const { close } = real;
-  let isReleased = false;
-  // An immediate cannot be cleared once it is destroyed, so it is left to run a callback that does nothing.
-  activity.deferred.push(() => {
-    isReleased = true;
-    close?.call(real);
-    isReleased = false;
-  });
+  // An immediate has no `close`, and is left to run a callback that does nothing.
+  activity.deferred.push(() => close?.call(real));
   const { node } = activity;
   if (!node) {
     activity.refuse("usage", "sets a timer", "Only a node can wait: stores and checks must return at once.");
@@ -99,7 +94,9 @@ function adopt(real: RealTimer, activity: Activity): void {
   });
   if (!real.hasRef()) timer.unref();
   adopted.set(real, timer);
-  Object.defineProperty(real, key, { get: () => () => {}, set: () => void (isReleased || timer.close()) });
+  // The real functions that clear a timer reset its callback. So does Node, outside the step, when it discards the real timer.
+  const clear = () => void (currentActivity()?.node === node && timer.close());
+  Object.defineProperty(real, key, { get: () => () => {}, set: clear });
   for (const method of ["ref", "unref", "refresh", "close"] as const)
     Object.defineProperty(real, method, { value: () => timer[method]() && real });
   Object.defineProperty(real, "hasRef", { value: () => timer.hasRef() });

@@ -1,0 +1,21 @@
+/** Recognizes the code of Node and of test runners, which is large and holds nothing of the user's, so it is not inspected. */
+import { builtinModules } from "node:module";
+
+type Scopes = readonly { readonly object: object }[];
+
+/** Node's own modules keep copies of the built-in functions under such names. */
+const nodeVariable =
+  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE)$/;
+
+/** Properties that identify `expect`, `vi` and `jest`, mock functions, and Chai's `assert`. */
+const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isNotOk"];
+
+export function platformFilter(): { skips(value: object): boolean; skipsScopes(scopes: Scopes): boolean } {
+  const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] };
+  const loaded = builtinModules.filter((name) => moduleLoadList.includes(`NativeModule ${name}`));
+  const modules = new Set<unknown>([process, ...loaded.map((name) => process.getBuiltinModule(name))]);
+  return {
+    skips: (value) => modules.has(value) || toolMarkers.some((marker) => Object.hasOwn(value, marker)),
+    skipsScopes: (scopes) => Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name)),
+  };
+}
