@@ -44,6 +44,9 @@ export const blank = ({ world }: GenContext): World => ({
   actions: [],
   constants: [],
   rounds: undefined,
+  notice: undefined,
+  attacker: undefined,
+  pool: undefined,
 });
 const verdict = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 

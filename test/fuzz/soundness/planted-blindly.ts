@@ -221,11 +221,8 @@ export const plantedBlindly = [
   {
     name: "only the first `initially` clause can reject an initial state",
     edits: [
-      [
-        "src/checker/interpreter/initial.ts",
-        "if (!formula) return state;",
-        "if (!formula || refusing > 0) return state;",
-      ],
+      ["src/checker/interpreter/initial.ts", "of initially.entries())", "of initially.slice(0, 1).entries())"],
+      ["src/checker/interpreter/initial.ts", "if (refusing < 0) return state;", "if (refusing !== 0) return state;"],
     ],
   },
   {

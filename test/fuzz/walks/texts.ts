@@ -3,7 +3,7 @@ import type * as checker from "../../../src/checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../../src/language/ir/index.ts";
 import type { Label } from "../reference/actions.ts";
 import { arranged } from "../reference/networks.ts";
-import { bagOf, type State, type Value } from "../reference/state.ts";
+import { bagOf, type State, setOf, type Value } from "../reference/state.ts";
 
 /** Omits fault budgets, which are compared indirectly through the enabled steps. */
 export function stateText({ at, networks }: State): string {
@@ -26,8 +26,11 @@ export const labelText = ({
 export function plainState({ variables, networks }: Model, state: checker.State): State {
   const at: Record<string, Value> = {};
   for (const variable of variables)
-    for (const owner of variable.process?.members ?? [undefined])
-      at[nameOf(variable, owner)] = plain(variable.type, state.get(variable, owner));
+    for (const owner of variable.process?.members ?? [undefined]) {
+      const name = nameOf(variable, owner);
+      const value = plain(variable.type, state.get(variable, owner));
+      at[name] = variable.role === "known" ? withKnowledge(at[name], variable, value) : value;
+    }
   return {
     at,
     networks: networks.map((network) =>
@@ -44,6 +47,12 @@ export function plainState({ variables, networks }: Model, state: checker.State)
       ),
     ),
   };
+}
+
+/** The checker has one set of known values for each type. The reference model has one set of (type name, value) pairs. */
+function withKnowledge(before: Value | undefined, { name }: Variable, values: Value): Value {
+  const pairs = (values as readonly Value[]).map((value) => [name.replace("attacker.", ""), value]);
+  return setOf([...((before ?? []) as readonly Value[]), ...pairs]);
 }
 
 function nameOf({ role, name }: Variable, owner = ""): string {
