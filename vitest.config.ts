@@ -1,11 +1,14 @@
 import { configDefaults, defineConfig } from "vitest/config";
 
+const sources = `${import.meta.dirname.replaceAll("\\", "/")}/src`;
+const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+
 export default defineConfig(({ mode }) => ({
   // Mirrors `paths` in tsconfig.json.
   resolve: {
     alias: [
-      { find: /^lockstep$/, replacement: `${import.meta.dirname}/src/index.ts` },
-      { find: /^lockstep\/protocols\/(.*)$/, replacement: `${import.meta.dirname}/src/protocols/$1/index.ts` },
+      { find: /^lockstep$/, replacement: `${sources}/index.ts` },
+      { find: /^lockstep\/protocols\/(.*)$/, replacement: `${sources}/protocols/$1/index.ts` },
     ],
   },
   test: {
@@ -24,7 +27,9 @@ export default defineConfig(({ mode }) => ({
     // Searches and simulations allocate many short-lived objects, which a larger young generation collects cheaply.
     // Most tests end before aggressive inlining pays for its compile time.
     execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=100"],
-    setupFiles: ["./test/seed.ts"],
+    // Node loads the sources itself (test/loader.ts), except for the web UI, which imports JSX and style sheets.
+    server: { deps: { external: [new RegExp(`^${escaped(sources)}/(?!apps/web/).*\\.ts$`)] } },
+    setupFiles: ["./test/loader.ts", "./test/seed.ts"],
     reporters: process.env.CI ? ["default", "./test/slowest-files.ts"] : ["default"],
     // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
