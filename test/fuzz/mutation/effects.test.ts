@@ -9,16 +9,23 @@ import { subjects } from "../../unit/protocols/subjects.ts";
 import { searchesOf } from "./detectors.ts";
 import { type EffectMutant, effectMutantsOf } from "./effects.ts";
 
-/** Runs the protocol's small searches, first with a low limit, and returns the first error message. */
-async function findingOf(protocol: Protocol, name: string, { processes }: EffectMutant): Promise<string> {
-  for (const pairs of [300, 5000])
-    for (const search of searchesOf(protocol, name, false))
+/**
+ * Returns a function that runs the protocol's small searches on a mutant, and returns the first error message. Similar
+ * mutants are adjacent, so the search that has detected one is tried first for the next.
+ */
+function detectorOf(protocol: Protocol, name: string) {
+  const searches = searchesOf(protocol, name, false);
+  const attempts = [300, 5000].flatMap((pairs) => searches.map((search) => ({ search, pairs })));
+  return async ({ processes }: EffectMutant): Promise<string> => {
+    for (const [at, { search, pairs }] of attempts.entries())
       try {
         await lockstep({ ...search, goal: undefined }, processes, { pairs, partial: true });
       } catch (problem) {
+        attempts.unshift(...attempts.splice(at, 1));
         return (problem as Error).message;
       }
-  return "nothing was found";
+    return "nothing was found";
+  };
 }
 
 const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEveryEffect);
@@ -28,10 +35,9 @@ describe.each(strict)("each effect of a step of %s", (name) => {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
     const { mutationCount, survivors } = await effectMutantsOf(protocol, isFull ? 5 : 1);
     expect(mutationCount).toBeGreaterThan(500);
+    const findingOf = detectorOf(protocol, name);
     for (const [at, slip] of survivors.entries())
       if (isSampled(at + 1, 8))
-        expect(await findingOf(protocol, name, slip), slip.name).toContain(
-          "the code takes a step that the model does not allow",
-        );
+        expect(await findingOf(slip), slip.name).toContain("the code takes a step that the model does not allow");
   });
 });
