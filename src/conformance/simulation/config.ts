@@ -82,19 +82,21 @@ export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): 
 /** Sets up runs in which the implementation executes alongside its model. */
 export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): WalkSetup {
   const values = new Values(protocol.values, protocol.messages);
+  // Messages and actions are compared by identity, so the nodes must use the model that follows their steps.
+  const ample = larger(ampleBounds);
   const nodes = nodesOf(model, protocol.processes).map(
-    (one) => new CodeNode(protocol.processes[one.code]!, one, model, values),
+    (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values),
   );
   for (const node of nodes) node.keepExactStates();
   let huge: ModelSide | undefined;
   const { maxMatchStates } = protocol;
-  const sideOf = (least: number, isOneEnough = false) =>
-    new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes, { isOneEnough, maxMatchStates });
+  const sideOf = (sized: Model, isOneEnough = false) =>
+    new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates });
   const unbounded = () => {
-    huge ??= sideOf(hugeBounds, true);
+    huge ??= sideOf(larger(hugeBounds), true);
     return huge;
   };
-  return createWalkSetup(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
+  return createWalkSetup(protocol, { nodes, model: sideOf(ample), unbounded, values });
 }
 
 export function createSimulationConfig(
