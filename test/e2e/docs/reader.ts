@@ -29,7 +29,7 @@ export async function createReader(): Promise<Reader> {
   symlinkSync(path.resolve("node_modules/ts-morph"), path.join(modules, "ts-morph"));
   const program = installedProgram(project);
   return {
-    open(page, copies = ["examples", "models", "spec"]) {
+    open(page, copies = ["adapters", "examples", "models", "spec"]) {
       const folder = path.join(project, page.replaceAll("/", "-"));
       mkdirSync(folder);
       for (const name of copies) symlinkSync(path.join(modules, "lockstep", name), path.join(folder, name));
