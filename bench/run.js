@@ -6,6 +6,7 @@
 //   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
+//   -- --explore          benchmark only `explore`
 //   -- --cluster [FOLDER]  benchmark clusters under load, optionally against another build in FOLDER
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
@@ -15,6 +16,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { measureCluster } from "./cluster.js";
 import { measureEditor } from "./editor.js";
+import { measureExplore } from "./explore.js";
 import { measureLockstep } from "./lockstep.js";
 import { measure } from "./measure.js";
 import { compareBuilds } from "./real-models.js";
@@ -22,7 +24,7 @@ import { compareBuilds } from "./real-models.js";
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
   console.log(
-    "usage: npm run bench -- [--large] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--cluster [FOLDER]] [WORD …]",
+    "usage: npm run bench -- [--large] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [WORD …]",
   );
   process.exit();
 }
@@ -218,6 +220,7 @@ try {
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
+  else if (process.argv.includes("--explore")) measureExplore();
   else if (isCluster) measureCluster(root, words);
   else if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
   else if (process.argv.includes("--liveness")) runLiveness();
@@ -225,6 +228,7 @@ try {
     const isWanted = (name) =>
       words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
+    if (isWanted("explore")) measureExplore();
     if (isWanted("language server")) await measureEditor(root);
   }
 } finally {

@@ -102,6 +102,126 @@ export interface Diagnostic {
 }
 /** @deprecated Use {@link Diagnostic}. */
 export type Mistake = Diagnostic;
+/** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
+export type ExploredWorld<Stores, Results, Shown = unknown> = {
+  readonly [Name in keyof Stores]: StoreOf<Stores[Name]>;
+} & {
+  readonly [Name in keyof Results]: (Name extends keyof Shown ? Shown[Name] : Awaited<Results[Name]>) | undefined;
+};
+/** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
+export interface ExploreError extends Error, WithChecks {
+  readonly verdict: "violated" | "inconclusive" | "error";
+  readonly outcome: ExploreOutcome;
+  /** Set for a violation. It can be passed back as an option. */
+  readonly replay?: SavedFailure;
+}
+/** Options of {@link explore}. */
+export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Shown = unknown> extends Pick<ModelOptions, "config" | "set"> {
+  /**
+   * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
+   * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
+   * `fetch` calls the method `fetch` of the store `http`.
+   */
+  readonly stores?: Stores;
+  /**
+   * The code to explore. Each function is called at every start of its node, and must create everything that the node
+   * changes. Other nodes can call the methods of what it returns.
+   */
+  readonly nodes: {
+    readonly [Name in Names]: unknown;
+  } & {
+    readonly [Name in keyof Results]: (handles: NodeHandles<Stores, Names>, name: string) => Results[Name];
+  };
+  /** How often each fault may happen in one run (default 0). */
+  readonly faults?: {
+    /** A node loses its memory and timers, and starts again. The calls that it has made may still arrive. */
+    readonly crash?: number;
+    /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
+    readonly fail?: number;
+    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. */
+    readonly late?: number;
+  };
+  /** Checked in every state. It fails if it throws or returns `false`. */
+  readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
+  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */
+  readonly stalls?: readonly number[];
+  /** The virtual time in milliseconds after which no timer fires (default: no limit). */
+  readonly until?: number;
+  /** Whether the calls from one node to one target arrive in order, and so do their answers (default false). */
+  readonly ordered?: boolean;
+  /** The values that each call of `Math.random` may return. By default, it returns one seeded sequence. */
+  readonly random?: readonly number[];
+  /** For a node, the data that checks see in place of its result. */
+  readonly shows?: {
+    readonly [Name in keyof Shown]: (result: Name extends keyof Results ? Awaited<Results[Name]> : never) => Shown[Name];
+  };
+  /**
+   * Whether the states in which a node awaits nothing count as one if it holds the same data (default false). A pass
+   * then names this assumption, and a counterexample is confirmed without it.
+   */
+  readonly mergeIdle?: boolean;
+  /** A model that every run must follow: each change of `as` must be what up to three of its steps do. */
+  readonly model?: string | URL | ModelText;
+  /** Returns some of the model's variables. Those of a process are in an object under its name. */
+  readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /** Samples random runs instead of exploring all: this many, or those with these seeds. */
+  readonly seeds?: number | readonly number[];
+  /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
+  readonly replay?: SavedFailure | string | URL;
+  /**
+   * Maximum number of states to explore. Without it and `maxTime`, a search ends at 20 million, or when the nodes have
+   * 100,000 states of their own. A search that reaches any limit is inconclusive.
+   */
+  readonly maxStates?: number;
+  /** Maximum number of steps in one run (default 10,000). */
+  readonly maxDepth?: number;
+  /** Time limit in seconds (default: no limit). */
+  readonly maxTime?: number;
+  /** Memory limit in bytes (default: most of the free memory). */
+  readonly maxMemory?: number;
+  /** Once aborted, the search stops and the promise rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+  /** The name of the code in reports. */
+  readonly name?: string;
+  /** A file for an HTML report. */
+  readonly html?: string | URL;
+  /** A file in which a failure is saved for `replay`. */
+  readonly traceOut?: string | URL;
+}
+/** The result of {@link explore}. */
+export type ExploreResult = Extract<ExploreOutcome, {
+  readonly verdict: "holds";
+}> & WithChecks;
+/**
+ * Runs unchanged async code in every order of its calls, answers and timers, with the given faults. Besides `always`
+ * and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever.
+ *
+ * The promise rejects with an {@link ExploreError} if a check fails, with a shortest trace, or if anything remains
+ * undecided.
+ *
+ * @example
+ * test("nobody pays twice", () => explore({
+ *   stores: { db: new Map(), bank: new Bank() },
+ *   nodes: { shop: ({ db, bank }) => new Checkout(db, bank).pay("o1").catch(() => {}) },
+ *   faults: { crash: 1, fail: 1 },
+ *   always: ({ bank }) => Object.keys(bank.charges).length < 2,
+ * }));
+ */
+export declare function explore<Stores extends {
+  readonly [name: string]: object;
+} = Record<never, never>, Names extends PropertyKey = string, Results = unknown, Shown = unknown>(options: ExploreOptions<Stores, Names, Results, Shown>): Promise<ExploreResult>;
+/** The argument of a node's function. Other nodes are untyped, because their types would depend on this one. */
+export type NodeHandles<Stores, Names extends PropertyKey = never> = {
+  readonly [Name in keyof Stores]: Remote<StoreOf<Stores[Name]>>;
+} & {
+  readonly [Name in Names]: any;
+};
+/** A store as a node sees it: only its methods, each of which returns a promise. */
+export type Remote<Store> = {
+  readonly [Name in keyof Store as Name extends string ? Store[Name] extends (...args: never[]) => unknown ? Name : never : never]: Store[Name] extends (...args: infer Args) => infer Result ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>> : never;
+};
 /** Selects a model in a file, and its configuration. */
 export interface ModelOptions {
   /** The name of the model, if the file contains several. */
@@ -295,6 +415,32 @@ export interface ModelTrace {
   readonly steps: readonly ModelStep[];
   /** For a lasso: the last step returns to the state reached after this many steps, and the loop repeats forever. */
   readonly loop?: number;
+}
+export type ExploreOutcome = OutcomeBase & ({
+  readonly verdict: "holds";
+} | {
+  readonly verdict: "violated";
+  readonly counterexample: Counterexample;
+} | {
+  readonly verdict: "inconclusive";
+  readonly cause: InconclusiveCause;
+  readonly reason: string;
+  readonly advice: string;
+}
+/** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
+ | {
+  readonly verdict: "error";
+  readonly message: string;
+  readonly source?: SourceLine;
+  /** The steps before the one that could not be taken. */
+  readonly steps: readonly TraceStep[];
+});
+/** A failure that the `replay` option runs again. It is JSON. */
+export interface SavedFailure {
+  readonly format: string;
+  /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
+  readonly seed?: number;
+  readonly steps: readonly string[];
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
 export interface ModelEvent {
@@ -1020,6 +1166,10 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
+type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
+/** What a caller receives for the result of a method: `undefined` for the store itself, and an array for an iterator. */
+type RemoteResult<Result, Store> = 0 extends 1 & Result ? Result : [Result, Store] extends [Store, Result] ? undefined : Result extends IterableIterator<infer Item> ? Item[] : Result;
 /** The default process types, for a model without generated types. */
 interface UntypedKinds {
   readonly [kind: string]: Kind;
@@ -1049,6 +1199,59 @@ interface MessageView {
   readonly fields: {
     readonly [name: string]: Json;
   };
+}
+interface OutcomeBase {
+  /** `random` is a sample of the schedules, and `replay` is a single one. */
+  readonly mode: "exhaustive" | "random" | "replay";
+  readonly stores: readonly string[];
+  readonly nodes: readonly string[];
+  /** What was checked. The last three kinds always are. */
+  readonly checked: readonly ViolationKind[];
+  readonly bounds: ExploreBounds;
+  /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
+  readonly assumptions: readonly string[];
+  /** Sentences about what was probably not intended, such as a fault that could never happen. */
+  readonly warnings: readonly string[];
+  readonly statistics: ExploreStatistics;
+  readonly seconds: number;
+}
+interface Counterexample {
+  readonly violation: Violation;
+  readonly steps: readonly TraceStep[];
+  /** Whether no failure has fewer steps. */
+  readonly isShortest: boolean;
+  /** The seed of the random run that failed. */
+  readonly seed?: number;
+  /** Every store, and the value of every node that has returned one, after the last step. */
+  readonly finalState: {
+    readonly [name: string]: string;
+  };
+  readonly replay: SavedFailure;
+}
+type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "interrupted"
+/** No node made a call, set a timer or returned a value. */
+ | "nothingHappened"
+/** No run came to an end, so `atEnd` was never evaluated. */
+ | "noEnd"
+/** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
+ | "checkReadsNothing"
+/** The saved failure does not fit the code any more. */
+ | "staleReplay"
+/** `mergeIdle` merged states that behave differently. */
+ | "unsoundMerge";
+/** A line of the user's code. `file` is relative to the working directory if it is inside it. */
+interface SourceLine {
+  readonly file: string;
+  readonly line: number;
+}
+interface TraceStep {
+  /** The node or store that takes the step. Absent if time passes. */
+  readonly actor?: string;
+  /** The virtual time after the step, in milliseconds since the start. */
+  readonly time: number;
+  readonly event: TraceEvent;
+  readonly effects: readonly TraceEffect[];
+  readonly changes: readonly TraceChange[];
 }
 interface Typed {
   readonly type: string;
@@ -1141,6 +1344,120 @@ interface ProcessFor<K extends Kind> {
 type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
+type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model";
+/** The bounds within which a verdict holds. */
+interface ExploreBounds {
+  readonly faults: {
+    readonly crash: number;
+    readonly fail: number;
+    readonly late: number;
+  };
+  readonly stalls: readonly number[];
+  readonly until?: number;
+  readonly ordered: boolean;
+}
+interface ExploreStatistics {
+  /** The number of distinct states. Random runs and replays count every state that they pass. */
+  readonly states: number;
+  readonly transitions: number;
+  /** The number of steps on the longest path that was followed. */
+  readonly depth: number;
+  /** The number of states in which nothing is left to do. `atEnd` is checked in these. */
+  readonly ends: number;
+  /** The number of states that have nothing left to do but timers after `until`. */
+  readonly cut: number;
+  /** The number of distinct states of single nodes. Each of them ran the code. */
+  readonly nodeStates: number;
+  /** The number of random runs. Absent without `seeds`. */
+  readonly runs?: number;
+}
+interface Violation {
+  readonly kind: ViolationKind;
+  /** What went wrong, such as the message of a failed assertion. It may have several lines. */
+  readonly message: string;
+  /** The node that threw, or that waits forever. */
+  readonly node?: string;
+  /** The line that threw. */
+  readonly source?: SourceLine;
+}
+/** What the search decided in one step. */
+type TraceEvent = {
+  readonly kind: "start";
+  readonly isRestart: boolean;
+}
+/** A call reaches its store or node. It is abandoned if its caller has crashed or was told that it failed. */
+ | {
+  readonly kind: "arrive";
+  readonly call: TraceCall;
+  readonly isAbandoned: boolean;
+}
+/** The caller receives the answer. */
+ | {
+  readonly kind: "answer";
+  readonly call: TraceCall;
+  readonly answer: TraceAnswer;
+}
+/** The caller receives an injected error. A call that has not arrived yet may still do so. */
+ | {
+  readonly kind: "fail";
+  readonly call: TraceCall;
+  readonly hasArrived: boolean;
+  readonly error: string;
+}
+/** An abandoned call is lost before it arrives. */
+ | {
+  readonly kind: "lose";
+  readonly call: TraceCall;
+} | {
+  readonly kind: "timer";
+  readonly ms: number;
+  readonly source?: SourceLine;
+}
+/** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
+ | {
+  readonly kind: "time";
+  readonly ms: number;
+  readonly isLate: boolean;
+  readonly isStall: boolean;
+} | {
+  readonly kind: "crash";
+};
+/** What a node or store did in response to an event. */
+type TraceEffect = {
+  readonly kind: "call";
+  readonly call: TraceCall;
+}
+/** It has answered a call. The caller receives the answer in a later step. */
+ | {
+  readonly kind: "reply";
+  readonly call: TraceCall;
+  readonly answer: TraceAnswer;
+} | {
+  readonly kind: "setTimer";
+  readonly ms: number;
+  readonly source?: SourceLine;
+} | {
+  readonly kind: "clearTimer";
+  readonly ms: number;
+  readonly source?: SourceLine;
+}
+/** `Math.random` returned these values, chosen from the `random` option. */
+ | {
+  readonly kind: "random";
+  readonly values: readonly number[];
+}
+/** The node's function has returned. */
+ | {
+  readonly kind: "return";
+  readonly value?: string;
+};
+/** A changed part of a store or of a node's value. `before` is absent if it was added, and `after` if it was removed. */
+interface TraceChange {
+  /** Starts with the name of the store or node, such as `bank.charges.k1` or `db.get("o1")`. */
+  readonly path: string;
+  readonly before?: string;
+  readonly after?: string;
+}
 /** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
 type MissingVariables<K extends Kind, O extends Extensions> = Exclude<keyof Intersection<K["state"]>, keyof StateOf<K, O>>;
 /**
@@ -1166,5 +1483,21 @@ interface InputContext {
 type From<I> = I extends unknown ? I & {
   readonly from: string;
 } : never;
+/** A call of a store's or a node's method. Values in a trace are text on one line, in JavaScript notation. */
+interface TraceCall {
+  /** Numbers the calls of one trace from 1, so that the events of a call can be connected. */
+  readonly id: number;
+  readonly from: string;
+  readonly to: string;
+  readonly method: string;
+  readonly args: readonly string[];
+  readonly source?: SourceLine;
+}
+/** How a call ended. `value` is absent if it returned `undefined`. */
+type TraceAnswer = {
+  readonly value?: string;
+} | {
+  readonly error: string;
+};
 type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 export {};

@@ -70,3 +70,8 @@ export const node: Process = {
 `;
   expect(compileErrors("aliases.ts", text)).toEqual([]);
 });
+
+it("give the nodes of `explore` typed stores, and its checks typed results", () => {
+  const name = "test/unit/conformance/async/typed-use.ts";
+  expect(compileErrors(name, readFileSync(name, "utf8"))).toEqual([]);
+});
