@@ -35,7 +35,7 @@ export function idleKeyOf(instance: NodeInstance, twin: NodeInstance): string | 
 export function heapKeyOf(runtime: Runtime, root: unknown, twin: unknown, prefix = ""): string | undefined {
   const { inspector, outerScopes } = runtime;
   if (!inspector) return undefined;
-  const weakCollections = outerScopes.flatMap((scope) => scope.weakCollections);
+  const weakCollections = [...new Set(outerScopes.flatMap((scope) => [...scope.weakCollections]))];
   const hash = createHash("sha256").update(prefix);
   const seen = new Map<unknown, number>();
   const pairs: (readonly [unknown, unknown])[] = [[root, twin]];

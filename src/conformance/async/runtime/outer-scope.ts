@@ -11,8 +11,17 @@ import { platformFilter } from "./platform-code.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;
+/** The traversal is breadth first, so the functions beyond this number are those of large libraries. */
+const nearFunctions = 200;
+
+type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
+
+/** Functions of libraries that reach no captured source, with the weak collections that were found along with them. */
+const knownLibraries = new WeakMap<object, ReadonlySet<WeakCollection>>();
 
 export class OuterScope {
+  /** Compilers keep private fields in such collections. */
+  readonly weakCollections = new Set<WeakCollection>();
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   readonly #hookedVariables = new Set<Capture>();
@@ -20,7 +29,18 @@ export class OuterScope {
   /** The real globals must be in place, since captured functions are recognized by identity. */
   constructor(inspector: Inspector, roots: object) {
     this.#inspector = inspector;
-    this.#reachable = new Reachable(inspector, roots, { maxFunctions, ...platformFilter() });
+    const platform = platformFilter();
+    const isCovered = methodFilter();
+    const skips = (value: object) => platform.skips(value) || isCovered(value) || this.#isKnownLibrary(value);
+    this.#reachable = new Reachable(inspector, roots, { ...platform, maxFunctions, skips });
+    const { captures, capturingFields, variables } = this.#reachable;
+    // A captured source is replaced when a function that sees it is entered, so then every such function is needed.
+    if ([...captures, ...capturingFields].some(({ source }) => source.kind !== "timer"))
+      this.#reachable = new Reachable(inspector, roots, { ...platform, maxFunctions });
+    for (const { object } of this.#reachable.objects.keys())
+      if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
+    if (this.#reachable.variables === variables && variables.size < maxFunctions)
+      for (const fn of [...variables.keys()].slice(nearFunctions)) knownLibraries.set(fn, this.weakCollections);
     inspector.releaseObjects();
     for (const [holder, { name }] of this.#reachable.unreplaceable)
       throw new NodeError(
@@ -29,11 +49,10 @@ export class OuterScope {
       );
   }
 
-  /** Compilers keep private fields in such collections. */
-  get weakCollections(): readonly (WeakMap<object, unknown> | WeakSet<object>)[] {
-    return [...this.#reachable.objects.keys()].flatMap(({ object }) =>
-      types.isWeakMap(object) || types.isWeakSet(object) ? [object as WeakSet<object>] : [],
-    );
+  #isKnownLibrary(value: object): boolean {
+    const collections = knownLibraries.get(value);
+    for (const collection of collections ?? []) this.weakCollections.add(collection);
+    return collections !== undefined;
   }
 
   /** The name of a variable through which a function refers to this object. */
@@ -91,4 +110,19 @@ export class OuterScope {
     }
     return [...names].slice(0, maxNames);
   }
+}
+
+/** Returns a test for the methods of classes that it has been asked about. The text of a class includes theirs. */
+function methodFilter(): (value: object) => boolean {
+  const methods = new Set<unknown>();
+  const textOf = (fn: object) => Function.prototype.toString.call(fn);
+  return (value) => {
+    if (typeof value !== "function") return false;
+    const text = textOf(value);
+    if (/^class\b/.test(text) && value.prototype)
+      for (const { value: method, get, set } of Object.values(Object.getOwnPropertyDescriptors(value.prototype)))
+        for (const fn of [method, get, set])
+          if (typeof fn === "function" && fn !== value && text.includes(textOf(fn))) methods.add(fn);
+    return methods.has(value);
+  };
 }

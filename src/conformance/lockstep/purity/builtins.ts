@@ -6,6 +6,7 @@ interface Builtins {
   "node:inspector": typeof import("node:inspector");
   "node:module": typeof import("node:module");
   "node:os": typeof import("node:os");
+  "node:perf_hooks": typeof import("node:perf_hooks");
   "node:timers": typeof import("node:timers");
   "node:timers/promises": typeof import("node:timers/promises");
   "node:url": typeof import("node:url");

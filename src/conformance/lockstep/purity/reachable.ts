@@ -102,6 +102,9 @@ export class Reachable {
   #addRealm(realm: typeof globalThis): void {
     const sources = currentSources(realm);
     for (const source of sources) this.#sources.set(Reflect.get(source.owner, source.key), source);
+    // Fake timers replace the global `performance`, and leave the real one to modules that have kept it.
+    const elapsed = sources.find(({ name }) => name === "performance.now");
+    if (elapsed) this.#sources.set(builtin("node:perf_hooks")?.performance.now ?? elapsed, elapsed);
     for (const owner of [realm, realm.console, ...sources.map(({ owner }) => owner)]) this.#seen.add(owner);
     if (realm !== globalThis) this.otherRealms.push(...sources);
   }
@@ -208,7 +211,14 @@ export class Reachable {
   #sourceOf(fn: AnyFunction): Source | undefined {
     if (isHook(fn)) return undefined;
     const isBound = Reflect.getOwnPropertyDescriptor(fn, "name")?.value?.startsWith?.("bound ");
-    return this.#sources.get(isBound ? this.#inspector.internalsOf(fn).bound?.target : fn);
+    const target = isBound ? this.#inspector.internalsOf(fn).bound?.target : fn;
+    return this.#sources.get(target) ?? (target && this.#dateSourceOf(target));
+  }
+
+  /** Recognizes the real `Date` and `Date.now` while fake timers have replaced them. */
+  #dateSourceOf(fn: AnyFunction): Source | undefined {
+    const name = /^function (now|Date)\(\) \{ \[native code\] \}$/.exec(Function.prototype.toString.call(fn))?.[1];
+    return name === undefined ? undefined : this.#sources.get(name === "now" ? Date.now : Date);
   }
 }
 

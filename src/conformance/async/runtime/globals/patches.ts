@@ -43,7 +43,7 @@ export class Patches {
   readonly #hooks = new Map<unknown, AnyFunction>();
 
   /** Does nothing if `owner` has no such function. */
-  hook(owner: object | undefined, key: string, substitute: Substitute): void {
+  hook(owner: object | undefined, key: string | symbol, substitute: Substitute): void {
     const original: unknown = owner && Reflect.get(owner, key);
     if (typeof original !== "function") return;
     const hook = this.#hooks.get(original) ?? hookOf(original as AnyFunction, substitute);
@@ -55,7 +55,7 @@ export class Patches {
     for (const [key, substitute] of Object.entries(substitutes)) this.hook(owner, key, substitute);
   }
 
-  replace(owner: object, key: string, value: object): void {
+  replace(owner: object, key: string | symbol, value: object): void {
     if (key === "__proto__") {
       const parent = Object.getPrototypeOf(owner);
       if (Reflect.setPrototypeOf(owner, value)) this.#undo.push(() => Reflect.setPrototypeOf(owner, parent));

@@ -105,7 +105,7 @@ export function hookRealIo(patches: Patches): void {
   refuse(threads, ["Worker"], "starts a worker thread");
   refuse(threads.MessagePort.prototype, ["postMessage"], "posts a message to a port");
   refuse(threads.BroadcastChannel.prototype, ["postMessage"], "posts a message to a channel");
-  refuse(process, ["send"], "sends a message to the parent process");
+  refuse(process, ["send", "_send"], "sends a message to the parent process");
 
   const subtle = Object.getPrototypeOf(load("node:crypto").subtle) as object;
   for (const key of methodsOf(subtle)) patches.hook(subtle, key, inThreadPool(`crypto.subtle.${key}`));

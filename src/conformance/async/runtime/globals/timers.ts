@@ -1,5 +1,6 @@
 /** Routes every way of setting a timer to the running node's virtual timers. */
 
+import { promisify } from "node:util";
 import { VirtualTimer } from "../step/virtual-timers.ts";
 import { type Realm, userRealm } from "../values/realm.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
@@ -78,6 +79,8 @@ function wait(invocation: Invocation, delay: unknown, value?: unknown, { signal,
   });
 }
 
+const waitForImmediate: Substitute = (invocation, value, options) => wait(invocation, 0, value, options);
+
 async function* ticks(invocation: Invocation, delay: unknown, value: unknown, { signal, ref }: WaitOptions = {}) {
   if (signal?.aborted) throw abortError(signal);
   let due = 0;
@@ -120,12 +123,17 @@ export function hookTimers(patches: Patches, realm: Realm): void {
   // A fake timer function calls its clock, so this also covers one that a module has kept.
   const { clock } = realm.setTimeout as { clock?: object };
   patches.hookAll(clock, { ...callbackTimers, nextTick, queueMicrotask: microtask });
+  if (clock) {
+    patches.hook(realm.setTimeout, promisify.custom, wait);
+    patches.hook(realm.setImmediate, promisify.custom, waitForImmediate);
+  }
+  if (realm.process.nextTick !== realNextTick) patches.hook(realm.process, "nextTick", nextTick);
   patches.hookAll(realm, callbackTimers);
   patches.hookAll(process.getBuiltinModule("node:timers"), callbackTimers);
   const promises = process.getBuiltinModule("node:timers/promises");
   patches.hookAll(promises, {
     setTimeout: wait,
-    setImmediate: (invocation, value, options) => wait(invocation, 0, value, options),
+    setImmediate: waitForImmediate,
     setInterval: ticks,
   });
   patches.hook(promises.scheduler, "wait", (invocation, delay, options) => wait(invocation, delay, undefined, options));

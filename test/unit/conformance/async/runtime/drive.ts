@@ -26,6 +26,7 @@ export const runToEnd = (main, { reply = (call) => answer(call.call), incarnatio
       const due = new Map();
       let [state, input, now] = [table.initial(incarnation), start, 0];
       while (input) {
+        if (table.statistics.steps > 100) throw new Error("the node does not end");
         const step = await take(state, input, now);
         state = step.state;
         effects.push(...step.effects);
