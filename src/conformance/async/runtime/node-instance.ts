@@ -116,6 +116,7 @@ export class NodeInstance {
     const activity = new Activity(this.#who, now, this.#stream, this.#services);
     activity.chosenRandom = input.random;
     activity.isReplay = recorded !== undefined;
+    activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ mayImport }) => mayImport);
     activity.cause = () => inputText(input, answered);
     const { position } = this.#stream;
     const effects: NodeEffect[] = [];

@@ -19,9 +19,13 @@ type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
 /** Functions of libraries that reach no captured source, with the weak collections that were found along with them. */
 const knownLibraries = new WeakMap<object, ReadonlySet<WeakCollection>>();
 
+const textOf = (fn: object): string => Function.prototype.toString.call(fn);
+
 export class OuterScope {
   /** Compilers keep private fields in such collections. */
   readonly weakCollections = new Set<WeakCollection>();
+  /** Whether some function contains `import()`. */
+  readonly mayImport: boolean;
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   readonly #hookedVariables = new Set<Capture>();
@@ -41,6 +45,7 @@ export class OuterScope {
       if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
     if (this.#reachable.variables === variables && variables.size < maxFunctions)
       for (const fn of [...variables.keys()].slice(nearFunctions)) knownLibraries.set(fn, this.weakCollections);
+    this.mayImport = [...variables.keys()].some((fn) => /(?:\bimport|_dynamic_import__)\(/.test(textOf(fn)));
     inspector.releaseObjects();
     for (const [holder, { name }] of this.#reachable.unreplaceable)
       throw new NodeError(
@@ -82,7 +87,7 @@ export class OuterScope {
       if (!substitute) continue;
       const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
       for (const holder of variables.keys())
-        if (Function.prototype.toString.call(holder).includes(`.${key}`))
+        if (textOf(holder).includes(`.${key}`))
           this.#inspector.onEntry(holder, (entry) => {
             const set = entry.evaluate(setter) as ((owner: object, hook: AnyFunction) => void) | undefined;
             set?.(owner, hookOf(value as AnyFunction, substitute));
@@ -115,7 +120,6 @@ export class OuterScope {
 /** Returns a test for the methods of classes that it has been asked about. The text of a class includes theirs. */
 function methodFilter(): (value: object) => boolean {
   const methods = new Set<unknown>();
-  const textOf = (fn: object) => Function.prototype.toString.call(fn);
   return (value) => {
     if (typeof value !== "function") return false;
     const text = textOf(value);

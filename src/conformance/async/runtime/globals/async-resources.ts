@@ -5,7 +5,7 @@
 import { type AsyncHook, createHook } from "node:async_hooks";
 import { callerSite } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
-import { refuseIo } from "./real-io.ts";
+import { noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
 
 type Callback = (...given: unknown[]) => void;
@@ -45,6 +45,7 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
   if (type === "PROMISE" || type === "TickObject" || type === "Microtask") {
     if (++activity.microtasks >= busyMicrotasks && activity.microtasks < busyMicrotasks + 8 && !activity.busySite?.file)
       activity.busySite = outsideActivity(callerSite);
+    if (activity.tracksImports && !activity.importSite) noteImport(activity);
     if (type !== "PROMISE" && activity.node) guardCallback(resource, activity, activity.node);
   } else if (type === "Timeout" || type === "Immediate") adopt(resource as RealTimer, activity);
   else if (type === "RANDOMBYTESREQUEST")

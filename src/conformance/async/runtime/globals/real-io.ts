@@ -4,7 +4,7 @@
  */
 
 import type { NodeError } from "../errors/node-error.ts";
-import { currentFrames } from "../errors/source-lines.ts";
+import { callerSite, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import { printLater } from "./output.ts";
@@ -25,8 +25,14 @@ const hasFrame = (frames: readonly NodeJS.CallSite[], file: RegExp): boolean =>
 
 export function refuseIo(activity: Activity, what: string): NodeError {
   return hasFrame(currentFrames(), asynchronousLoader)
-    ? activity.refuse("io", "loads a module with `import()`", importAdvice)
+    ? activity.refuse("io", "loads a module with `import()`", importAdvice, activity.importSite)
     : activity.refuse("io", what, ioAdvice);
+}
+
+/** Called for each new promise. A loader creates its first one while the line that imports is still running. */
+export function noteImport(activity: Activity): void {
+  const frames = currentFrames();
+  if (hasFrame(frames, asynchronousLoader)) activity.importSite = outsideActivity(() => callerSite(frames));
 }
 
 const refusing =

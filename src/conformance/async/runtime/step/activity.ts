@@ -66,6 +66,9 @@ export class Activity {
   /** The number of promises and ticks, and the line that was still creating them after very many. */
   microtasks = 0;
   busySite: CallSite | undefined;
+  /** Whether to look for the line that calls `import()`, which is no longer on the stack when the loader does I/O. */
+  tracksImports = false;
+  importSite: CallSite | undefined;
   /** What to do with the real globals when the activity ends. */
   readonly deferred: (() => void)[] = [];
 
@@ -97,9 +100,9 @@ export class Activity {
   }
 
   /** Records that the code cannot be explored, with the line that is running, and returns the error. */
-  refuse(reason: NodeErrorReason, what: string, advice: string): NodeError {
+  refuse(reason: NodeErrorReason, what: string, advice: string, knownSite?: CallSite): NodeError {
     if (!this.refusal) {
-      const site = outsideActivity(callerSite);
+      const site = knownSite ?? outsideActivity(callerSite);
       this.refusal = new NodeError(reason, `${this.who} ${what}${atSite(site)}. ${advice}`, site);
     }
     return this.refusal;
