@@ -10,7 +10,7 @@ export class StoreScope {
   readonly #given: object;
   /** Undefined where Node has no inspector. */
   readonly #scope: OuterScope | undefined;
-  readonly #weakCollections: OuterScope["weakCollections"];
+  readonly #weakCollections: readonly (WeakMap<object, unknown> | WeakSet<object>)[];
   #calls = 0;
 
   /** `given` is the store, or a function that creates it. */
@@ -18,7 +18,7 @@ export class StoreScope {
     this.#name = name;
     this.#given = given;
     this.#scope = inspector && new OuterScope(inspector, { [name]: given });
-    this.#weakCollections = this.#scope?.weakCollections ?? [];
+    this.#weakCollections = [...(this.#scope?.weakCollections ?? [])];
     const variable = typeof given === "function" ? undefined : this.#scope?.variableHolding(given);
     if (variable !== undefined)
       throw uncopyableStore(name, given, `its methods refer to it as \`${variable}\` instead of \`this\``);
