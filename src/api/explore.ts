@@ -7,6 +7,7 @@ import type { WithChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { concludeExploration } from "./exploration-report.ts";
 import { runExploration } from "./internal/exploration.ts";
+import { exploreHandler } from "./internal/explore-calls.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 
@@ -159,6 +160,8 @@ export async function explore<
   // An invalid signal is reported together with the other options.
   const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;
   signal?.throwIfAborted();
+  const handler = exploreHandler();
+  if (handler) return concludeExploration(await handler(options, caller.file), {}, caller);
   const explored = await runExploration(options, { file: caller.file, files, environment: libraryEnvironment(signal) });
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);

@@ -22,15 +22,19 @@ export async function createLoader(filename: string, { sourceMaps = false } = {}
   });
 }
 
-/**
- * Returns the exports of the module at `path`, or a diagnostic with the failing line. `cancellable` covers the module's
- * code up to its first `await`.
- */
+interface LoadOptions {
+  /** Covers the module's code up to its first `await`. */
+  readonly cancellable?: Cancellable;
+  /** Whether clocks, timers and I/O functions that the module captures are those of the purity check (default: true). */
+  readonly interceptsIo?: boolean;
+}
+
+/** Returns the exports of the module at `path`, or a diagnostic with the failing line. */
 export async function loadModule(
   host: Host,
   path: string,
   rule: Diagnostic["rule"],
-  cancellable: Cancellable = (work) => work(),
+  { cancellable = (work) => work(), interceptsIo = true }: LoadOptions = {},
 ): Promise<{ readonly exports: Readonly<Record<string, unknown>> } | { readonly diagnostic: Diagnostic }> {
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
@@ -38,9 +42,9 @@ export async function loadModule(
   // Coverage needs the source maps.
   const loader = await createLoader(filename, { sourceMaps: true });
   try {
-    const exports = await loadingWithHooks(async () =>
-      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true })),
-    );
+    const load = async () =>
+      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
+    const exports = await (interceptsIo ? loadingWithHooks(load) : load());
     return { exports: Object(exports) as Readonly<Record<string, unknown>> };
   } catch (problem) {
     if (problem instanceof Cancelled) throw problem;

@@ -6,6 +6,7 @@ import type { Finding } from "../../checker/counterexample/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type {
   ConformanceReport,
+  Exploration,
   HistoryReport,
   SearchesResult,
   SimulatedRuns,
@@ -45,6 +46,7 @@ export type CommandEvent =
   /** Follows the events of several named searches. */
   | { readonly kind: "searches"; readonly total: SearchesResult }
   | { readonly kind: "runs"; readonly runs: SimulatedRuns }
+  | { readonly kind: "exploration"; readonly exploration: Exploration }
   | ({ readonly kind: "log" } & ConformanceReport)
   | { readonly kind: "history"; readonly explanation: HistoryReport };
 

@@ -6,6 +6,9 @@ import type { DivergenceExplanation } from "../../conformance/lockstep/index.ts"
 import type { Model } from "../../language/ir/index.ts";
 import { historyVerdict } from "../../output/report/conform/history-outcome.ts";
 import {
+  type Exploration,
+  explorationContent,
+  exploredTrace,
   extentOf,
   failureTitle,
   firstUndecidedReason,
@@ -152,6 +155,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           : nothingFound,
       };
     }
+    case "exploration":
+      return explorationPart(event.exploration);
     case "log": {
       const { conformance, path: file } = event;
       const {
@@ -219,6 +224,38 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
   }
+}
+
+function explorationPart(exploration: Exploration): AnswerPart {
+  const { name, outcome, showPath } = exploration;
+  const trace = exploredTrace(outcome, showPath);
+  const isSample = outcome.verdict === "holds" && outcome.mode === "random";
+  const verdict = isSample ? "inconclusive" : outcome.verdict === "error" ? "rejected" : outcome.verdict;
+  const result = {
+    name,
+    verdict,
+    why: trace?.title,
+    seed: outcome.verdict === "violated" ? outcome.counterexample.seed : undefined,
+    within: explorationContent(exploration).bounds,
+    assumes: outcome.assumptions,
+    states: outcome.statistics.states,
+    limit: outcome.verdict === "inconclusive" ? outcome.reason : undefined,
+  };
+  const advice = {
+    holds: undefined,
+    violated:
+      "Find the first step in `report` that the code does not handle correctly, and fix it. Do not weaken the condition or remove a fault.",
+    rejected: "Fix the problem shown in `report` and call again.",
+    inconclusive:
+      "No violation was found, which proves nothing. Explore fewer nodes or faults without `seeds`, or raise the limit named in `report`.",
+  };
+  const source = trace?.source;
+  return {
+    verdict: verdict === "holds" ? undefined : verdict,
+    results: [result],
+    places: source ? [{ role: "throws", file: showPath(source.file), line: source.line }] : [],
+    next: advice[verdict],
+  };
 }
 
 const nothingFound =

@@ -92,11 +92,14 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
   );
-  const verdict = parts[0]?.verdict ?? verdicts[code] ?? "violated";
+  // Random runs exit with 0 if they pass, although they prove nothing.
+  const isSample = code === exitCodes.holds && parts.some((part) => part.verdict === "inconclusive");
+  const verdict = isSample ? "inconclusive" : (verdicts[code] ?? "violated");
+  const first = parts.find((part) => part.verdict === verdict) ?? parts[0];
   const text = written.output + (verdict === "failed" ? written.errors : "");
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
-  const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
+  const answer: ToolAnswer = { verdict, next: first?.next ?? nextAfter(verdict, lists), ...lists, report };
   return { answer, wrong: failure };
 }
 

@@ -20,7 +20,7 @@ import { CallQueue, type ToolCall } from "./call.ts";
 import { explainTopic } from "./explain.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
 
-const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and checks code and logs against them. \
+const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and checks code and logs against them. \`explore\` checks async code without a model. \
 Before writing a model, call \`explain\` with the topic "language". The \`next\` field of every answer says what to do next. \
 In edits, lines and columns start at 1 and the end is exclusive. Never weaken a property to make a check pass.`;
 

@@ -152,6 +152,25 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
     ({ protocol, run, model, search, maxPairs, ...given }) =>
       callOf(["lockstep"], { run, model, search, "max-pairs": maxPairs }, [protocol], given),
   ),
+  explore: agentTool(
+    {
+      description:
+        "Runs ordinary async JavaScript or TypeScript in every order of its calls, timers, failures and crashes, without a model. Returns a shortest failing trace with source lines.",
+      runsCode: true,
+      input: z.strictObject({
+        path: z
+          .string()
+          .min(1)
+          .describe("a module that exports { stores, nodes, faults, always } (`explain` docs/explore.md)"),
+        only: word("the export to explore (default: all)"),
+        seeds: count("make this many random runs instead"),
+        maxStates: count("maximum number of states to explore"),
+        seconds,
+      }),
+    },
+    ({ path, only, seeds, maxStates, ...given }) =>
+      callOf(["explore"], { only, seeds, "max-states": maxStates }, [path], given),
+  ),
   conform: agentTool(
     {
       description:

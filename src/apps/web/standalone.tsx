@@ -18,6 +18,8 @@ import { pictureOf } from "./result/run-picture.tsx";
 
 const { results, files, colours }: PageData = JSON.parse(document.getElementById("data")!.textContent);
 const paths = Object.keys(files);
+/** The name of the source pane. The files of `explore` are code. */
+const source = paths.some((path) => /\.[cm]?[jt]sx?$/.test(path)) ? "Code" : "Model";
 const reader = createReader();
 const shown = signal<Pane>("result");
 /** The lines in view. They also determine the file shown, since a model may span several files. */
@@ -51,6 +53,7 @@ function Model() {
   return (
     path && (
       <Listing
+        label={source}
         text={files[path]!}
         colours={colours?.[path]}
         marks={lineMarks(reader, path)}
@@ -72,12 +75,12 @@ const Page = () => (
       <ThemeButton />
     </header>
     <main data-shown={shown.value}>
-      {shown.value === "model" && <h1 class="hidden phone-only">Model</h1>}
+      {shown.value === "model" && <h1 class="hidden phone-only">{source}</h1>}
       <Model />
       {visibleLines.value && <Splitter />}
       <Result reader={reader} onLocation={paths.length > 0 ? showLines : undefined} />
     </main>
-    {paths.length > 0 && <PaneSwitch shown={shown} />}
+    {paths.length > 0 && <PaneSwitch shown={shown} source={source} />}
   </>
 );
 

@@ -7,6 +7,11 @@ export const codeRules = {
     explanation:
       "A protocol is the default export of `index.ts` or `index.js` in its folder. It needs a model file next to it, and implementations of the model's processes.\n\n    export default { model: \"lock.spec\", processes: { Server: server } };\n\n`check new protocol NAME` creates a starting point. A protocol is a program that runs with your privileges, so never use one that you don't trust.",
   },
+  "explore-module": {
+    title: "A module has no valid options for `explore`",
+    explanation:
+      "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\ndocs/explore.md lists the options.",
+  },
   "missing-package": {
     title: "A required package is not installed",
     explanation:

@@ -12,6 +12,7 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["show", async () => (await import("./show.ts")).show],
   ["explain", async () => (await import("./explain.ts")).explainCommand],
   ["new", async () => (await import("./new.ts")).newModel],
+  ["explore", async () => (await import("./explore.ts")).exploreCommand],
   ["conform", async () => (await import("./conform.ts")).conformCommand],
   ["types", async () => (await import("./types.ts")).types],
   ["compare", async () => (await import("./lockstep.ts")).lockstep],

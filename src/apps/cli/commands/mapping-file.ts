@@ -10,6 +10,6 @@ export async function loadMapping(
   path: string,
   cancellable: Cancellable,
 ): Promise<{ readonly value: unknown } | { readonly diagnostic: Diagnostic }> {
-  const loaded = await loadModule(host, path, "mapping", cancellable);
+  const loaded = await loadModule(host, path, "mapping", { cancellable });
   return "diagnostic" in loaded ? loaded : { value: loaded.exports.mapping ?? loaded.exports.default };
 }

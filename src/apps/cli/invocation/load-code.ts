@@ -45,7 +45,7 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
 
 /** Ends a command that was stopped before its first check. */
 export function concludeWhileLoading(
-  command: "lockstep" | "simulate",
+  command: "lockstep" | "simulate" | "explore",
   wanted: string,
   stop: Stop,
   request: ReportRequest,

@@ -1,5 +1,6 @@
 /** Collects the results of a command, to render them as HTML or Mermaid when it ends. */
 
+import { explorationPage } from "../../../api/exploration-report.ts";
 import type { CommandEvent } from "../../../api/internal/listener.ts";
 import type { Host } from "../../../node/host.ts";
 import { pageAlone } from "../../../node/page-files.ts";
@@ -40,6 +41,8 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return searchesData(event.total);
     case "runs":
       return simulatedData(event.runs);
+    case "exploration":
+      return explorationPage(event.exploration);
     case "log":
       return logData(event);
     case "history":
@@ -83,7 +86,8 @@ export class ResultRenderer {
 
   html(host: Host): string {
     const data = standalone(this.#results);
-    const colours = Object.fromEntries(Object.entries(data.files).map(([path, text]) => [path, coloursOf(text)]));
+    const models = Object.entries(data.files).filter(([path]) => !/\.[cm]?[jt]sx?$/.test(path));
+    const colours = Object.fromEntries(models.map(([path, text]) => [path, coloursOf(text)]));
     return pageAlone(host, { ...data, colours });
   }
 }

@@ -20,9 +20,9 @@ export function Switch<Value extends string>({ chosen, among }: Choice<Value>) {
 export type Pane = "model" | "result";
 
 /** On a phone, selects the visible pane (the value of `<main data-shown>`). */
-export const PaneSwitch = ({ shown }: { readonly shown: Signal<Pane> }) => (
-  <nav class="parts" aria-label="Model or result">
-    <Switch chosen={shown} among={{ model: "Model", result: "Result" }} />
+export const PaneSwitch = ({ shown, source = "Model" }: { readonly shown: Signal<Pane>; readonly source?: string }) => (
+  <nav class="parts" aria-label={`${source} or result`}>
+    <Switch chosen={shown} among={{ model: source, result: "Result" }} />
   </nav>
 );
 

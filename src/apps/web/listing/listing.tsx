@@ -20,6 +20,7 @@ function colouredLines(text: string, colours: readonly Coloured[]) {
 }
 
 interface Props {
+  readonly label: string;
   readonly text: string;
   readonly colours?: readonly Coloured[];
   readonly marks: ReadonlyMap<number, LineMark>;
@@ -27,7 +28,7 @@ interface Props {
   readonly place?: LineRange;
 }
 
-export function Listing({ text, colours, marks, place }: Props) {
+export function Listing({ label, text, colours, marks, place }: Props) {
   const pane = useRef<HTMLElement>(null);
   const lines = useMemo(() => colouredLines(text, colours ?? []), [text, colours]);
   const isVisible = useWidth(pane) > 0;
@@ -41,7 +42,7 @@ export function Listing({ text, colours, marks, place }: Props) {
       pane.current!.scrollTop = Math.min(first - 40, (first + last - clientHeight) / 2);
   }, [place, isVisible]);
   return (
-    <section ref={pane} class="editor listing" aria-label="Model" tabIndex={0} data-area>
+    <section ref={pane} class="editor listing" aria-label={label} tabIndex={0} data-area>
       {lines.map((line, index) => (
         <div class={marks.get(index + 1)?.kind} aria-current={index + 1 === place?.first || undefined}>
           <b>{marks.get(index + 1)?.gutterText}</b>

@@ -37,23 +37,31 @@ const maxReasonLines = 24;
 
 /** Returns the trace of a violation or an error. Other outcomes have none. */
 export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): ExploredTrace | undefined {
+  const style = { showPath, namesCallers: outcome.nodes.length > 1 };
   if (outcome.verdict === "error") {
     const { steps, message, source } = outcome;
     const title = "the code cannot be explored";
-    return { ...traceOf(steps, message, source, showPath), title, origin: "up to the problem", end: [] };
+    return { ...traceOf(steps, message, source, style), title, origin: "up to the problem", end: [] };
   }
   if (outcome.verdict !== "violated") return undefined;
   const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
   const found = seed !== undefined ? `seed ${seed}` : isShortest ? "shortest" : "may not be the shortest";
   return {
-    ...traceOf(steps, violation.message, violation.source, showPath),
+    ...traceOf(steps, violation.message, violation.source, style),
     title: violationTitle(violation),
     origin: outcome.mode === "replay" ? "replayed" : found,
     end: Object.entries(finalState).map(([name, value]) => `${name} = ${valueText(value, maxFinalValueWidth)}`),
   };
 }
 
-function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, showPath: ShowPath) {
+interface Style {
+  readonly showPath: ShowPath;
+  /** False if there is only one node, which makes every call. */
+  readonly namesCallers: boolean;
+}
+
+function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, style: Style) {
+  const { showPath, namesCallers } = style;
   const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
   const rows = steps.map((step, at) => {
     const { actor = "clock", event, effects, changes } = step;
@@ -63,10 +71,10 @@ function traceOf(steps: readonly TraceStep[], message: string, source: SourceLin
     return {
       number: at + 1,
       who: actor,
-      what: eventText(event, step.time),
+      what: eventText(event, step.time, namesCallers),
       actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
       changes: changes.map(changeText),
-      sent: effects.map((effect) => effectText(effect, event)),
+      sent: effects.flatMap((effect) => effectText(effect, event) ?? []),
     };
   });
   return { steps, rows, source, reasons: messageLines(message), notes: [], differences: [] };
@@ -117,12 +125,13 @@ function sourceOfEffect(effect: TraceEffect): readonly SourceLine[] {
   return source ? [source] : [];
 }
 
-/** Names each file by its base name, after the name of its package if it has one. Ambiguous names are given in full. */
+/** Names each file by its base name, or a package's index file as `PACKAGE/index.js`. Ambiguous names are given in full. */
 function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPath {
   const short = (file: string) => {
     const path = file.replaceAll("\\", "/");
     const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1] ?? "";
-    return owner + path.slice(path.lastIndexOf("/") + 1);
+    const name = path.slice(path.lastIndexOf("/") + 1);
+    return name.startsWith("index.") ? owner + name : name;
   };
   const files = [...new Set(sources.map(({ file }) => file))];
   return (file) =>
@@ -143,8 +152,9 @@ export const answerText = (answer: TraceAnswer): string =>
 
 /** Names a call whose arguments an earlier row has shown. */
 const callName = ({ to, method, args }: TraceCall): string => {
-  const [first = ""] = args.map((argument) => valueText(argument));
-  return `${to}.${method}(${first.length > 14 ? "…" : args.length > 1 ? `${first}, …` : first})`;
+  const all = args.map((argument) => valueText(argument));
+  const shown = [all.join(", "), `${all[0]}, …`].find((text) => text.length <= 16) ?? "…";
+  return `${to}.${method}(${shown})`;
 };
 
 const endingText = (answer: TraceAnswer): string =>
@@ -152,12 +162,12 @@ const endingText = (answer: TraceAnswer): string =>
 
 const milliseconds = (ms: number): string => `${count(ms)} ms`;
 
-function eventText(event: TraceEvent, time: number): string {
+function eventText(event: TraceEvent, time: number, namesCallers: boolean): string {
   switch (event.kind) {
     case "start":
       return event.isRestart ? "restarts" : "starts";
     case "arrive":
-      return `runs ${methodText(event.call)} for ${event.call.from}${event.isAbandoned ? ", which no longer waits" : ""}`;
+      return `runs ${methodText(event.call)}${namesCallers ? ` for ${event.call.from}` : ""}${event.isAbandoned ? " (abandoned)" : ""}`;
     case "answer":
       return `${callName(event.call)} ${endingText(event.answer)}`;
     case "fail":
@@ -165,7 +175,7 @@ function eventText(event: TraceEvent, time: number): string {
     case "lose":
       return `${callName(event.call)} from ${event.call.from} is lost`;
     case "timer":
-      return `timer of ${milliseconds(event.ms)} fires`;
+      return `${milliseconds(event.ms)} timer fires`;
     case "time":
       return `advances to ${milliseconds(time)}${event.isLate ? ", with work pending" : ""}`;
     case "crash":
@@ -175,19 +185,21 @@ function eventText(event: TraceEvent, time: number): string {
   }
 }
 
-function effectText(effect: TraceEffect, event: TraceEvent): string {
+/** Returns nothing for a call that is answered at once and without a value. */
+export function effectText(effect: TraceEffect, event: TraceEvent): string | undefined {
   switch (effect.kind) {
     case "call":
-      return `calls ${effect.call.to}.${methodText(effect.call)}`;
+      return `→ ${effect.call.to}.${methodText(effect.call)}`;
     case "reply": {
       const isImmediate = event.kind === "arrive" && event.call.id === effect.call.id;
       const { call, answer } = effect;
-      return isImmediate ? endingText(answer) : `${methodText(call)} for ${call.from} ${endingText(answer)}`;
+      if (!isImmediate) return `${methodText(call)} for ${call.from} ${endingText(answer)}`;
+      return "error" in answer || answer.value !== undefined ? endingText(answer) : undefined;
     }
     case "setTimer":
-      return `sets a timer of ${milliseconds(effect.ms)}`;
+      return `sets ${milliseconds(effect.ms)} timer`;
     case "clearTimer":
-      return `clears the timer of ${milliseconds(effect.ms)}`;
+      return `clears ${milliseconds(effect.ms)} timer`;
     case "random":
       return `Math.random() returns ${effect.values.join(", ")}`;
     case "return":

@@ -23,7 +23,14 @@ export type { NamedSearch } from "./comparison-checks.ts";
 export { divergenceExtent, repairSuggestions } from "./divergence.ts";
 export { type Exploration, explorationContent, explorationJson, explorationText, traceRemarks } from "./exploration.ts";
 export { explorationChecks } from "./exploration-checks.ts";
-export { answerText, type ExploredTrace, exploredTrace, methodText, sourcesOf } from "./exploration-trace.ts";
+export {
+  answerText,
+  type ExploredTrace,
+  effectText,
+  exploredTrace,
+  methodText,
+  sourcesOf,
+} from "./exploration-trace.ts";
 export { anomalyContent, historyContent, historyText, objectTitle } from "./history.ts";
 export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
@@ -48,7 +55,7 @@ export {
   simulatedRunsText,
 } from "./simulated-runs.ts";
 export { runName, sizeStatistics, sizeText, validatedRuns } from "./simulated-sizes.ts";
-export { firstUndecidedReason, stoppedWhileLoading } from "./stopped-checks.ts";
+export { firstUndecidedReason, stoppedWhileLoading, undecidedByStop } from "./stopped-checks.ts";
 export { conformanceContent, conformanceText, reasonLines } from "./trace.ts";
 export { logChecks, logVerdict, stoppedOutcome } from "./trace-checks.ts";
 export { conformanceJson } from "./trace-json.ts";

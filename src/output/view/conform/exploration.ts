@@ -8,6 +8,7 @@ import {
   divergenceExtent,
   type Exploration,
   type ExploredTrace,
+  effectText,
   explorationChecks,
   explorationContent,
   exploredTrace,
@@ -50,7 +51,7 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
     const row = trace.rows[at]!;
     const { event, effects } = step;
     // The diagram draws calls and answers. The other effects are listed with the changes.
-    const undrawn = row.sent.filter((_, index) => !["call", "reply"].includes(effects[index]!.kind));
+    const undrawn = effects.flatMap((effect) => ("call" in effect ? [] : (effectText(effect, event) ?? [])));
     return {
       ...stepOf({ ...row, actions: [], changes: [...row.changes, ...undrawn] }),
       kind: event.kind === "crash" ? "crash" : event.kind === "start" && event.isRestart ? "restart" : "step",

@@ -4,7 +4,7 @@ import { reportFormatNames } from "../../../../src/apps/cli/invocation/reports.t
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
-const commands = [[], ["compare"], ["simulate"], ["conform"], ["code"], ["history"]];
+const commands = [[], ["explore"], ["compare"], ["simulate"], ["conform"], ["code"], ["history"]];
 
 it.each(reportFormatNames)("every checking command offers --%s", async (format) => {
   for (const command of commands) {

@@ -29,7 +29,7 @@ afterAll(async () => {
 
 it("lists its tools, and returns the whole skill in one answer", async () => {
   const { tools } = await agent.client.listTools();
-  expect(tools.map(({ name }) => name).join(" ")).toBe("check simulate lockstep conform history explain more");
+  expect(tools.map(({ name }) => name).join(" ")).toBe("check simulate lockstep explore conform history explain more");
   const text = readFileSync("skills/lockstep/SKILL.md", "utf8");
   expect(await agent.client.readResource({ uri: "lockstep://skill" })).toMatchObject({ contents: [{ text }] });
   expect((await agent.ask("explain", {})).report).toEqual(text.split(/\n+/).slice(0, -1));
@@ -171,6 +171,19 @@ describe.runIf(isFull)("the other tools", () => {
     );
     const answer = await agent.ask("conform", { model: resolve("models/raft.spec"), log: "run.jsonl", seconds });
     expect([answer.verdict, answer.places?.[0]]).toMatchObject(["violated", { file: "run.jsonl", line: 5 }]);
+  });
+
+  it("name the line at which async code fails, also after random runs that pass", async () => {
+    const system = (nodes) => `{ stores: { db: new Map() }, nodes: { a: async ({ db }) => ${nodes} } }`;
+    write(
+      "async.mjs",
+      `export const a = { ...${system("db.get(1)")}, seeds: 2 };\nexport const b = ${system("(await db.get(1)).x")};\n`,
+    );
+    expect(await agent.ask("explore", { path: "async.mjs", seconds })).toMatchObject({
+      verdict: "violated",
+      places: [{ file: "async.mjs", line: 2 }],
+    });
+    expect((await agent.ask("explore", { path: "async.mjs", only: "a", seconds })).verdict).toBe("inconclusive");
   });
 
   it("name the operation of a history", async () => {

@@ -1,0 +1,19 @@
+/** Lets `check explore` take over the calls of `explore` that a script makes while the command loads it. */
+import type { ExploreOutcome } from "../../conformance/async/index.ts";
+
+/** Runs one exploration. `file` is the calling file. */
+export type ExploreHandler = (options: unknown, file: string | undefined) => Promise<ExploreOutcome>;
+
+let current: ExploreHandler | undefined;
+
+/** The handler that `explore` must use instead of running the search itself, if there is one. */
+export const exploreHandler = (): ExploreHandler | undefined => current;
+
+export async function withExploreHandler<T>(handler: ExploreHandler, work: () => Promise<T>): Promise<T> {
+  current = handler;
+  try {
+    return await work();
+  } finally {
+    current = undefined;
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * Loads the module that `explore FILE` is given, and finds the systems in it: exported options of `explore`, and the
+ * calls of `explore` that a script makes itself.
+ */
+import { basename, resolve } from "node:path";
+import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
+import { closest, type Diagnostic } from "../../../base/source/index.ts";
+import type { ExploreOutcome } from "../../../conformance/async/index.ts";
+import { readSource } from "../../../node/files.ts";
+import type { Host } from "../../../node/host.ts";
+import { loadModule } from "../../../node/user-module.ts";
+
+export interface AsyncSystem {
+  /** The name in reports, unless the options have one. */
+  readonly name: string;
+  /** The name of the export, if `--only` is needed to select it. */
+  readonly exportName?: string;
+  /** The absolute path that paths in the options are relative to. */
+  readonly file: string;
+  readonly options: unknown;
+}
+
+type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
+
+const testRunnerImport = /\b(?:from|require\(|import\()\s*["'](vitest|node:test|@jest\/globals|mocha|ava|bun:test)["']/;
+const exampleExport = "`export default { stores, nodes, always }`; see docs/explore.md";
+
+/**
+ * Returns the exported systems. Calls of `explore` during loading are passed to `run`, one at a time. The script goes on
+ * after a call that passes, and is abandoned at the first one that does not.
+ */
+export async function loadSystems(
+  path: string,
+  only: string | undefined,
+  host: Host,
+  run: (system: AsyncSystem) => Promise<ExploreOutcome | undefined>,
+): Promise<Found> {
+  const refusal = refusalOf(path, host);
+  if (refusal) return { diagnostic: refusal };
+  let calls = 0;
+  let queue: Promise<unknown> = Promise.resolve();
+  let abandon = () => {};
+  let crash = (_problem: unknown) => {};
+  const abandoned = new Promise<undefined>((done, fail) => {
+    abandon = () => done(undefined);
+    crash = fail;
+  });
+  function onCall(options: unknown, file = resolve(path)): Promise<ExploreOutcome> {
+    const name = `${basename(path)}${++calls > 1 ? ` (call ${calls})` : ""}`;
+    const turn = queue.then(async () => {
+      const outcome = await run({ name, file, options }).catch(crash);
+      if (outcome?.verdict === "holds") return outcome;
+      abandon();
+      return new Promise<never>(() => {});
+    });
+    queue = turn;
+    return turn;
+  }
+  async function load() {
+    const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false });
+    // A script without top-level `await` makes its next call when the previous one has resolved.
+    for (let awaited = 0; awaited < calls; await host.yieldToEventLoop()) {
+      awaited = calls;
+      await queue;
+    }
+    return loaded;
+  }
+  const loaded = await withExploreHandler(onCall, () => Promise.race([load(), abandoned]));
+  if (loaded && "diagnostic" in loaded) return loaded;
+  return loaded && calls === 0 ? exportedSystems(loaded.exports, path, only) : { systems: [] };
+}
+
+function refusalOf(path: string, host: Host): Diagnostic | undefined {
+  if (host.kind(path) === undefined) return { rule: "missing-file", message: `no such file: \`${path}\`` };
+  if (host.kind(path) === "folder" || !/\.[cm]?[jt]sx?$/.test(path))
+    return {
+      rule: "usage",
+      message: `\`${path}\` is not a JavaScript or TypeScript file`,
+      hint: path.endsWith(".spec") ? `to check a model, run \`check ${path}\`` : `pass a module with ${exampleExport}`,
+    };
+  const read = readSource(host, path);
+  if ("diagnostic" in read) return read.diagnostic;
+  const { text } = read.source;
+  const isTest = testRunnerImport.test(text) || (/\.(?:test|spec)\./.test(path) && /^\s*(?:test|it)\(/m.test(text));
+  if (!isTest) return undefined;
+  return {
+    rule: "usage",
+    message: `\`${path}\` is a test file, which only its test runner can run`,
+    hint: `in a test, \`explore\` takes the options \`html\`, \`traceOut\` and \`replay\`; for this command, move the options to a module with ${exampleExport}`,
+  };
+}
+
+const isSystem = (value: unknown): boolean => typeof value === "object" && value !== null && "nodes" in value;
+
+function exportedSystems(exports: Readonly<Record<string, unknown>>, path: string, only: string | undefined): Found {
+  // `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two.
+  const all =
+    isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
+  const names = Object.keys(all).filter((name) => isSystem(all[name]) && name !== "module.exports");
+  // Options without `nodes` get the same message as in a test.
+  if (names.length === 0 && typeof exports.default === "object" && exports.default !== null) names.push("default");
+  if (names.length === 0) {
+    const message = `\`${path}\` neither exports options for \`explore\` nor calls it`;
+    return { diagnostic: { rule: "explore-module", message, hint: `add ${exampleExport}` } };
+  }
+  if (only !== undefined && !names.includes(only)) {
+    const near = closest(only, names);
+    const hint = near === undefined ? `it exports ${names.join(", ")}` : `did you mean \`${near}\`?`;
+    return { diagnostic: { rule: "usage", message: `\`${path}\` exports no system named \`${only}\``, hint } };
+  }
+  // The default export comes first. The order of the others depends on the loader, so they are sorted.
+  const sorted = names.toSorted((a, b) => Number(b === "default") - Number(a === "default") || (a < b ? -1 : 1));
+  const systems = (only === undefined ? sorted : [only]).map((name) => ({
+    name: name === "default" ? basename(path) : name,
+    exportName: names.length > 1 ? name : undefined,
+    file: resolve(path),
+    options: all[name],
+  }));
+  return { systems };
+}

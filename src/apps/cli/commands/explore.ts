@@ -1,0 +1,239 @@
+/** `explore FILE`: runs `explore` on the systems that a module defines. The exit code reflects the worst verdict. */
+
+import { resolve } from "node:path";
+import { InvalidArgumentError, Option } from "commander";
+import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
+import { runExploration } from "../../../api/internal/exploration.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { ExploreOutcome } from "../../../conformance/async/index.ts";
+import { saveText } from "../../../node/files.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
+import {
+  type Exploration,
+  explorationChecks,
+  explorationJson,
+  explorationText,
+  undecidedByStop,
+} from "../../../output/report/conform/index.ts";
+import {
+  type Checked,
+  createPaint,
+  createProgressLine,
+  type ExitCode,
+  jsonDocument,
+} from "../../../output/report/index.ts";
+import { conclude } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { concludeWhileLoading } from "../invocation/load-code.ts";
+import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
+import { atLeast, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
+import { type AsyncSystem, loadSystems } from "./explore-module.ts";
+
+type Budgets = Readonly<Record<string, number>>;
+
+interface ExploreRequest extends ReportRequest, PictureRequest {
+  readonly only?: string;
+  readonly fault?: Budgets;
+  readonly seeds?: number;
+  readonly seed?: number;
+  readonly maxStates?: number;
+  readonly maxDepth?: number;
+  readonly maxTime?: number;
+  readonly memory?: number;
+  readonly traceOut?: string;
+  readonly replay?: string;
+}
+
+export const exploreCommand: Subcommand = {
+  declare(command, call) {
+    const offered = command
+      .description("Run async code in every order of its calls, timers, failures and crashes")
+      .argument(
+        "<file>",
+        "JavaScript or TypeScript module that exports options for `explore`, or a script that calls it",
+      )
+      .option("--only <export>", "explore only this export (default: every export that has `nodes`)")
+      .option("-f, --fault <fault=n>", "override the budget of `crash`, `fail` or `late` (repeatable)", collectBudget)
+      .option("--seeds <n>", "make this many random runs instead of an exhaustive search", atLeast(1, true))
+      .option("--seed <n>", "seed of the first random run; without --seeds, only this seed is run", atLeast(1, true))
+      .option("--max-states <n>", "stop after this many states", atLeast(1, true))
+      .option("--max-depth <n>", "do not follow runs beyond this many steps", atLeast(1, true))
+      .option("--max-time <seconds>", "time limit in seconds, for all exports together", atLeast(0, false))
+      .addOption(memoryOption())
+      .option("--trace-out <file>", "save the first failure as JSON, for --replay")
+      .addOption(
+        new Option("--replay <file>", "run only a saved failure; it fails until the code is fixed").conflicts([
+          "seeds",
+          "seed",
+        ]),
+      )
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print only violations and errors");
+    addReportOptions(addPictureOptions(offered)).action((path: string, request: ExploreRequest) =>
+      call(withPictures(request, (context) => new ExploreRun(path, request, context).start())),
+    );
+  },
+};
+
+function collectBudget(text: string, before: Budgets = {}): Budgets {
+  const [, fault, budget] = /^\s*(crash|fail|late)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
+  if (fault === undefined) throw new InvalidArgumentError("expected `crash=N`, `fail=N` or `late=N`");
+  return { ...before, [fault]: Number(budget) };
+}
+
+/** The flags for the options that the advice of an inconclusive search may name. */
+const flags: Readonly<Record<string, string>> = {
+  maxStates: "--max-states",
+  maxDepth: "--max-depth",
+  maxTime: "--max-time",
+  maxMemory: "--memory",
+  seeds: "--seeds",
+};
+
+const withFlags = (text: string): string =>
+  text.replace(/`(\w+)`/g, (whole, name: string) => (Object.hasOwn(flags, name) ? `\`${flags[name]}\`` : whole));
+
+/** One invocation of the command. It prints each result as soon as it is known. */
+class ExploreRun {
+  readonly #path: string;
+  readonly #request: ExploreRequest;
+  readonly #context: CommandContext;
+  readonly #began: number;
+  readonly #explorations: Exploration[] = [];
+  readonly #checks: Checked[] = [];
+  readonly #errors: Diagnostic[] = [];
+  #hasPrinted = false;
+
+  constructor(path: string, request: ExploreRequest, context: CommandContext) {
+    this.#path = path;
+    this.#request = request;
+    this.#context = context;
+    this.#began = context.host.now();
+  }
+
+  async start(): Promise<ExitCode> {
+    const [path, request, context] = [this.#path, this.#request, this.#context];
+    const { host } = context;
+    const load = () => loadSystems(path, request.only, host, (system) => this.#explore(system));
+    const loaded =
+      request.maxTime === undefined || !host.withDeadline
+        ? { value: await load() }
+        : await host.withDeadline(load, request.maxTime * 1000);
+    if ("ended" in loaded)
+      return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
+    if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
+    else await this.#exploreAll(loaded.value.systems);
+    const [checks, errors] = [this.#checks, this.#errors];
+    const explored = () => this.#explorations.map(explorationJson);
+    return conclude(request, context, {
+      checks,
+      errors,
+      json: (conclusion) => jsonDocument([], errors, conclusion, { explored: explored() }),
+    });
+  }
+
+  async #exploreAll(systems: readonly AsyncSystem[]): Promise<void> {
+    if (this.#request.replay !== undefined && systems.length > 1) {
+      const hint = `select one with \`--only\`: ${systems.map(({ exportName }) => exportName).join(", ")}`;
+      return this.#fail({ rule: "usage", message: "`--replay` requires a single system", hint });
+    }
+    for (const [at, system] of systems.entries()) {
+      const outcome = await this.#explore(system);
+      if (outcome?.verdict !== "inconclusive" || outcome.cause !== "interrupted") continue;
+      for (const { name } of systems.slice(at + 1))
+        this.#checks.push({
+          suite: name,
+          name: "all checks",
+          file: this.#path,
+          ...undecidedByStop({ limit: "interrupted" }),
+        });
+      return;
+    }
+  }
+
+  /** Returns `undefined` if the options are invalid. */
+  async #explore(system: AsyncSystem): Promise<ExploreOutcome | undefined> {
+    const { host } = this.#context;
+    const { json, quiet } = this.#request;
+    const given: unknown = Object(system.options).name;
+    const name = typeof given === "string" ? given : system.name;
+    const showProgress = () => createProgressLine(host.errors, name, () => host.now());
+    const environment = json || quiet ? host : { ...host, showProgress };
+    const result = await runExploration(this.#withOverrides(system.options), {
+      file: system.file,
+      files: host,
+      environment,
+    });
+    if ("problem" in result) this.#fail({ rule: "explore-module", message: `${name}: ${result.problem}` });
+    else if ("diagnostics" in result) this.#fail(...result.diagnostics);
+    if (!("outcome" in result)) return undefined;
+    const { outcome } = result;
+    const worded = outcome.verdict === "inconclusive" ? { ...outcome, advice: withFlags(outcome.advice) } : outcome;
+    const saved = this.#saveFirstFailure(outcome);
+    const again = outcome.verdict === "violated" ? this.#again(system, outcome.counterexample.seed, saved) : undefined;
+    this.#report({ name, file: this.#path, outcome: worded, showPath, again });
+    return outcome;
+  }
+
+  #withOverrides(options: unknown): unknown {
+    if (typeof options !== "object" || options === null) return options;
+    const { fault, seeds, seed, maxStates, maxDepth, maxTime, memory, replay } = this.#request;
+    const elapsed = (this.#context.host.now() - this.#began) / 1000;
+    const overrides = {
+      faults: fault && { ...(options as { faults?: object }).faults, ...fault },
+      seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
+      maxStates,
+      maxDepth,
+      maxTime: maxTime && Math.max(0, maxTime - elapsed),
+      maxMemory: memory,
+      replay: replay && resolve(replay),
+    };
+    const given = Object.entries(overrides).filter(([, value]) => value !== undefined);
+    // A flag that selects a mode replaces the mode in the file.
+    const replaced = replay !== undefined ? { seeds: undefined } : overrides.seeds ? { replay: undefined } : {};
+    return { ...options, ...replaced, ...Object.fromEntries(given) };
+  }
+
+  /** Returns the path if the failure was saved. */
+  #saveFirstFailure(outcome: ExploreOutcome): string | undefined {
+    const { traceOut } = this.#request;
+    const hasEarlier = this.#explorations.some((earlier) => earlier.outcome.verdict === "violated");
+    if (traceOut === undefined || outcome.verdict !== "violated" || hasEarlier) return undefined;
+    const failed = saveText(savedFailureText(outcome.counterexample.replay), traceOut, this.#context.host);
+    if (failed) this.#fail(failed);
+    return failed ? undefined : traceOut;
+  }
+
+  #again({ exportName }: AsyncSystem, seed: number | undefined, saved = this.#request.replay): string {
+    const option = (flag: string, value: string | number | undefined) =>
+      value === undefined ? [] : [flag, shellQuote(String(value))];
+    return [
+      this.#context.host.command,
+      "explore",
+      shellQuote(this.#path),
+      ...option("--only", exportName),
+      ...Object.entries(this.#request.fault ?? {}).flatMap((budget) => option("--fault", budget.join("="))),
+      ...(saved === undefined ? option("--seed", seed) : option("--replay", saved)),
+    ].join(" ");
+  }
+
+  #report(exploration: Exploration): void {
+    const { paint, width, print, listener } = this.#context;
+    const { verdict, warnings, seconds } = exploration.outcome;
+    const details = () => explorationText(exploration, createPaint(false), 100);
+    this.#explorations.push(exploration);
+    this.#checks.push(
+      ...explorationChecks(exploration).map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
+    );
+    listener?.({ kind: "exploration", exploration });
+    if (this.#request.json || (this.#request.quiet && verdict === "holds" && warnings.length === 0)) return;
+    print(`${this.#hasPrinted ? "\n" : ""}${explorationText(exploration, paint, width)}`);
+    this.#hasPrinted = true;
+  }
+
+  #fail(...diagnostics: readonly Diagnostic[]): void {
+    this.#errors.push(...diagnostics);
+    this.#context.printDiagnostics(diagnostics);
+  }
+}
