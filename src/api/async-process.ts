@@ -1,0 +1,70 @@
+/** The `asyncProcess` function: a process implemented by an unchanged async class or function. */
+import { existsSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { closest } from "../base/source/index.ts";
+import { serviceProcess } from "../conformance/async/adapter/index.ts";
+import type { Process } from "../conformance/protocol/definition/index.ts";
+import { programOf } from "../node/program.ts";
+import { callerOf, errorAt } from "./caller.ts";
+import { files } from "./model-file.ts";
+
+/** Options of {@link asyncProcess}. */
+export interface AsyncProcessOptions {
+  /** The name under which the module exports its `AsyncService` (default: its default export). */
+  readonly export?: string;
+  /**
+   * Whether lock-step merges states in which the service is idle and holds the same data (default `true`). The verdict
+   * names this assumption. Otherwise a state is the whole history of its inputs.
+   */
+  readonly mergeIdle?: boolean;
+  /**
+   * The number of inputs that lock-step gives a node before it must reach a state that can be merged (default 5). Steps
+   * beyond that are cut, and the verdict counts them.
+   */
+  readonly maxHistory?: number;
+}
+
+const optionRules: { readonly [name in keyof Required<AsyncProcessOptions>]: [(value: unknown) => boolean, string] } = {
+  export: [(value) => typeof value === "string", "the name of an export"],
+  mergeIdle: [(value) => typeof value === "boolean", "true or false"],
+  maxHistory: [(value) => Number.isSafeInteger(value) && Number(value) > 0, "a positive integer"],
+};
+
+/**
+ * Creates a process from an unchanged async class or function, for `lockstep`, `simulate` and clusters. `file` is a
+ * JavaScript or TypeScript module that exports an {@link AsyncService}, relative to the calling file. It is loaded in a
+ * child process, where timers, clocks and random sources are virtual.
+ *
+ * Throws if the file does not exist or an option is invalid.
+ *
+ * @example
+ * await lockstep("lock.spec", { Server: asyncProcess("./server.mjs") });
+ */
+export function asyncProcess(file: string | URL, options: AsyncProcessOptions = {}): Process {
+  const caller = callerOf(asyncProcess);
+  if (typeof file !== "string" && typeof Object(file).href !== "string")
+    throw errorAt(caller, "`asyncProcess` takes the path of a module that exports `{ start, receive, shows }`");
+  const problem = validateOptions(options);
+  if (problem !== undefined) throw errorAt(caller, problem);
+  const folder = caller.file === undefined ? resolve(".") : dirname(caller.file);
+  const path = String(file).startsWith("file:") ? fileURLToPath(String(file)) : resolve(folder, String(file));
+  if (!existsSync(path)) throw errorAt(caller, `cannot find the service's module ${path}`);
+  const { export: name = "default", mergeIdle = true, maxHistory = 5 } = options;
+  const host = join(files.packageFolder, "dist", "service-host.js");
+  const words = [process.execPath, host, path, name, String(mergeIdle)] as const;
+  return serviceProcess(programOf(basename(path), words, resolve(".")), maxHistory);
+}
+
+function validateOptions(options: object): string | undefined {
+  const names = Object.keys(optionRules);
+  for (const [name, value] of Object.entries(Object(options))) {
+    if (!names.includes(name)) {
+      const near = closest(name, names);
+      return `unknown option \`${name}\`; ${near ? `did you mean \`${near}\`?` : `the options are ${names.join(", ")}`}`;
+    }
+    const [isValid, what] = optionRules[name as keyof AsyncProcessOptions];
+    if (value !== undefined && !isValid(value)) return `\`${name}\` must be ${what}`;
+  }
+  return undefined;
+}

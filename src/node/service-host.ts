@@ -1,0 +1,51 @@
+/**
+ * The entry point of the child process in which `asyncProcess` runs a service. Its arguments are the service's file, the
+ * name of its export, and whether idle states are merged. It answers each line of its input with one line.
+ */
+import { type AsyncService, ServiceServer, validateService } from "../conformance/async/adapter/index.ts";
+import { NodeError, withRuntime } from "../conformance/async/runtime/index.ts";
+import { createLoader } from "./user-module.ts";
+
+const [file = "", name = "default", mergesIdle] = process.argv.slice(2);
+const write = process.stdout.write.bind(process.stdout);
+// What the service prints must not be taken for an answer.
+process.stdout.write = process.stderr.write.bind(process.stderr) as typeof write;
+
+/** Returns the service, or why it cannot be used. */
+async function load(): Promise<AsyncService | string> {
+  let exports: { readonly [name: string]: unknown };
+  try {
+    exports = await (await createLoader(file, { sourceMaps: true })).import(file);
+  } catch (problem) {
+    return `cannot be loaded: ${String(problem).split("\n")[0]}`;
+  }
+  const what = name === "default" ? "default export" : `export \`${name}\``;
+  // A CommonJS module may be the service itself.
+  const found = exports[name] ?? (name === "default" && "start" in exports ? exports : Object(exports.default)[name]);
+  if (found === undefined) return `the module has no ${what}`;
+  const problem = validateService(found);
+  return problem === undefined ? (found as AsyncService) : `its ${what} is not a service: ${problem}`;
+}
+
+const service = await load();
+await withRuntime(async (runtime) => {
+  if (typeof service !== "string") runtime.prepare({ service });
+  const server = new ServiceServer(runtime, service, mergesIdle === "true");
+  let unfinished = "";
+  for await (const text of process.stdin.setEncoding("utf8")) {
+    const lines = `${unfinished}${text}`.split("\n");
+    unfinished = lines.pop()!;
+    const answers: object[] = [];
+    try {
+      await runtime.turn(() => {
+        for (const line of lines) answers.push(server.answer(line));
+      });
+    } catch (problem) {
+      if (!(problem instanceof NodeError)) throw problem;
+      while (answers.length < lines.length) answers.push({ error: problem.message });
+    }
+    write(answers.map((answer) => `${JSON.stringify(answer)}\n`).join(""));
+  }
+});
+// The service's module may have left handles open.
+process.exit();
