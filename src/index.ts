@@ -1,5 +1,6 @@
 /** The public API of the package: `import { … } from "lockstep"`. */
 
+export { type AsyncProcessOptions, asyncProcess } from "./api/async-process.ts";
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";
 export type { Diagnostic, Mistake } from "./api/diagnostic.ts";
@@ -19,6 +20,7 @@ export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
+export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/async/adapter/index.ts";
 export type { ExploreOutcome, SavedFailure } from "./conformance/async/index.ts";
 export type { ModelEvent } from "./conformance/logs/index.ts";
 export {

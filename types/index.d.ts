@@ -1,3 +1,36 @@
+/** Options of {@link asyncProcess}. */
+export interface AsyncProcessOptions {
+  /** The name under which the module exports its `AsyncService` (default: its default export). */
+  readonly export?: string;
+  /**
+   * Whether lock-step merges states in which the service is idle and holds the same data (default `true`). The verdict
+   * names this assumption. Otherwise a state is the whole history of its inputs.
+   */
+  readonly mergeIdle?: boolean;
+  /**
+   * The number of inputs that lock-step gives a node before it must reach a state that can be merged (default 5). Steps
+   * beyond that are cut, and the verdict counts them.
+   */
+  readonly maxHistory?: number;
+  /**
+   * The time that `Date.now()` and `performance.now()` count in lock-step, as in `readings`: a clock of the model,
+   * `{ clock: "now", unit: 1000 }`, or a list of instants, `{ clock: [0, 5000] }`. By default, only timers move it.
+   */
+  readonly time?: Extract<Reading, {
+    readonly clock: unknown;
+  }>;
+}
+/**
+ * Creates a process from an unchanged async class or function, for `lockstep`, `simulate` and clusters. `file` is a
+ * JavaScript or TypeScript module that exports an {@link AsyncService}, relative to the calling file. It is loaded in a
+ * child process, where timers, clocks and random sources are virtual.
+ *
+ * Throws if the file does not exist or an option is invalid.
+ *
+ * @example
+ * await lockstep("lock.spec", { Server: asyncProcess("./server.mjs") });
+ */
+export declare function asyncProcess(file: string | URL, options?: AsyncProcessOptions): Process;
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
   /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
@@ -415,6 +448,64 @@ export interface ModelTrace {
   readonly steps: readonly ModelStep[];
   /** For a lasso: the last step returns to the state reached after this many steps, and the loop repeats forever. */
   readonly loop?: number;
+}
+/**
+ * Connects an unchanged async class or function to a process type of a model. It is exported by the module that
+ * {@link asyncProcess} names.
+ *
+ * @example
+ * const server: AsyncService<LockService> = {
+ *   start: ({ disk, send }) => LockService.open(disk, send),
+ *   receive: (lock, { type, from }) => (type === "Request" ? lock.request(from) : lock.release()),
+ *   shows: (lock) => ({ holder: lock.holder }),
+ * };
+ * export default server;
+ */
+export interface AsyncService<Service = any> {
+  /** Creates the service, at the first start and after each crash. It may use the disk, but cannot wait for a message. */
+  start(context: ServiceContext): Service | PromiseLike<Service>;
+  /**
+   * Passes a message, or an action of the model, to the service. Return a promise that settles when the service has
+   * dealt with it. A rejection is reported as a failure of the code.
+   */
+  receive(service: Service, input: {
+    readonly type: string;
+    readonly from: string;
+    [field: string]: any;
+  }): unknown;
+  /** Returns the model's variables. `disk` has the values whose writes have completed. */
+  shows(service: Service, disk: {
+    readonly [key: string]: any;
+  }): object;
+  /** The model's timers, each with the delay in milliseconds by which it is recognized: `{ lease: 4000 }`. */
+  readonly timers?: {
+    readonly [name: string]: number;
+  };
+  /** Whether disk calls complete in the order in which they were made (default `false`). */
+  readonly orderedDisk?: boolean;
+}
+/** What an async service is created from. */
+export interface ServiceContext {
+  readonly disk: ServiceDisk;
+  /** Sends a message to one or several nodes or clients. The promise resolves at once, and need not be awaited. */
+  send(to: string | readonly string[], message: {
+    readonly type: string;
+    [field: string]: any;
+  }): Promise<void>;
+  readonly me: NodeContext;
+}
+/** A node's durable key–value store, for JSON data. Each call completes in a later step of its own. */
+export interface ServiceDisk {
+  /** Resolves with `undefined` if the key has never been written. */
+  get(key: string): Promise<any>;
+  getAll(): Promise<{
+    [key: string]: any;
+  }>;
+  put(key: string, value: unknown): Promise<void>;
+  /** Writes several keys atomically. */
+  putAll(values: {
+    readonly [key: string]: unknown;
+  }): Promise<void>;
 }
 export type ExploreOutcome = OutcomeBase & ({
   readonly verdict: "holds";

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { closest } from "../base/source/index.ts";
 import { serviceProcess } from "../conformance/async/adapter/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
+import type { Reading } from "../conformance/protocol/runtime/index.ts";
 import { programOf } from "../node/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
@@ -23,12 +24,18 @@ export interface AsyncProcessOptions {
    * beyond that are cut, and the verdict counts them.
    */
   readonly maxHistory?: number;
+  /**
+   * The time that `Date.now()` and `performance.now()` count in lock-step, as in `readings`: a clock of the model,
+   * `{ clock: "now", unit: 1000 }`, or a list of instants, `{ clock: [0, 5000] }`. By default, only timers move it.
+   */
+  readonly time?: Extract<Reading, { readonly clock: unknown }>;
 }
 
 const optionRules: { readonly [name in keyof Required<AsyncProcessOptions>]: [(value: unknown) => boolean, string] } = {
   export: [(value) => typeof value === "string", "the name of an export"],
   mergeIdle: [(value) => typeof value === "boolean", "true or false"],
   maxHistory: [(value) => Number.isSafeInteger(value) && Number(value) > 0, "a positive integer"],
+  time: [(value) => "clock" in Object(value), 'a reading of the clock, such as `{ clock: "now", unit: 1000 }`'],
 };
 
 /**
@@ -50,10 +57,10 @@ export function asyncProcess(file: string | URL, options: AsyncProcessOptions = 
   const folder = caller.file === undefined ? resolve(".") : dirname(caller.file);
   const path = String(file).startsWith("file:") ? fileURLToPath(String(file)) : resolve(folder, String(file));
   if (!existsSync(path)) throw errorAt(caller, `cannot find the service's module ${path}`);
-  const { export: name = "default", mergeIdle = true, maxHistory = 5 } = options;
+  const { export: name = "default", mergeIdle = true, maxHistory = 5, time } = options;
   const host = join(files.packageFolder, "dist", "service-host.js");
   const words = [process.execPath, host, path, name, String(mergeIdle)] as const;
-  return serviceProcess(programOf(basename(path), words, resolve(".")), maxHistory);
+  return serviceProcess(programOf(basename(path), words, resolve(".")), maxHistory, time);
 }
 
 function validateOptions(options: object): string | undefined {

@@ -10,8 +10,12 @@ const answerTimeoutSeconds = 20;
 /** Returns `undefined` if the command is invalid. The program starts on the first call. */
 export function programIn(folder: string, command: string): Process | undefined {
   const words = splitCommand(command);
-  return words && programProcess(command, () => new Coprocess(words, folder, answerTimeoutSeconds));
+  return words && programOf(command, words, folder);
 }
+
+/** `name` stands for the program in messages. */
+export const programOf = (name: string, words: readonly [string, ...string[]], folder: string): Process =>
+  programProcess(name, () => new Coprocess(words, folder, answerTimeoutSeconds));
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 

@@ -2,20 +2,26 @@
  * The entry point of the child process in which `asyncProcess` runs a service. Its arguments are the service's file, the
  * name of its export, and whether idle states are merged. It answers each line of its input with one line.
  */
+import { pathToFileURL } from "node:url";
 import { type AsyncService, ServiceServer, validateService } from "../conformance/async/adapter/index.ts";
 import { NodeError, withRuntime } from "../conformance/async/runtime/index.ts";
-import { createLoader } from "./user-module.ts";
 
 const [file = "", name = "default", mergesIdle] = process.argv.slice(2);
 const write = process.stdout.write.bind(process.stdout);
 // What the service prints must not be taken for an answer.
 process.stdout.write = process.stderr.write.bind(process.stderr) as typeof write;
 
+/** Loads what Node cannot, such as TypeScript. The loader takes a while to start. */
+async function loadTranspiled(): Promise<unknown> {
+  const { createLoader } = await import("./user-module.ts");
+  return (await createLoader(file, { sourceMaps: true })).import(file);
+}
+
 /** Returns the service, or why it cannot be used. */
 async function load(): Promise<AsyncService | string> {
   let exports: { readonly [name: string]: unknown };
   try {
-    exports = await (await createLoader(file, { sourceMaps: true })).import(file);
+    exports = await import(pathToFileURL(file).href).catch(loadTranspiled);
   } catch (problem) {
     return `cannot be loaded: ${String(problem).split("\n")[0]}`;
   }

@@ -55,6 +55,13 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/lockstep",
   ],
   "conformance/async/runtime": ["base", "conformance/lockstep", "node:"],
+  "conformance/async/adapter": [
+    "base",
+    "conformance/async/runtime",
+    "conformance/protocol",
+    "conformance/lockstep",
+    "node:",
+  ],
   "conformance/async": [
     "base",
     "language/ir",
@@ -134,6 +141,7 @@ const entryPoints = new Set([
   "cli.ts",
   "apps/cli/child.ts",
   "node/worker.ts",
+  "node/service-host.ts",
   "apps/web/start.ts",
   "apps/web/standalone.tsx",
   "apps/web/worker.ts",

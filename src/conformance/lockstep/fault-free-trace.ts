@@ -55,7 +55,7 @@ function rowOf(number: number, { before: { node, memory }, input, readings, call
         ? "restarts"
         : input.type === "start"
           ? "starts"
-          : `timer ${inputText(input).replace(/^input /, "")}`,
+          : inputText(input).replace(/^input /, "timer "),
     client: `receives request ${inputText(input).replace(/^input /, "")}`,
   };
   return {

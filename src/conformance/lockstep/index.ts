@@ -28,6 +28,7 @@ export type { LegacyOptions } from "./legacy-statistics.ts";
 export { BreadthFirstSearch, VisitedRows } from "./memo/breadth-first.ts";
 export { Interner, PairMemo, TupleSet } from "./memo/int-tables.ts";
 export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states.ts";
+export { stateBound } from "./model/bound.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export {

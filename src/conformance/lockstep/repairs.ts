@@ -53,10 +53,12 @@ export function splitWriteRepairs(
 export function repairsOf(context: HintContext, model: Model): Repairs {
   const { event, kind, difference, action, blame, isIgnored, refusal } = context;
   const line = (span: Span) => lineOf(span, model);
-  const input = event?.kind === "code" ? event.input.type : "round";
+  const type = event?.kind === "code" ? event.input.type : "round";
+  const input = type === serviceEventType ? "this event" : type;
   const isStep = event?.kind === "code" || event?.kind === "round";
   const isInterrupted = event?.kind === "code" && event.effects?.interrupted !== undefined;
-  const step = `\`step\` of ${kind}`;
+  const isService = event?.kind === "code" && heldField in Object(event.effects?.call?.before.memory);
+  const step = isService ? `the service of ${kind}` : `\`step\` of ${kind}`;
   const forbids = refusal && `${refusal.action} must be enabled here (${line(refusal.span)})`;
   if (isIgnored && !difference)
     return {

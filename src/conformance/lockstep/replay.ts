@@ -6,7 +6,7 @@
 
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
-import { canonicalText } from "../protocol/runtime/index.ts";
+import { canonicalText, serviceEventText } from "../protocol/runtime/index.ts";
 import { isInjected } from "./model/in-flight-messages.ts";
 import type { Successor } from "./product/outcome.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product/product-state.ts";
@@ -35,7 +35,8 @@ function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): 
     const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
     const part = effects?.interrupted ? `, crash after ${effects.interrupted.performed}` : "";
     const forged = event.received && isInjected(event.received) ? "forged " : "";
-    return `${node.name}: ${forged}${type}${content}${from === node.name ? "" : ` from ${from}`}${readingsText(readings)}${part}`;
+    const what = serviceEventText(input, false) ?? `${type}${content}`;
+    return `${node.name}: ${forged}${what}${from === node.name ? "" : ` from ${from}`}${readingsText(readings)}${part}`;
   }
   if (event.kind === "round") {
     const received = event.received.map(

@@ -5,7 +5,7 @@
 
 import { arrow, differences, messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
-import { canonicalText, type ReadingValues } from "../protocol/runtime/index.ts";
+import { canonicalText, type ReadingValues, serviceEventText } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
 import { isInjected } from "./model/in-flight-messages.ts";
@@ -116,7 +116,10 @@ export const roundReadingsText = (shares: readonly RoundPart[]): string =>
   shares.map(({ node, readings }) => readingsText(readings, `${node.name} `)).join("");
 
 /** Formats an input, such as `input write { value: "v1" }`. */
-export function inputText({ type, from: _sender, ...rest }: CodeEvent["input"]): string {
+export function inputText(input: CodeEvent["input"]): string {
+  const { type, from: _sender, ...rest } = input;
+  const event = serviceEventText(input, true);
+  if (event !== undefined) return event;
   if (type === "start") return "starts";
   return `input ${type}${Object.keys(rest).length === 0 ? "" : ` ${canonicalText(rest, type)}`}`;
 }

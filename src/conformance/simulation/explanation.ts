@@ -1,5 +1,12 @@
 /** Formats the explanation of a violation in a simulated run: the last events on which it causally depends. */
-import { canonicalText, isRecord, type Outgoing, type TypedData } from "../protocol/runtime/index.ts";
+import {
+  canonicalText,
+  isRecord,
+  type Outgoing,
+  serviceEventText,
+  type TypedData,
+  withoutAdapterFields,
+} from "../protocol/runtime/index.ts";
 import type { EventLog, RunEvent } from "./event-log.ts";
 import type { RuleViolation } from "./invariant-checker.ts";
 import type { SimulatedRun, SimulationConfig } from "./run.ts";
@@ -106,20 +113,22 @@ export function runRow({ at, who, what, sent, isInterrupted }: RunEvent): RunRow
         : what.isMessage
           ? `receives ${what.isForged ? "forged " : ""}${text} from ${from}`
           : isOwn
-            ? `timer ${text}`
+            ? (serviceEventText(input, true) ?? `timer ${text}`)
             : from === undefined
               ? text
               : `${text} from ${from}`;
   const changes = [
-    ...(type === "restart" && isOwn ? [`recovered state: ${short(before)}`] : []),
-    ...changesOf(before, after),
+    ...(type === "restart" && isOwn ? [`recovered state: ${short(withoutAdapterFields(before))}`] : []),
+    ...changesOf(withoutAdapterFields(before), withoutAdapterFields(after)),
   ];
   return { ...row, what: isInterrupted ? `${description}, and crashes mid-step` : description, changes };
 }
 
 /** Formats a message or input, such as `Vote { term: 1 }`. */
-export const typedText = ({ type, from: _sender, ...fields }: TypedData): string =>
-  `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+export function typedText({ type, from: _sender, ...given }: TypedData): string {
+  const fields = withoutAdapterFields(given);
+  return `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+}
 
 /** Formats an operation, such as `write x 1` or, with its result, `read x → 1`. */
 export const operationText = (call: unknown, result?: unknown): string =>
@@ -127,7 +136,7 @@ export const operationText = (call: unknown, result?: unknown): string =>
 
 /** Formats a node's in-memory state, field by field. */
 export const memoryValues = (memory: unknown): readonly { readonly name: string; readonly value: string }[] =>
-  Object.entries(isRecord(memory) ? memory : { memory }).map(([name, value]) => ({
+  Object.entries(isRecord(memory) ? withoutAdapterFields(memory) : { memory }).map(([name, value]) => ({
     name,
     value: short(value, 4 * maxValueLength),
   }));

@@ -4,105 +4,134 @@
  */
 import { createHash } from "node:crypto";
 import { promiseHooks } from "node:v8";
+import { cached } from "../../../base/source/index.ts";
 import type { Step } from "../../protocol/definition/index.ts";
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import { type DataKey, dataKeyOf, type NodeInstance } from "../runtime/index.ts";
 import { type InstanceStep, type NodeSetup, ServiceNode } from "./service-node.ts";
 
-/** What is known about one input history. Lockstep replays histories often, and they are examined only once. */
-export interface History {
+export interface Identity {
   readonly id: string;
   /** The number of inputs that `id` depends on, besides the service's data. */
   readonly length: number;
   /** The number of those that have moved its clock or its random stream, which no merge undoes. */
   readonly readings: number;
+}
+
+interface Transition {
+  readonly target: Identity;
   readonly steps: readonly InstanceStep[];
-  /** Whether the last input has changed nothing. */
-  readonly isUnchanged: boolean;
-  readonly next: Map<string, History>;
-  dataKey?: DataKey | null;
+  /** Whether the input has left the service's data as it was. */
+  readonly isIgnored: boolean;
+}
+
+/** What the nodes of one service have in common. Reading their data is slow, and Lockstep replays inputs often. */
+export class Identities {
+  readonly mergesIdle: boolean;
+  /** By the id of their source, and their input. */
+  readonly transitions = new Map<string, Transition>();
+  readonly dataKeys = new Map<string, DataKey | undefined>();
+
+  constructor(mergesIdle: boolean) {
+    this.mergesIdle = mergesIdle;
+  }
 }
 
 export const hashOf = (data: unknown): string => createHash("sha256").update(JSON.stringify(data)).digest("hex");
 
 export class SearchedNode {
   readonly node: ServiceNode;
-  history: History;
-  readonly #mergesIdle: boolean;
-  /** Reading an instance's data needs a second one with the same history. It catches up only then. */
-  #twin: NodeInstance | undefined;
-  #twinSteps: InstanceStep[] = [];
+  identity: Identity;
+  readonly #known: Identities;
+  /** All steps of the instance so far. */
+  readonly #history: InstanceStep[] = [];
 
-  /** `boots` has the histories so far, by their node and disk. */
-  constructor(setup: NodeSetup, boots: Map<string, History>, mergesIdle: boolean) {
+  constructor(setup: NodeSetup, known: Identities) {
     const key = JSON.stringify([setup.me, setup.disk]);
-    const known = boots.get(key);
-    this.node = new ServiceNode(setup, known?.steps);
-    this.#mergesIdle = mergesIdle;
-    this.#twinSteps.push(...this.node.steps);
-    this.history = known ?? this.#extended({ id: "", length: -1, readings: 0 }, key, 0);
-    boots.set(key, this.history);
+    const node = new ServiceNode(setup, known.transitions.get(key)?.steps);
+    this.node = node;
+    this.#known = known;
+    this.#history.push(...node.steps);
+    this.identity = cached(known.transitions, key, () => ({
+      target: this.#merged(0) ?? { id: hashOf(key), length: 0, readings: 0 },
+      steps: node.steps,
+      isIgnored: false,
+    })).target;
   }
 
   step(input: TypedData, now: number | undefined): readonly Step[] {
-    const { node, history: before } = this;
-    const key = JSON.stringify(input);
-    const known = before.next.get(key);
-    if (known) {
-      node.take(input, now, known.steps);
-      this.#twinSteps.push(...node.steps);
-      if (known.isUnchanged) node.ignoreLast();
-      this.history = known;
-      return node.effects();
-    }
-    if (this.#mergesIdle && before.dataKey === undefined) before.dataKey = this.#dataKey();
+    const { node } = this;
+    const key = JSON.stringify([this.identity.id, input, now]);
+    const known = this.#known.transitions.get(key);
+    if (!known) return this.#learn(key, input, now);
+    node.take(input, now, known.steps);
+    this.#history.push(...node.steps);
+    if (known.isIgnored) node.ignoreLast();
+    this.identity = known.target;
+    return node.effects();
+  }
+
+  #learn(key: string, input: TypedData, now: number | undefined): readonly Step[] {
+    const { node, identity: before } = this;
+    const { elapsed } = node;
     const surroundings = hashOf([node.surroundings, node.held]);
     const resumes = touchesOlderPromises(() => node.take(input, now));
-    this.#twinSteps.push(...node.steps);
-    const isPassive = !resumes && node.steps.every(isPassiveStep);
-    const dataKey = this.#mergesIdle && (isPassive || node.isIdle) ? this.#dataKey() : undefined;
-    const isUnchanged = node.steps.length === 0 || (isPassive && !!dataKey && dataKey.key === before.dataKey?.key);
-    if (isUnchanged) node.ignoreLast();
+    const { steps } = node;
+    this.#history.push(...steps);
+    const isIgnored = steps.length === 0 || (!resumes && isPassive(steps) && this.#hasSameData(steps.length));
+    if (isIgnored) node.ignoreLast();
     const effects = node.effects();
-    const [first] = node.steps;
-    const takesReading = node.steps.some(({ usesRandom, now }) => usesRandom || now > (before.steps.at(-1)?.now ?? 0));
-    this.history =
-      isUnchanged && surroundings === hashOf([node.surroundings, node.held])
-        ? { ...before, steps: first ? node.steps : before.steps, isUnchanged, next: new Map() }
-        : { ...this.#extended(before, key, Number(takesReading), dataKey), isUnchanged };
-    before.next.set(key, this.history);
+    if (!isIgnored || surroundings !== hashOf([node.surroundings, node.held])) {
+      const readings = before.readings + Number(node.elapsed > elapsed || steps.some(({ usesRandom }) => usesRandom));
+      // The completion of a disk call only continues what an earlier input has begun, unless no input is open.
+      const isFree = steps.length === 0 || (steps[0]!.input.kind === "answer" && (node.isIdle || node.held.length > 0));
+      this.identity = this.#merged(readings) ?? { id: hashOf(key), length: before.length + Number(!isFree), readings };
+    }
+    this.#known.transitions.set(key, { target: this.identity, steps, isIgnored });
     return effects;
   }
 
-  #extended(
-    before: Pick<History, "id" | "length" | "readings">,
-    event: string,
-    newReadings: number,
-    known?: DataKey | null,
-  ): History {
+  /** Returns the identity of an idle state, if all of its data can be read. */
+  #merged(readings: number): Identity | undefined {
     const { node } = this;
-    const { steps } = node;
-    const readings = before.readings + newReadings;
-    const dataKey = this.#mergesIdle && node.isIdle && known === undefined ? this.#dataKey() : known;
-    const common = { readings, steps, isUnchanged: false, next: new Map(), dataKey };
-    if (node.isIdle && dataKey?.isComplete)
-      return { ...common, id: hashOf([dataKey.key, node.surroundings, readings]), length: readings };
-    // The completion of a disk call only continues what an earlier input has begun, unless no input is open.
-    const isFree = steps.length === 0 || (steps[0]!.input.kind === "answer" && (node.isIdle || node.held.length > 0));
-    return { ...common, id: hashOf([before.id, event]), length: before.length + (isFree ? 0 : 1) };
+    const data = this.#known.mergesIdle && node.isIdle ? this.#dataKey() : undefined;
+    if (!data?.isComplete) return undefined;
+    const id = hashOf([node.name, data.key, node.surroundings, readings]);
+    this.#known.dataKeys.set(id, data);
+    return { id, length: readings, readings };
   }
 
-  #dataKey(): DataKey | null {
-    this.#twin ??= this.node.newInstance();
-    for (const { input, now, effects } of this.#twinSteps.splice(0)) this.#twin.runSync(input, now, effects);
-    return dataKeyOf(this.node.instance, this.#twin) ?? null;
+  /** Whether the instance has the same data as before its last `count` steps. */
+  #hasSameData(count: number): boolean {
+    const { mergesIdle, dataKeys } = this.#known;
+    if (!mergesIdle) return false;
+    const earlier = this.#history.slice(0, -count);
+    const before = cached(dataKeys, this.identity.id, () => dataKeyOf(this.#replay(earlier), this.#replay(earlier)));
+    return before !== undefined && before.key === this.#dataKey()?.key;
+  }
+
+  #dataKey(): DataKey | undefined {
+    return dataKeyOf(this.node.instance, this.#replay(this.#history));
+  }
+
+  #replay(steps: readonly InstanceStep[]): NodeInstance {
+    const instance = this.node.newInstance();
+    for (const { input, now, effects } of steps) instance.runSync(input, now, effects);
+    return instance;
   }
 }
 
-/** Whether a step is part of a handler that at most sends messages. */
-const isPassiveStep = ({ input, effects }: InstanceStep, at: number, all: readonly InstanceStep[]): boolean =>
-  (at > 0 || (input.kind === "request" && all.some((step) => step.effects.some(({ kind }) => kind === "reply")))) &&
-  effects.every((one) => one.kind === "accept" || one.kind === "reply" || (one.kind === "call" && one.target !== "disk"));
+/** Whether the steps are a whole handler that at most sends messages. */
+function isPassive(steps: readonly InstanceStep[]): boolean {
+  const effects = steps.flatMap((step) => step.effects);
+  return (
+    steps[0]!.input.kind === "request" &&
+    effects.some(({ kind }) => kind === "reply") &&
+    effects.every((one) =>
+      one.kind === "call" ? one.target !== "disk" : one.kind === "accept" || one.kind === "reply",
+    )
+  );
+}
 
 /** Whether `run` settles or awaits a promise that existed before. If not, it has resumed no suspended function. */
 function touchesOlderPromises(run: () => void): boolean {

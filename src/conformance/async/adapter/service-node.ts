@@ -76,7 +76,10 @@ export class ServiceNode {
   shown: Data = {};
   readonly #setup: NodeSetup;
   #disk: Data;
-  #now: number;
+  /** The time of the latest input, if the process reads one. */
+  #given: number | undefined;
+  /** The clock that is used otherwise. */
+  #now = 0;
   #hasReadClock = false;
   #received: Received[] = [];
   readonly #diskCalls = new Map<number, PendingCall>();
@@ -92,7 +95,7 @@ export class ServiceNode {
   constructor(setup: NodeSetup, recorded?: readonly InstanceStep[]) {
     this.#setup = setup;
     this.#disk = setup.disk;
-    this.#now = setup.now ?? 0;
+    this.#given = setup.now;
     this.#recorded = recorded;
     this.instance = this.newInstance();
     this.#run({ kind: "start" });
@@ -100,7 +103,9 @@ export class ServiceNode {
       const [call] = this.#diskCalls.keys();
       const [timer] = [...this.#timers].sort(([, one], [, other]) => one.due - other.due);
       if (this.steps.length > maxStartSteps || (call === undefined && !timer))
-        throw new ServiceError("`start` does not return; it must not wait for a message, or for a loop that runs forever");
+        throw new ServiceError(
+          "`start` does not return; it must not wait for a message, or for a loop that runs forever",
+        );
       if (call !== undefined) this.#complete(call);
       else {
         this.#emitTimer(timer![1].input, null);
@@ -117,9 +122,18 @@ export class ServiceNode {
     return new NodeInstance(runtime, options, Number.parseInt(seed.slice(0, 12), 16));
   }
 
+  get name(): string {
+    return this.#setup.me.name;
+  }
+
   /** The inputs that the service has not finished, as far as the model knows. */
   get held(): readonly TypedData[] {
     return this.#received.map(({ input }) => input);
+  }
+
+  /** How far timers have moved the clock. */
+  get elapsed(): number {
+    return this.#now;
   }
 
   /** Whether the service waits for nothing but timers. */
@@ -138,16 +152,16 @@ export class ServiceNode {
   take(input: TypedData, now: number | undefined, recorded?: readonly InstanceStep[]): void {
     this.steps = [];
     this.#recorded = recorded;
-    if (now !== undefined) this.#now = now;
+    this.#given = now;
     const { type, from, call, timer } = input;
     const isOwn = from === this.#setup.me.name;
     if (isOwn && (type === "start" || type === "restart")) return;
     if (isOwn && type === serviceEventType) {
       if (this.#diskCalls.has(call as number)) this.#complete(call as number);
-      else if (this.#timers.has(timer as number)) this.#fire(timer as number, now);
+      else if (this.#timers.has(timer as number)) this.#fire(timer as number);
     } else if (isOwn && Object.hasOwn(this.#setup.service.timers ?? {}, type)) {
       const running = [...this.#timers].find(([, one]) => one.input.type === type);
-      if (running) this.#fire(running[0], now);
+      if (running) this.#fire(running[0]);
     } else {
       this.#received.push({ input, request: -1 });
       this.#run({ kind: "request", method: "receive", args: encode([input]) });
@@ -189,15 +203,24 @@ export class ServiceNode {
 
   // ------------------------------------------------------------------------------------------------------- instance
 
+  get #isRealTime(): boolean {
+    return (this.#given ?? 0) > minRealTime;
+  }
+
+  /** The time as the runtime counts it. */
+  get #time(): number {
+    return (this.#given ?? this.#now) - (this.#isRealTime ? epoch : 0);
+  }
+
   /** Runs the instance until it waits for the disk, a timer or a message. */
   #run(first: NodeInput): void {
     const inputs = [first];
     for (const input of inputs) {
       if (inputs.length > maxSendRounds) throw new ServiceError(`sends over ${maxSendRounds} messages in one step`);
-      const now = this.#now > minRealTime ? this.#now - epoch : this.#now;
+      const now = this.#time;
       const result = this.instance.runSync(input, now, this.#recorded?.[this.steps.length]?.effects);
       this.steps.push({ ...result, input, now });
-      this.#hasReadClock ||= result.readsClock;
+      this.#hasReadClock ||= result.readsClock && this.#given === undefined;
       for (const effect of result.effects) {
         if (effect.kind !== "call" || effect.target === "disk") this.#apply(effect);
         else {
@@ -239,7 +262,7 @@ export class ServiceNode {
     const { runtime, service } = this.#setup;
     const { started } = this.instance.result as Started;
     const show = () => toJsonData(service.shows(started, this.#disk));
-    const shown = runtime.atTime(this.steps.at(-1)?.now ?? 0, show, { who: "`shows`" });
+    const shown = runtime.atTime(this.#time, show, { who: "`shows`" });
     if (!shown.ok) throw new ServiceError(`\`shows\` throws ${String(shown.error)}`, errorSite(shown.error));
     if (!isRecord(shown.value)) throw new ServiceError("`shows` must return an object with the model's variables");
     return shown.value;
@@ -253,7 +276,7 @@ export class ServiceNode {
       if (this.#scheduled.has(call)) continue;
       this.#scheduled.add(call);
       const input = { ...eventOf(`disk.${method}(${describeArguments(args, 60)}) completes`, site), call };
-      this.#emitTimer(input, this.#now > minRealTime ? 0 : diskLatency);
+      this.#emitTimer(input, this.#isRealTime ? 0 : diskLatency);
     }
   }
 
@@ -278,7 +301,10 @@ export class ServiceNode {
   #setTimer({ timer, delay, site }: NodeEffect & { readonly kind: "setTimer" }): void {
     const [name] = Object.entries(this.#setup.service.timers ?? {}).find(([, named]) => named === delay) ?? [];
     if (name !== undefined && [...this.#timers.values()].some(({ input }) => input.type === name))
-      throw new ServiceError(`starts a second timer of ${delay} ms, but the model's timer ${name} can run only once`, site);
+      throw new ServiceError(
+        `starts a second timer of ${delay} ms, but the model's timer ${name} can run only once`,
+        site,
+      );
     const input = name === undefined ? { ...eventOf(`timer of ${delay} ms fires`, site), timer } : { type: name };
     this.#timers.set(timer, { input, due: this.#now + delay });
     this.#emitTimer(input, delay);
@@ -295,8 +321,8 @@ export class ServiceNode {
   }
 
   /** Without a given time, the clock moves to the timer's deadline. Until it is first read, it need not move at all. */
-  #fire(timer: number, now?: number): void {
-    if (now === undefined && this.#hasReadClock) this.#now = Math.max(this.#now, this.#timers.get(timer)!.due);
+  #fire(timer: number): void {
+    if (this.#given === undefined && this.#hasReadClock) this.#now = Math.max(this.#now, this.#timers.get(timer)!.due);
     this.#timers.delete(timer);
     this.#run({ kind: "timer", timer });
   }
@@ -311,7 +337,13 @@ interface Started {
 /** Returns the function of a node. Its closures are part of the node's state, so they refer to nothing else. */
 const mainOf =
   (service: AsyncService, me: string) =>
-  async ({ disk, network }: { disk: ServiceContext["disk"]; network: Pick<ServiceContext, "send"> }): Promise<Started> => {
+  async ({
+    disk,
+    network,
+  }: {
+    disk: ServiceContext["disk"];
+    network: Pick<ServiceContext, "send">;
+  }): Promise<Started> => {
     const started: unknown = await service.start({ disk, send: network.send, me: JSON.parse(me) });
     return {
       started,

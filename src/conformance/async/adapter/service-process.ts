@@ -1,28 +1,34 @@
 /** Makes a process from the program that serves an async service: it adds the held messages, readings and a bound. */
 import { type Bound, stateBound } from "../../lockstep/index.ts";
 import type { Process } from "../../protocol/definition/index.ts";
-import { runningReadings } from "../../protocol/runtime/index.ts";
-
-/** Fields of the process's state. */
-export const [heldField, historyField] = ["#held", "#history"] as const;
-/** Fields of its inputs. */
-export const [nowField, seedField] = ["#now", "#seed"] as const;
+import {
+  heldField,
+  historyField,
+  nowField,
+  type Reading,
+  runningReadings,
+  seedField,
+} from "../../protocol/runtime/index.ts";
 
 const clock = { [nowField]: { clock: [0] } };
 const seed = { [seedField]: { nonce: 1 } };
 const bounds = new Map<number, Bound>();
 
-export function serviceProcess(program: Process, maxHistory: number): Process {
+export function serviceProcess(program: Process, maxHistory: number, time: Reading | undefined): Process {
   const bound = bounds.get(maxHistory) ?? { text: `\`maxHistory: ${maxHistory}\``, settings: [] };
   bounds.set(maxHistory, bound);
   return {
     ...program,
+    ...(time && { readings: { "*": { [nowField]: time } } }),
     holds: (state) => state[heldField],
     // Each held message is part of the history.
     maxHeld: maxHistory,
     ...{
+      // A state's id is valid in one run of the program only, so the program lives until the end of the check.
+      [Symbol.dispose]: () => {},
       [runningReadings]: { "*": clock, start: seed, restart: seed },
-      [stateBound]: (state: { readonly [historyField]: number }) => (state[historyField] > maxHistory ? bound : undefined),
+      [stateBound]: (state: { readonly [historyField]: number }) =>
+        state[historyField] > maxHistory ? bound : undefined,
     },
   };
 }

@@ -1,11 +1,10 @@
 /** Serves the nodes of an async service as a stateful program: it answers the requests `boot`, `step` and `drop`. */
 import type { NodeContext, Step } from "../../protocol/definition/index.ts";
-import type { TypedData } from "../../protocol/runtime/index.ts";
+import { heldField, historyField, nowField, seedField, type TypedData } from "../../protocol/runtime/index.ts";
 import { NodeError, type Runtime } from "../runtime/index.ts";
-import { type History, hashOf, SearchedNode } from "./searched-node.ts";
+import { hashOf, Identities, SearchedNode } from "./searched-node.ts";
 import type { AsyncService } from "./service.ts";
 import { type NodeSetup, ServiceError, ServiceNode } from "./service-node.ts";
-import { heldField, historyField, nowField, seedField } from "./service-process.ts";
 
 interface Request {
   readonly op?: "boot" | "step" | "drop";
@@ -25,21 +24,21 @@ interface RunningNode {
 const greeting = {
   protocol: "lockstep-stateful/1",
   identity: "id",
-  assumption: "idle states with equal fields, closures, timers and disk are equal, and so are states before and after an input that changes none of these",
+  assumption:
+    "idle states with equal fields, closures, timers and disk are equal, and so are states before and after an input that changes none of these",
 };
 
 export class ServiceServer {
   readonly #runtime: Runtime;
   readonly #service: AsyncService | string;
-  readonly #mergesIdle: boolean;
+  readonly #identities: Identities;
   readonly #nodes = new Map<number, SearchedNode | RunningNode>();
-  readonly #boots = new Map<string, History>();
 
   /** `service` is an error message if the service could not be loaded. */
   constructor(runtime: Runtime, service: AsyncService | string, mergesIdle: boolean) {
     this.#runtime = runtime;
     this.#service = service;
-    this.#mergesIdle = mergesIdle;
+    this.#identities = new Identities(mergesIdle);
   }
 
   /** Returns the answer to one line. Must be called inside a turn of the runtime. */
@@ -64,7 +63,7 @@ export class ServiceServer {
     const isRunning = want.includes("shows") && !want.includes("id");
     this.#nodes.set(
       handle,
-      isRunning ? { setup, node: new ServiceNode(setup) } : new SearchedNode(setup, this.#boots, this.#mergesIdle),
+      isRunning ? { setup, node: new ServiceNode(setup) } : new SearchedNode(setup, this.#identities),
     );
     return [];
   }
@@ -88,7 +87,7 @@ export class ServiceServer {
     const { shown, held } = found.node;
     const shows = { ...shown, [heldField]: held };
     if (!(found instanceof SearchedNode)) return { shows, effects };
-    const { id, length } = found.history;
+    const { id, length } = found.identity;
     return { shows: { ...shows, [historyField]: length }, id, effects };
   }
 }

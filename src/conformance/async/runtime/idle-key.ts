@@ -16,6 +16,8 @@ import { handleNames } from "./values/encode.ts";
 /** A label that both instances must agree on, and the values below it. */
 type Contents = readonly [label: string, parts: readonly unknown[]];
 
+const suspended: Contents = ["suspended", []];
+
 const maxObjects = 5000;
 const sharedIds = new WeakMap<object, number>();
 let sharedCount = 0;
@@ -33,14 +35,33 @@ export function idleKeyOf(instance: NodeInstance, twin: NodeInstance): string | 
 
 /** The key of everything that `root` holds and does not share with `twin`, which was made in the same way. */
 export function heapKeyOf(runtime: Runtime, root: unknown, twin: unknown, prefix = ""): string | undefined {
+  const found = keyOf(runtime, root, twin, prefix);
+  return found?.isComplete ? found.key : undefined;
+}
+
+export interface DataKey {
+  readonly key: string;
+  /** False if the data includes a pending promise or its resolver, so that a suspended function may hold more. */
+  readonly isComplete: boolean;
+}
+
+/** The key of what an instance's result and its running timers refer to. Undefined if part of that cannot be read. */
+export function dataKeyOf(instance: NodeInstance, twin: NodeInstance): DataKey | undefined {
+  const rootsOf = ({ result, runningTimers }: NodeInstance) => [result, ...runningTimers];
+  return keyOf(instance.runtime, rootsOf(instance), rootsOf(twin), `${instance.randomPosition}`);
+}
+
+function keyOf(runtime: Runtime, root: unknown, twin: unknown, prefix: string): DataKey | undefined {
   const { inspector, outerScopes } = runtime;
   if (!inspector) return undefined;
+  let isComplete = true;
   const weakCollections = [...new Set(outerScopes.flatMap((scope) => [...scope.weakCollections]))];
   const hash = createHash("sha256").update(prefix);
   const seen = new Map<unknown, number>();
   const pairs: (readonly [unknown, unknown])[] = [[root, twin]];
   const contents = (object: object): Contents | undefined => {
     const own = contentsOf(object, inspector);
+    if (own === suspended) isComplete = false;
     const attached = weakCollections.flatMap((one, at) =>
       one.has(object) ? [at, "get" in one && one.get(object)] : [],
     );
@@ -66,7 +87,7 @@ export function heapKeyOf(runtime: Runtime, root: unknown, twin: unknown, prefix
   } finally {
     inspector.releaseObjects();
   }
-  return hash.digest("base64");
+  return { key: hash.digest("base64"), isComplete };
 }
 
 const primitiveText = (value: unknown): string =>
@@ -78,7 +99,7 @@ function contentsOf(object: object, inspector: Inspector): Contents | undefined 
   if (object instanceof VirtualTimer) return ["timer", [object.hasRef(), VirtualTimer.settingsOf(object)]];
   if (types.isProxy(object)) return undefined;
   const internal = internalsOf(object, inspector);
-  if (!internal) return undefined;
+  if (!internal || internal === suspended) return internal;
   const prototype: unknown = Object.getPrototypeOf(object);
   const parts = [prototype, Object.isExtensible(object), ...internal[1]];
   if (ArrayBuffer.isView(object)) return [internal[0], parts];
@@ -117,7 +138,7 @@ function internalsOf(object: object, inspector: Inspector): Contents | undefined
     return inspector.weakEntriesOf(object).length === 0 ? ["weak", []] : undefined;
   if (types.isPromise(object)) {
     const { state, value } = inspector.promiseStateOf(object);
-    return state === "pending" ? undefined : [state, [value]];
+    return state === "pending" ? suspended : [state, [value]];
   }
   const isOpaque = /Generator|Iterator|WeakRef|FinalizationRegistry/.test(Object.prototype.toString.call(object));
   return isOpaque ? undefined : ["object", []];
@@ -128,7 +149,7 @@ function closureOf(fn: AnyFunction, inspector: Inspector): Contents | undefined 
   if (bound) return ["bound", [bound.target, bound.self, ...bound.given]];
   const source = sourceOf(fn);
   // A native function that belongs to one instance resolves a promise, for which a suspended function may be waiting.
-  if (source === undefined) return undefined;
+  if (source === undefined) return suspended;
   const names = cached(variableNames, source, () => [
     ...new Set(source.match(/(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*/gu)),
   ]);

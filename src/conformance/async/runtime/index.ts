@@ -4,7 +4,7 @@ export type { CallSite } from "../../lockstep/index.ts";
 export { NodeError } from "./errors/node-error.ts";
 export { errorSite } from "./errors/source-lines.ts";
 export { epoch } from "./globals/readings.ts";
-export { heapKeyOf, idleKeyOf } from "./idle-key.ts";
+export { type DataKey, dataKeyOf, heapKeyOf, idleKeyOf } from "./idle-key.ts";
 export { NodeInstance } from "./node-instance.ts";
 export { NodeTable, type NodeView, type Transition } from "./node-table.ts";
 export { OuterScope } from "./outer-scope.ts";

@@ -95,6 +95,10 @@ export class NodeInstance {
     return this.#stream.position;
   }
 
+  get runningTimers(): readonly object[] {
+    return this.#services.timers.running;
+  }
+
   describe(): NodeState {
     const status = this.#status;
     const calls = Array.from(this.#calls.values(), ({ effect }) => effect);

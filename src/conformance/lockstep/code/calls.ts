@@ -24,7 +24,7 @@ export interface CallResult {
   /** The step had no observable effect. */
   readonly isIdle: boolean;
   readonly breach?: ContractViolation;
-  /** Set if the step uses more nonces than the search allows. Its effects are then left out. */
+  /** Set if the step uses more nonces than the search allows, or exceeds a bound of its process. It is not compared. */
   readonly exceeded?: Bound;
 }
 
@@ -98,6 +98,8 @@ export class Calls {
     }
     const { whole, parts } = node.step(before, input);
     const { steps, after, sent, writes } = whole;
+    const bound = node.boundOf(after);
+    if (bound) return { whole, parts: [], isIdle: false, exceeded: bound };
     const breach =
       (state.up ? undefined : this.recovery(node, before)) ??
       this.violationOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });

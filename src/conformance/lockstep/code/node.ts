@@ -18,6 +18,7 @@ import {
   type StepPart,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
+import { type Bound, type BoundedCode, stateBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { allowBranching, isProgram } from "../program/program.ts";
@@ -278,6 +279,11 @@ export class CodeNode {
   get maxHeld(): number {
     const { holds, maxHeld = defaultMaxHeld } = this.#implementation.process;
     return holds ? maxHeld : 0;
+  }
+
+  /** Returns the process's own bound that a state exceeds, if any. */
+  boundOf({ memory }: NodeState): Bound | undefined {
+    return (this.#implementation.process as BoundedCode)[stateBound]?.(memory);
   }
 
   /** Returns the state with other held messages. */

@@ -12,6 +12,7 @@ export { type Projections, projectFields } from "./projections.ts";
 export type * from "./reading-types.ts";
 export * from "./readings.ts";
 export { isSame } from "./same-data.ts";
+export * from "./service-events.ts";
 export { stateOfText, textOfState } from "./state-text.ts";
 export * from "./step-parts.ts";
 export * from "./trace-note.ts";

@@ -16,8 +16,8 @@ import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
 /**
- * The key of readings that a process gets only in a running node, unless it declares others. The process may come from
- * another copy of this package, so the symbol is a global one.
+ * The key of readings that replace those of a process in a running node. The process may come from another
+ * copy of this package, so the symbol is a global one.
  */
 export const runningReadings: unique symbol = Symbol.for("lockstep.runningReadings");
 
@@ -128,7 +128,7 @@ export class LiveNode {
     this.#backend = backend;
     this.#names = names;
     this.#senders = senders;
-    this.#readingsOf = readingsByInput(resolveReadings(code.readings ?? code[runningReadings], me));
+    this.#readingsOf = readingsByInput(resolveReadings(code[runningReadings] ?? code.readings, me));
     this.#held = code.holds && new HeldLog(code, me.name, Object.keys(me.names).length > 1);
   }
 

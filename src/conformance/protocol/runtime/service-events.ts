@@ -1,5 +1,20 @@
-/** The inputs with which an async service learns that one of its disk calls has completed, or a timer has fired. */
+/** What the adapter of an async service adds to the inputs and the state of its process, and how reports show that. */
+import { isRecord } from "./plain-data.ts";
 
+/** Fields of the state. */
+export const [heldField, historyField] = ["#held", "#history"] as const;
+/** Fields of the inputs. */
+export const [nowField, seedField] = ["#now", "#seed"] as const;
+
+const adapterFields: readonly string[] = [heldField, historyField, nowField, seedField];
+
+/** Returns a state or an input without those fields. */
+export const withoutAdapterFields = <Data>(data: Data): Data =>
+  isRecord(data) && adapterFields.some((field) => field in data)
+    ? (Object.fromEntries(Object.entries(data).filter(([field]) => !adapterFields.includes(field))) as Data)
+    : data;
+
+/** The type of the inputs that complete a disk call or fire a timer. */
 export const serviceEventType = "#event";
 
 /**

@@ -98,6 +98,11 @@ export class VirtualTimers {
     return Array.from(this.#running, ([id, { timer, site }]) => ({ timer: id, hasRef: timer.hasRef(), site }));
   }
 
+  /** The running timers, by ascending number. */
+  get running(): readonly VirtualTimer[] {
+    return [...this.#ids].sort(([, one], [, other]) => one - other).map(([timer]) => timer);
+  }
+
   has(id: number): boolean {
     return this.#running.has(id);
   }
