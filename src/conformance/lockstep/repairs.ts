@@ -5,7 +5,7 @@
 
 import { positionAt, type Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
+import { canonicalText, heldField, isRecord, serviceEventType } from "../protocol/runtime/index.ts";
 import { type Blame, containerText } from "./blame.ts";
 import type { Disagreement } from "./product/model-side.ts";
 import type { ProductEvent } from "./product/product-state.ts";
