@@ -121,16 +121,14 @@ export class SearchedNode {
   }
 }
 
-/** Whether the steps are a whole handler that at most sends messages. */
+/** Whether the steps are a whole handler, or one round of a repeating timer, that at most sends messages. */
 function isPassive(steps: readonly InstanceStep[]): boolean {
-  const effects = steps.flatMap((step) => step.effects);
-  return (
-    steps[0]!.input.kind === "request" &&
-    effects.some(({ kind }) => kind === "reply") &&
-    effects.every((one) =>
-      one.kind === "call" ? one.target !== "disk" : one.kind === "accept" || one.kind === "reply",
-    )
-  );
+  const { input } = steps[0]!;
+  const kinds = steps
+    .flatMap(({ effects }) => effects)
+    .filter((effect) => effect.kind !== "call" || effect.target === "disk")
+    .map(({ kind }) => kind);
+  return `${input.kind}: ${kinds}` === "request: accept,reply" || `${input.kind}: ${kinds}` === "timer: setTimer";
 }
 
 /** Whether `run` settles or awaits a promise that existed before. If not, it has resumed no suspended function. */

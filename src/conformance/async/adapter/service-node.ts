@@ -3,6 +3,7 @@
  * service's disk calls, messages and timers into the effects of a process.
  */
 import { basename } from "node:path";
+import { cached } from "../../../base/source/index.ts";
 import type { NodeContext, Step } from "../../protocol/definition/index.ts";
 import { isRecord, serviceEventType, type TypedData } from "../../protocol/runtime/index.ts";
 import {
@@ -15,6 +16,7 @@ import {
   type NodeEffect,
   type NodeInput,
   NodeInstance,
+  type NodeOptions,
   type PendingCall,
   type Runtime,
   type StepResult,
@@ -68,6 +70,9 @@ const maxSendRounds = 10_000;
 const maxDeferredEffects = 16;
 const diskMethods = ["get", "getAll", "put", "putAll"];
 
+/** The runtime examines each new function, and remembers it. */
+const mainFunctions = new WeakMap<AsyncService, Map<string, NodeOptions["main"]>>();
+
 export class ServiceNode {
   readonly instance: NodeInstance;
   /** The instance's steps for the latest input. */
@@ -118,7 +123,10 @@ export class ServiceNode {
   /** Returns an instance that has not started. */
   newInstance(): NodeInstance {
     const { runtime, service, me, seed } = this.#setup;
-    const options = { name: me.name, main: mainOf(service, JSON.stringify(me)), targets: ["disk", "network"] };
+    const context = JSON.stringify(me);
+    const known = cached(mainFunctions, service, () => new Map<string, NodeOptions["main"]>());
+    const main = cached(known, context, () => mainOf(service, context));
+    const options = { name: me.name, main, targets: ["disk", "network"] };
     return new NodeInstance(runtime, options, Number.parseInt(seed.slice(0, 12), 16));
   }
 
@@ -168,9 +176,14 @@ export class ServiceNode {
     }
   }
 
-  /** Forgets the latest input, which has left the service as it was. */
+  /** Notes that the latest input has left the service as it was, so that it is not queued anywhere. */
   ignoreLast(): void {
-    if (this.#received.at(-1)?.request === "queued") this.#received.pop();
+    if (this.steps[0]?.input.kind !== "request") return;
+    const last = this.#received.at(-1)!;
+    last.request = "finished";
+    // The model must handle a message after the changes that have made the service ignore it.
+    const isMessage = Object.values<readonly unknown[]>(this.#setup.me.nodes).flat().includes(last.input.from);
+    if (!isMessage) this.#received.pop();
   }
 
   /**
