@@ -18,7 +18,7 @@ import (
 // result. ignore lists struct fields to leave out, as "field" or "Type.field".
 //
 // Reflection cannot read the variables of a closure, the items in a channel, or the target of an unsafe.Pointer, which
-// sync.Map and atomic.Pointer use. If such data affects the node's behaviour, give the node an ID method.
+// sync.Map and atomic.Pointer use. If such data affects the node's behaviour, give the node a StateID method.
 func Fingerprint(value any, ignore ...string) string {
 	return newFingerprinter(ignore).of(value)
 }

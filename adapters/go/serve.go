@@ -18,7 +18,7 @@ type Identity int
 
 const (
 	// ByFingerprint merges states whose memory has the same Fingerprint, or for which the node's method
-	// `ID() string` returns the same text.
+	// `StateID() string` returns the same text.
 	ByFingerprint Identity = iota
 	// ByShow merges states for which Show returns the same. It misses whatever Show leaves out.
 	ByShow
@@ -111,11 +111,11 @@ func (s *server) answer(r request) (answer Object) {
 func (s *server) describe(node Node, out *Effects, want []string) Object {
 	answer := Object{}
 	for _, part := range want {
-		switch identified, hasID := node.(interface{ ID() string }); {
+		switch identified, hasID := node.(interface{ StateID() string }); {
 		case part == "shows":
 			answer["shows"], answer["effects"], answer["unchanged"] = encode(node.Show()), out.effects, out.isUnchanged
 		case part == "id" && hasID:
-			answer["id"] = identified.ID()
+			answer["id"] = identified.StateID()
 		case part == "id":
 			answer["id"] = s.fingerprints.of(node)
 		}

@@ -14,10 +14,12 @@ import json
 import logging
 import os
 import random
+import re
 import sys
 import threading
 import traceback
 import types
+import weakref
 
 __all__ = ["Effects", "Log", "Me", "fingerprint", "serve"]
 
@@ -104,7 +106,7 @@ def serve(boot, identity="fingerprint", ignore=()):
     `boot(me, disk)` creates a node from its disk, which is empty on the first start. It is usually the node's class.
 
     `identity` says when two states of a node count as one: if they have the same "fingerprint" (or the node's method
-    `id()` returns the same text), if they "show" the same, or only if they have the same "history". `ignore` lists
+    `state_id()` returns the same text), if they "show" the same, or only if they have the same "history". `ignore` lists
     attributes to leave out of the fingerprint.
     """
     if identity not in _IDENTITIES:
@@ -133,7 +135,7 @@ def serve(boot, identity="fingerprint", ignore=()):
         if "shows" in request["want"]:
             result.update(shows=_plain(node.show()), effects=out._effects, unchanged=out._is_unchanged)
         if "id" in request["want"]:
-            result["id"] = str(node.id()) if callable(getattr(node, "id", None)) else fingerprint(node, ignore)
+            result["id"] = str(node.state_id()) if hasattr(node, "state_id") else fingerprint(node, ignore)
         return result
 
     for line in sys.stdin.buffer:
@@ -223,21 +225,28 @@ class _Serializer:
             return [value.__qualname__, value.__self__]
         if isinstance(value, functools.partial):
             return [value.func, value.args, value.keywords]
+        if isinstance(value, re.Pattern):
+            return [value.pattern, value.flags]
+        if isinstance(value, weakref.ref):
+            return [value()]
         if isinstance(value, random.Random):
             return [repr(value.getstate())]
         # An instance of a Python class has only attributes. A built-in type reveals its state to `pickle`.
-        if all("__dict__" in vars(base) or "__slots__" in vars(base) for base in _root_classes(type(value))):
+        if all(_is_python_class(base) for base in type(value).__mro__[:-1] if base.__bases__ == (object,)):
             return []
         try:
             reduced = value.__reduce_ex__(2)
         except TypeError:
             raise TypeError(
                 f"cannot fingerprint the {type(value).__name__} in {where}; "
-                "list the attribute in `ignore`, or give the node an `id` method"
+                "list the attribute in `ignore`, or give the node a `state_id` method"
             ) from None
         if isinstance(reduced, str):
             return [reduced]
-        return [*reduced[1:3], *(list(items or ()) for items in reduced[3:5])]
+        _, arguments, state, *items = (*reduced, None)[:5]
+        # Attributes are hashed separately, without the ignored ones.
+        is_attributes = isinstance(state, dict) and state.keys() == getattr(value, "__dict__", {}).keys()
+        return [arguments, None if is_attributes else state, *(list(some or ()) for some in items)]
 
     def attributes_of(self, value):
         classes = type(value).__mro__
@@ -250,8 +259,8 @@ class _Serializer:
         return [pair for pair in found.items() if not any(prefix + pair[0] in self.ignored for prefix in prefixes)]
 
 
-def _root_classes(kind):
-    return [base for base in kind.__mro__ if base.__bases__ == (object,)]
+def _is_python_class(kind):
+    return kind.__module__ != "builtins" and ("__dict__" in vars(kind) or "__slots__" in vars(kind))
 
 
 def _content_of(cell):

@@ -5,6 +5,7 @@ import datetime
 import json
 import os
 import sys
+import types
 
 import lockstep
 
@@ -57,6 +58,7 @@ class Link:
 class Ring:
     def __init__(self, noise=0, count=2, extra=None, is_short=False, day=1, captured=0):
         self.noise = noise
+        self.settings = types.SimpleNamespace(noise=noise)
         self._counts = collections.defaultdict(int, a=1, b=count)
         self.next = Link(self, extra)
         self.members = {self, self.next, "x", "y"}
@@ -69,10 +71,13 @@ class Ring:
 def print_fingerprints():
     """Prints, for each change, whether it changes the fingerprint."""
 
+    ignored = ["Ring.noise", "SimpleNamespace.noise"]
+
     def differs(**change):
-        return lockstep.fingerprint(Ring(**change), ["Ring.noise"]) != lockstep.fingerprint(Ring(), ["Ring.noise"])
+        return lockstep.fingerprint(Ring(**change), ignored) != lockstep.fingerprint(Ring(), ignored)
 
     assert differs(day=2) and differs(captured=1)
+    assert lockstep.fingerprint(ValueError(1)) != lockstep.fingerprint(ValueError(2))
     try:
         lockstep.fingerprint(Ring(extra=(item for item in [1])))
         raise AssertionError("a generator has hidden state")

@@ -1,6 +1,7 @@
 /** Tests programs that keep their own state: replay, the merging of states, and failures. */
 import { describe, expect, it } from "vitest";
 import { programProcess } from "../../../../src/conformance/lockstep/index.ts";
+import { LiveNode, LostStateError } from "../../../../src/conformance/protocol/runtime/index.ts";
 import { type Call, lockstep, type Process, simulate } from "../../../../src/index.ts";
 import { Coprocess } from "../../../../src/node/coprocess.ts";
 import { failureOf } from "./failure.ts";
@@ -161,6 +162,20 @@ describe("a faulty program", () => {
     const { process, usage } = serverOf(Server, onRelease({ problem: "did not answer within 20 s", isSilent: true }));
     expect(await failureOf("lock.spec", { Server: process })).toContain("did not answer within 20 s");
     expect(usage.starts).toBe(1);
+  });
+
+  it("cannot continue from its last state after it has thrown, so a cluster must stop the node", () => {
+    const me = { name: "server", names: {}, peers: [], nodes: {}, parameters: {} };
+    const node = new LiveNode(serverOf(Throwing).process, me, {} as never);
+    node.recover({});
+    expect(() => node.computeStep({ type: "Release", from: "c1" })).toThrow(LostStateError);
+    expect(() => node.computeStep({ type: "Request", from: "c1" })).toThrow("no longer has this one");
+  });
+
+  it("cannot put terminal escapes into the report", async () => {
+    const message = await failure(Server, answering({ error: "\x1b[31mred", stack: "\x1b[2J" }));
+    expect(message).toContain("red");
+    expect(message).not.toContain("\x1b");
   });
 
   it("is reported if a wrapper hides it from the search", async () => {
