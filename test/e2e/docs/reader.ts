@@ -1,9 +1,9 @@
 /**
- * Sets up the environment in which a reader would try the examples: a project with the installed package and ts-morph,
- * and a working folder per page with the package's models and examples.
+ * Sets up the environment in which a reader would try the examples: a project with the installed package and the
+ * libraries that they use, and a working folder per page with the package's models and examples.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { splitCommand } from "../../../src/node/program.ts";
@@ -22,11 +22,13 @@ export interface Session {
   run(words: readonly string[]): Promise<CallResult>;
 }
 
+const libraries = ["ts-morph", "async-mutex", "cockatiel", "p-queue", "redlock"];
+
 export async function createReader(): Promise<Reader> {
   const project = mkdtempSync(path.join(tmpdir(), "lockstep-docs-"));
   const modules = path.join(project, "node_modules");
   cpSync(path.join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
-  symlinkSync(path.resolve("node_modules/ts-morph"), path.join(modules, "ts-morph"));
+  for (const name of libraries) symlinkSync(path.resolve("node_modules", name), path.join(modules, name));
   const program = installedProgram(project);
   return {
     open(page, copies = ["adapters", "examples", "models", "spec"]) {
@@ -35,6 +37,8 @@ export async function createReader(): Promise<Reader> {
       for (const name of copies) symlinkSync(path.join(modules, "lockstep", name), path.join(folder, name));
       return {
         write(file, text) {
+          // The commands share a process, in which Node caches ES modules.
+          if (file.endsWith(".mjs") && existsSync(path.join(folder, file))) program.end();
           mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
           writeFileSync(path.join(folder, file), text);
         },

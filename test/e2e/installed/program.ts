@@ -13,6 +13,7 @@ export interface CallResult {
 
 export interface InstalledProgram {
   run(folder: string, args: readonly string[], command?: string): Promise<CallResult>;
+  /** Ends the shared process. A later call starts a new one. */
   end(): void;
 }
 
@@ -49,6 +50,9 @@ export function installedProgram(project: string, apart = false): InstalledProgr
       const textOf = (pieces: Answer["written"]) => pieces.map(([, text]) => text).join("");
       return { code, text: textOf(written), output: textOf(written.filter(([stream]) => stream === "stdout")) };
     },
-    end: () => void child?.kill(),
+    end() {
+      child?.kill();
+      child = undefined;
+    },
   };
 }
