@@ -142,23 +142,33 @@ function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPat
 const valueText = (value: string, width = maxValueWidth): string =>
   crop(value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…"), width);
 
+/** Shows a call of `fetch` as a request, such as `POST shop.example/orders`. Other calls have no such text. */
+function requestText({ to, method, args: [url = "", init = ""] }: TraceCall): string | undefined {
+  const [, verb, rest] = /^\{ method: "(\w+)"(?:, headers: \{\})?(?:, )?(.*?) ?\}$/.exec(init) ?? [];
+  if (to !== "http" || method !== "fetch" || verb === undefined) return undefined;
+  return `${verb} ${valueText(url.replace(/^"(?:https?:\/\/)?|"$/g, ""))}${rest ? ` { ${valueText(rest)} }` : ""}`;
+}
+
 /** For example, `charge("k1", 5)`. */
-export const methodText = ({ method, args }: TraceCall): string =>
-  `${method}(${args.map((argument) => valueText(argument)).join(", ")})`;
+export const methodText = (call: TraceCall): string =>
+  requestText(call) ?? `${call.method}(${call.args.map((argument) => valueText(argument)).join(", ")})`;
 
 /** The value or the error that a call ended with. */
 export const answerText = (answer: TraceAnswer): string =>
   valueText("error" in answer ? answer.error : (answer.value ?? "undefined"));
 
 /** Names a call whose arguments an earlier row has shown. */
-const callName = ({ to, method, args }: TraceCall): string => {
+const callName = (call: TraceCall): string => {
+  const { to, method, args } = call;
+  const request = requestText(call);
+  if (request) return request.split(" ", 2).join(" ");
   const all = args.map((argument) => valueText(argument));
   const shown = [all.join(", "), `${all[0]}, …`].find((text) => text.length <= 16) ?? "…";
   return `${to}.${method}(${shown})`;
 };
 
 const endingText = (answer: TraceAnswer): string =>
-  "error" in answer ? `throws ${answerText(answer)}` : `returns${answer.value ? ` ${answerText(answer)}` : ""}`;
+  "error" in answer ? `throws ${answerText(answer)}` : answer.value ? `returns ${answerText(answer)}` : "resolves";
 
 const milliseconds = (ms: number): string => `${count(ms)} ms`;
 
@@ -189,7 +199,7 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
 export function effectText(effect: TraceEffect, event: TraceEvent): string | undefined {
   switch (effect.kind) {
     case "call":
-      return `→ ${effect.call.to}.${methodText(effect.call)}`;
+      return `→ ${requestText(effect.call) ?? `${effect.call.to}.${methodText(effect.call)}`}`;
     case "reply": {
       const isImmediate = event.kind === "arrive" && event.call.id === effect.call.id;
       const { call, answer } = effect;
@@ -203,7 +213,7 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
     case "random":
       return `Math.random() returns ${effect.values.join(", ")}`;
     case "return":
-      return effect.value === undefined ? "finishes" : `finishes with ${valueText(effect.value)}`;
+      return effect.value === undefined ? "finishes" : `result: ${valueText(effect.value)}`;
     default:
       return unreachable(effect);
   }

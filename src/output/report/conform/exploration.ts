@@ -103,6 +103,7 @@ function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint
       labelled(at === 0 ? label : "", line, width, label === "again" ? paint.faint : paint.strong),
     ),
   );
+  if (options.isUndecided && trace.rows.length === 0) return [paint.warning(`? ${trace.title}`), ...remarks];
   return [...formatDivergence(trace, options, paint, width), ...remarks];
 }
 
