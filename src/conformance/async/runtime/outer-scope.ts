@@ -5,7 +5,7 @@
 import { types } from "node:util";
 import { type Capture, type Inspector, Reachable, variablesIn } from "../../lockstep/index.ts";
 import { NodeError } from "./errors/node-error.ts";
-import { type AnyFunction, hookOf, type Patches } from "./globals/patches.ts";
+import { type AnyFunction, hookOf, isHook, type Patches } from "./globals/patches.ts";
 import { readingSubstitutes } from "./globals/readings.ts";
 import { platformFilter } from "./platform-code.ts";
 
@@ -30,7 +30,7 @@ export class OuterScope {
   readonly #reachable: Reachable;
   readonly #hookedVariables = new Set<Capture>();
 
-  /** The real globals must be in place, since captured functions are recognized by identity. */
+  /** Captured sources are recognized by identity, so they are only found while the real globals are in place. */
   constructor(inspector: Inspector, roots: object) {
     this.#inspector = inspector;
     const platform = platformFilter();
@@ -43,7 +43,7 @@ export class OuterScope {
       this.#reachable = new Reachable(inspector, roots, { ...platform, maxFunctions });
     for (const { object } of this.#reachable.objects.keys())
       if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
-    if (this.#reachable.variables === variables && variables.size < maxFunctions)
+    if (this.#reachable.variables === variables && variables.size < maxFunctions && !isHook(Math.random))
       for (const fn of [...variables.keys()].slice(nearFunctions)) knownLibraries.set(fn, this.weakCollections);
     this.mayImport = [...variables.keys()].some((fn) => /(?:\bimport|_dynamic_import__)\(/.test(textOf(fn)));
     inspector.releaseObjects();

@@ -16,6 +16,8 @@ export type Substitute = (invocation: Invocation, ...given: never[]) => unknown;
 
 const hooks = new WeakSet<AnyFunction>();
 
+export const isHook = (fn: AnyFunction): boolean => hooks.has(fn);
+
 /** A hook forwards to the original while no user code runs, so one that a module has kept stays harmless. */
 export function hookOf(original: AnyFunction, substitute: Substitute): AnyFunction {
   if (hooks.has(original)) return original;
