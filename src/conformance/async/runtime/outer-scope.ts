@@ -33,14 +33,14 @@ export class OuterScope {
   /** Captured sources are recognized by identity, so they are only found while the real globals are in place. */
   constructor(inspector: Inspector, roots: object) {
     this.#inspector = inspector;
-    const platform = platformFilter();
+    const limits = { ...platformFilter(), maxFunctions, followsProxies: true };
     const isCovered = methodFilter();
-    const skips = (value: object) => platform.skips(value) || isCovered(value) || this.#isKnownLibrary(value);
-    this.#reachable = new Reachable(inspector, roots, { ...platform, maxFunctions, skips });
+    const skips = (value: object) => limits.skips(value) || isCovered(value) || this.#isKnownLibrary(value);
+    this.#reachable = new Reachable(inspector, roots, { ...limits, skips });
     const { captures, capturingFields, variables } = this.#reachable;
     // A captured source is replaced when a function that sees it is entered, so then every such function is needed.
     if ([...captures, ...capturingFields].some(({ source }) => source.kind !== "timer"))
-      this.#reachable = new Reachable(inspector, roots, { ...platform, maxFunctions });
+      this.#reachable = new Reachable(inspector, roots, limits);
     for (const { object } of this.#reachable.objects.keys())
       if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
     if (this.#reachable.variables === variables && variables.size < maxFunctions && !isHook(Math.random))

@@ -106,6 +106,12 @@ export class Inspector {
     return Array.from(entries, ({ key, value }) => [key ?? value, value]);
   }
 
+  targetOf(proxy: object): unknown {
+    return this.#valueOf(
+      this.#propertiesOf(proxy).internalProperties?.find(({ name }) => name === "[[Target]]")?.value,
+    );
+  }
+
   promiseStateOf(promise: object): { readonly state: string; readonly value: unknown } {
     const { internalProperties = [] } = this.#propertiesOf(promise);
     const read = (name: string) => this.#valueOf(internalProperties.find((one) => one.name === name)?.value);

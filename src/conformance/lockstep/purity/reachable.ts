@@ -45,6 +45,8 @@ export interface PrivateField {
 export interface TraversalLimits {
   /** The maximum number of functions to visit (default 500). */
   readonly maxFunctions?: number;
+  /** Whether to follow the targets of proxies, in which loaders wrap modules (default false). */
+  readonly followsProxies?: boolean;
   /** Whether to leave out an object or a function, and what can only be reached through it. */
   readonly skips?: (value: object) => boolean;
   /** The same for a function, by its scopes. */
@@ -113,6 +115,12 @@ export class Reachable {
     if (Object(value) !== value || this.#seen.has(value) || this.#sources.has(value)) return;
     this.#seen.add(value);
     if (!builtin("node:util")?.types.isProxy(value)) this.#queue.push([value as object, name]);
+    else if (this.#limits.followsProxies) this.#add(this.#targetOf(value), name);
+  }
+
+  #targetOf(value: unknown): unknown {
+    const isFollowed = this.#limits.followsProxies && builtin("node:util")?.types.isProxy(value);
+    return isFollowed ? this.#targetOf(this.#inspector.targetOf(value as object)) : value;
   }
 
   #visitFunction(fn: AnyFunction, name: string): void {
@@ -132,7 +140,8 @@ export class Reachable {
     for (const variable of variables) {
       // The frozen copy of the built-in functions that Node's own modules use.
       if (variable.name === "primordials") continue;
-      if (isModule(variable.value)) this.#visitModule(variable.value, words);
+      const target = this.#targetOf(variable.value);
+      if (isModule(target)) this.#visitModule(target, words);
       else this.#follow(variable.value, variable.name, fn, true);
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {

@@ -74,6 +74,14 @@ export class Patches {
     });
   }
 
+  /** Makes an inherited property read as `value` while user code runs. */
+  shadow(owner: object, key: string, value: unknown): void {
+    if (Object.hasOwn(owner, key)) return;
+    const get = () => (currentActivity() ? value : Reflect.get(Object.getPrototypeOf(owner), key, owner));
+    if (Reflect.defineProperty(owner, key, { get, configurable: true }))
+      this.#undo.push(() => Reflect.deleteProperty(owner, key));
+  }
+
   restore(): void {
     for (const undo of this.#undo.splice(0).reverse()) undo();
   }

@@ -1,7 +1,7 @@
 /** The virtual clocks and random sources. */
 import { currentSources } from "../../../lockstep/index.ts";
 import type { Activity } from "../step/activity.ts";
-import { type Realm, userRealm } from "../values/realm.ts";
+import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
 
@@ -19,7 +19,7 @@ function hrtime({ activity }: Invocation, [whole, rest]: readonly [number, numbe
 
 function date({ activity, original, isNew }: Invocation, ...given: unknown[]): unknown {
   if (!isNew) return String(new Date(dateNow(activity)));
-  return original(given.length === 0 ? [dateNow(activity)] : given);
+  return withoutFakeClass(original(given.length === 0 ? [dateNow(activity)] : given) as Date);
 }
 
 function fill<Target>({ activity }: Invocation, target: Target, offset = 0, size?: number): Target {
@@ -81,6 +81,7 @@ export function hookReadings(patches: Patches, realm: Realm): void {
   // Fake timers replace the global `performance`, but not the one that a module imports.
   const { performance } = process.getBuiltinModule("node:perf_hooks");
   patches.hook(performance, "now", readingSubstitutes["performance.now"]!);
+  patches.shadow(performance, "timeOrigin", epoch);
   // Fake timers replace `Date` with a function that inherits from the real one.
   patches.hook(realm.Date.prototype.constructor, "now", readingSubstitutes["Date.now"]!);
 }

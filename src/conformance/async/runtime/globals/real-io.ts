@@ -14,9 +14,10 @@ const ioAdvice =
   "The search cannot control real I/O. Put it behind a store, and pass the store's handle to the code in its place.";
 const importAdvice = "Loading a module is real I/O. Import it at the top of the file, or before the search starts.";
 
-/** `require` is synchronous and gives the same result every time, so it may read files. So may a source map. */
+/** `require` is synchronous and gives the same result every time, so it may read files. So may a source map, and
+ * `assert`, which quotes the failed expression. */
 const synchronousLoader =
-  /^node:internal\/(?:modules\/cjs|source_map)\/|[\\/](?:jest-runtime|source-map-support|jiti)[\\/.]|[\\/]@jest[\\/]transform/;
+  /^node:assert$|^node:internal\/(?:modules\/cjs|source_map|assert|errors)\/|[\\/](?:jest-runtime|source-map-support|jiti)[\\/.]|[\\/]@jest[\\/]transform/;
 const asynchronousLoader =
   /^node:internal\/modules\/esm\/|[\\/]vite(?:st|-node)?[\\/]dist[\\/].*(?:module|client|execute)/;
 
@@ -113,6 +114,9 @@ export function hookRealIo(patches: Patches): void {
   refuse(threads.BroadcastChannel.prototype, ["postMessage"], "posts a message to a channel");
   refuse(process, ["send", "_send"], "sends a message to the parent process");
 
+  const compression = bindingOf("zlib");
+  for (const name of methodsOf(compression, /^Zlib$|Encoder$|Decoder$|ompress$/))
+    patches.hook(prototypeIn(compression, name), "write", inThreadPool("zlib"));
   const subtle = Object.getPrototypeOf(load("node:crypto").subtle) as object;
   for (const key of methodsOf(subtle)) patches.hook(subtle, key, inThreadPool(`crypto.subtle.${key}`));
   for (const [name, pattern] of Object.entries(pooled)) {

@@ -1,4 +1,5 @@
 /** The timers of one node. Setting and clearing them are effects, and each fires when the node is given that input. */
+import { AsyncResource } from "node:async_hooks";
 import type { CallSite } from "../../../lockstep/index.ts";
 import { Numbered } from "./numbered.ts";
 import type { NodeEffect, NodeState } from "./steps.ts";
@@ -23,6 +24,8 @@ const firstSerial = 2 ** 40;
 export class VirtualTimer {
   readonly #timers: VirtualTimers;
   readonly #settings: TimerSettings;
+  /** Carries the values of `AsyncLocalStorage` into the callback. */
+  readonly #context = new AsyncResource("VirtualTimer");
   #hasRef = true;
   #isCleared = false;
 
@@ -34,6 +37,10 @@ export class VirtualTimer {
   /** What `refresh` would start again. Undefined once the timer is cleared. */
   static settingsOf(timer: VirtualTimer): TimerSettings | undefined {
     return timer.#isCleared ? undefined : timer.#settings;
+  }
+
+  static run(timer: VirtualTimer): void {
+    timer.#context.runInAsyncScope(timer.#settings.callback, timer);
   }
 
   ref(): this {
@@ -131,11 +138,11 @@ export class VirtualTimers {
 
   fire(id: number): void {
     const { timer, site } = this.#running.get(id)!;
-    const { callback, delay, repeats } = VirtualTimer.settingsOf(timer)!;
+    const { delay, repeats } = VirtualTimer.settingsOf(timer)!;
     this.#ids.delete(timer);
     this.#running.delete(id);
     try {
-      callback.call(timer);
+      VirtualTimer.run(timer);
     } finally {
       if (repeats && VirtualTimer.settingsOf(timer) && !this.#ids.has(timer)) this.start(timer, delay, site);
     }

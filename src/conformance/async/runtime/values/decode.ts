@@ -1,7 +1,7 @@
 /** Turns the text of `encode.ts` into a fresh value, made with the constructors that the user's code sees. */
 import { classNameOf, errorClasses, prototypeOf } from "./classes.ts";
 import type { Encoded } from "./encode.ts";
-import { userRealm } from "./realm.ts";
+import { userRealm, withoutFakeClass } from "./realm.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | Fields;
 export type Fields = { readonly [key: string]: Json };
@@ -37,7 +37,7 @@ function revive(json: Json): unknown {
     case "bigint":
       return BigInt(tagged.value);
     case "Date":
-      return new realm.Date(revive(tagged.value) as number);
+      return withoutFakeClass(new realm.Date(revive(tagged.value) as number));
     case "Map":
       return new realm.Map(tagged.value.map(revive) as [unknown, unknown][]);
     case "Set":

@@ -21,3 +21,9 @@ export function realmOf(fn: object): Realm {
   const createFunction = root.constructor?.constructor as FunctionConstructor | undefined;
   return createFunction ? createFunction("return globalThis")() : globalThis;
 }
+
+/** Under fake timers, `new Date` makes an instance of a subclass that names the real class as its `constructor`. */
+export function withoutFakeClass(date: Date): Date {
+  const isFake = Object.hasOwn(date, "constructor") && Object.getPrototypeOf(date) === current.Date.prototype;
+  return isFake ? new (date.constructor as DateConstructor)(date.getTime()) : date;
+}

@@ -1,4 +1,6 @@
 /** What is virtual while a node runs, and what is refused. */
+import assert from "node:assert";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { execFileSync, spawn } from "node:child_process";
 import crypto, { randomBytes, randomInt, randomUUID } from "node:crypto";
 import { lookup } from "node:dns/promises";
@@ -13,7 +15,7 @@ import timers from "node:timers";
 import { setInterval as every, scheduler, setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
-import { gzip } from "node:zlib";
+import { createGzip, gzip, gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { decode, epoch } from "../../../../../src/conformance/async/runtime/index.ts";
 import { answer, failure, line, resultOf, runToEnd, start, withTable } from "./drive.ts";
@@ -98,7 +100,18 @@ describe.each(["real", "fake"])("with the test runner's timers %s", (kind) => {
   });
 });
 
+it("measures `performance.now` from the virtual start", async () => {
+  expect(await resultOf(() => performance.timeOrigin + performance.now())).toBe(epoch);
+});
+
 describe("timers", () => {
+  it("keep the context of AsyncLocalStorage", async () => {
+    const storage = new AsyncLocalStorage();
+    const read = (resolve) => setTimeout(() => resolve(storage.getStore()), 5);
+    expect(await resultOf(() => storage.run("request", () => new Promise(read)))).toBe("request");
+    storage.disable();
+  });
+
   it("say whether they would keep a process alive", () =>
     withTable(
       () => void [setTimeout(() => {}, 5), setTimeout(() => {}, 5).unref(), AbortSignal.timeout(5)],
@@ -213,6 +226,7 @@ describe("real I/O", () => {
     ["calls `crypto.subtle.digest`", line(), () => crypto.subtle.digest("SHA-256", new Uint8Array(1))],
     ["calls `crypto.scrypt`", line(), () => crypto.scrypt("a", "b", 8, () => {})],
     ["calls `zlib.gzip`", line(), () => gzip("text", () => {})],
+    ["calls `zlib`", line(), () => createGzip().write("text")],
     ["loads a module with `import()`", line(), () => import("./imported-late.ts")],
   ])("is refused, even if the error is caught, when a node %s (line %i)", async (what, at, attempt) => {
     async function main() {
@@ -239,6 +253,11 @@ describe("real I/O", () => {
     ];
     expect(await resultOf(main)).toEqual([7, 4, "string"]);
     fs.rmSync(`${target()}.cjs`);
+  });
+
+  it("does not include synchronous compression, or a failed assertion that quotes its source", async () => {
+    const { thrown } = await runToEnd(() => assert.ok(gzipSync("text").length === 0));
+    expect(thrown[0].message).toMatch(/^AssertionError/);
   });
 
   it("does not include the console, which prints each step once", async () => {
