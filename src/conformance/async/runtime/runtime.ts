@@ -120,7 +120,8 @@ export class Runtime {
     const patches = new Patches();
     this.#patches = patches;
     hookRealIo(patches);
-    for (const realm of this.#realms)
+    // Jest copies some globals into its context on first use, which must happen before they are hooked here.
+    for (const realm of [...this.#realms].reverse())
       for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookProcess]) hook(patches, realm);
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();

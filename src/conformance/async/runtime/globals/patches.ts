@@ -64,8 +64,9 @@ export class Patches {
       return;
     }
     const before = Reflect.getOwnPropertyDescriptor(owner, key);
-    const attributes = before && "value" in before ? {} : { writable: true, configurable: true };
-    if (!Reflect.defineProperty(owner, key, { value, ...attributes })) return;
+    // The global object of a `vm` context takes an omitted attribute for false.
+    const { enumerable = false, configurable = true, writable = true } = before ?? {};
+    if (!Reflect.defineProperty(owner, key, { value, enumerable, configurable, writable })) return;
     this.#undo.push(() => {
       // What a test has installed in the meantime stays.
       if (Reflect.get(owner, key) !== value) return;
