@@ -14,6 +14,7 @@ import {
   loopAdvice,
   type Search,
 } from "./findings.ts";
+import type { Move } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import { Run } from "./run.ts";
 import type { Row } from "./system.ts";
@@ -64,21 +65,35 @@ export class ExhaustiveSearch implements Search {
   expand(index: number): Failure | undefined {
     const checked = this.#checked;
     const { counts } = this;
-    const [rows, row, target] = [this.#rows, this.#row, this.#target];
+    const rows = this.#rows;
+    const row = this.#row;
+    const target = this.#target;
     rows.read(index, row);
     counts.states++;
     counts.depth = this.#search.depth;
     const failure = checked.examine(row);
     if (failure) return failure;
     counts.addProgress(checked);
-    const { moves, moveCount } = checked.system;
+    const { system } = checked;
+    const { moves, moveCount } = system;
+    counts.transitions += moveCount;
     for (let at = 0; at < moveCount; at++)
-      for (let branch = 0, branches = 1; branch < branches; branch++) {
-        branches = checked.apply(row, moves[at]!, branch, target);
-        rows.add(target, index);
-        counts.transitions++;
-      }
+      if (system.takeShortcut(row, moves[at]!, target)) rows.add(target, index);
+      else this.#apply(moves[at]!, index);
     return undefined;
+  }
+
+  #apply(move: Move, index: number): void {
+    const checked = this.#checked;
+    const branches = checked.apply(this.#row, move, 0, this.#target);
+    // A model follows the whole row, so its steps have no shortcuts.
+    if (branches === 1 && !this.#settings.as) checked.system.addShortcut(this.#row, move, this.#target);
+    this.#rows.add(this.#target, index);
+    for (let branch = 1; branch < branches; branch++) {
+      checked.apply(this.#row, move, branch, this.#target);
+      this.#rows.add(this.#target, index);
+      this.counts.transitions++;
+    }
   }
 
   *current(): Pausable<Run> {

@@ -99,7 +99,8 @@ class Exploration {
     const { stores, nodes, shows, always, atEnd, as } = this.#input.settings;
     try {
       const shown = Array.from(shows, ([name, show]) => [`shows.${name}`, show] as const);
-      runtime.prepare({ always, atEnd, as, ...Object.fromEntries([...stores, ...nodes, ...shown]) });
+      const own = { "(always)": always, "(atEnd)": atEnd, "(as)": as, "(call)": this.#atomic.main };
+      runtime.prepare({ ...Object.fromEntries([...stores, ...nodes, ...shown]), ...own });
       for (const [name, store] of stores) this.#scopes.set(name, new StoreScope(runtime, name, store));
       const progress = () => ({ states: this.#search?.counts.states ?? 0 });
       const result = await runner.run(this.#find(), progress, (slice) => runtime.turn(slice));

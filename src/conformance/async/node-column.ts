@@ -22,6 +22,15 @@ import { assertionIn, type Failure, thrownBy } from "./violations.ts";
 
 export type MoveKind = "start" | "arrive" | "answer" | "fail" | "lose" | "timer" | "crash" | "advance" | "stall";
 
+/** The complete effect of a move that changes only its owner's column and its key column. */
+export interface Shortcut {
+  readonly ownerColumn: number;
+  readonly ownerValue: number;
+  readonly keyValue: number;
+  /** The id of the time at which it holds, or -1 for any. */
+  readonly time: number;
+}
+
 /** A choice of the search. */
 export class Move {
   readonly kind: MoveKind;
@@ -34,6 +43,9 @@ export class Move {
   next: Map<number, number> | undefined = undefined;
   /** The owner's steps, if it runs. */
   steps: StepCache | undefined = undefined;
+  /** The one column besides the owner's and the time that the move reads, and its effect for each value of that column. */
+  keyColumn = 0;
+  shortcuts: Map<number, Shortcut> | undefined = undefined;
 
   constructor(kind: MoveKind, owner?: NodeColumn, call?: PendingCall, ms = 0) {
     this.kind = kind;
@@ -56,6 +68,7 @@ export interface NodeStep {
   readonly edits: readonly CallerEdit[];
   readonly effects: readonly NodeEffect[];
   readonly failure: Failure | undefined;
+  readonly dependsOnTime: boolean;
   /** The results of `Math.random` that the search chose. */
   readonly random: readonly number[];
 }
@@ -74,6 +87,9 @@ class StepCache {
     else this.#byTime = (this.#byTime ?? new Map()).set(now, steps);
   }
 }
+
+const isTimed = ({ readsClock, effects }: Transition): boolean =>
+  readsClock || effects.some(({ kind }) => kind === "setTimer");
 
 const newStepCache = (): StepCache => new StepCache();
 
@@ -97,9 +113,13 @@ interface Moves {
   readonly regular: readonly Move[];
   readonly failures: readonly Move[];
   /** Fires the first timer. */
-  readonly timer: Move | undefined;
-  readonly crash: Move | undefined;
+  readonly timer: readonly Move[];
+  readonly crash: readonly Move[];
+  /** Whether a call goes to a node, which may not be ready for it. */
+  readonly callsNodes: boolean;
 }
+
+export const noMoves: readonly Move[] = [];
 
 export interface ColumnValue extends Contents {
   readonly state: NodeState;
@@ -117,6 +137,7 @@ export interface ColumnValue extends Contents {
 /** What the columns of one system share. */
 export interface ColumnSetting {
   readonly isOrdered: boolean;
+  readonly storeCount: number;
   readonly random: readonly number[] | undefined;
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
@@ -215,7 +236,7 @@ export class NodeColumn {
       this.hasReadClock ||= transition.readsClock;
       this.hasDrawn ||= transition.draws > 0;
       this.hasUsedRandom ||= transition.usesRandom;
-      dependsOnTime ||= transition.readsClock || transition.effects.some(({ kind }) => kind === "setTimer");
+      dependsOnTime ||= isTimed(transition);
       if (choices && transition.draws > random.length) prefixes.push(...choices.map((choice) => [...random, choice]));
       else steps.push(this.#stepOf(value, move, now, transition, random));
       if (prefixes.length > maxRandomBranches)
@@ -259,7 +280,7 @@ export class NodeColumn {
         failure ??= assertionIn(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
     const next = this.#idOf({ local: transition.state, incarnation: value.incarnation, calls, timers });
-    return { value: next, edits, effects, failure, random };
+    return { value: next, edits, effects, failure, dependsOnTime: isTimed(transition), random };
   }
 
   #isAccepted(slot: number): (call: PendingCall) => boolean {
@@ -308,8 +329,9 @@ export class NodeColumn {
     return {
       regular,
       failures,
-      timer: timers.length > 0 ? new Move("timer", this) : undefined,
-      crash: mayCrash ? new Move("crash", this) : undefined,
+      timer: timers.length > 0 ? [new Move("timer", this)] : noMoves,
+      crash: mayCrash ? [new Move("crash", this)] : noMoves,
+      callsNodes: calls.some(({ target }) => target >= this.#setting.storeCount),
     };
   }
 

@@ -12,6 +12,7 @@ import {
   Move,
   NodeColumn,
   type NodeStep,
+  noMoves,
 } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
@@ -93,6 +94,7 @@ export class System {
     const requests = new Interner<Request>();
     const setting: ColumnSetting = {
       isOrdered: ordered,
+      storeCount: stores.size,
       random,
       indexes: new Map(this.names.map((name, index) => [name, index])),
       edits: new Interner<CallerEdit>(),
@@ -149,47 +151,45 @@ export class System {
 
   /** Fills `moves`. */
   listMoves(row: Row): Progress {
-    const { moves, nodes } = this;
-    const { faults, until } = this.#settings;
+    const { nodes } = this;
+    const { faults } = this.#settings;
     const now = this.timeOf(row);
-    let count = 0;
     let due = Number.POSITIVE_INFINITY;
+    this.moveCount = 0;
     for (let at = 0; at < nodes.length; at++) {
-      const node = nodes[at]!;
-      const value = this.valueOf(row, node);
-      const { regular, timer } = node.movesOf(value);
-      for (let index = 0; index < regular.length; index++) {
-        const move = regular[index]!;
-        if (move.kind !== "arrive" || this.#isListening(row, move.call!.target)) moves[count++] = move;
-      }
-      if (value.due <= now) moves[count++] = timer!;
-      if (value.due < due) due = value.due;
+      const value = this.valueOf(row, nodes[at]!);
+      const { regular, timer, callsNodes } = nodes[at]!.movesOf(value);
+      this.#enable(callsNodes ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
+      this.#enable(value.due <= now ? timer : noMoves);
+      due = Math.min(due, value.due);
     }
-    const isBusy = count > 0;
-    const mayAdvance = due > now && due <= until && due < Number.POSITIVE_INFINITY;
-    let progress: Progress = "running";
-    if (!isBusy) {
-      if (due === Number.POSITIVE_INFINITY || !this.#isKeptAlive(row)) progress = "end";
-      else if (mayAdvance) moves[count++] = this.#advance;
-      else progress = "cut";
-    }
-    this.regularCount = count;
-    if (row[columns.fail]! < faults.fail)
-      for (let at = 0; at < nodes.length; at++) {
-        const { failures } = this.valueOf(row, nodes[at]!).moves!;
-        for (let index = 0; index < failures.length; index++) moves[count++] = failures[index]!;
-      }
-    if (isBusy && row[columns.late]! < faults.late) {
-      if (mayAdvance) moves[count++] = this.lateAdvance;
-      for (const stall of this.#stalls) if (now + stall.ms <= until) moves[count++] = stall;
-    }
-    if (row[columns.crash]! < faults.crash)
-      for (let at = 0; at < nodes.length; at++) {
-        const { crash } = this.valueOf(row, nodes[at]!).moves!;
-        if (crash) moves[count++] = crash;
-      }
-    this.moveCount = count;
+    const isBusy = this.moveCount > 0;
+    const progress = isBusy ? "running" : this.#wait(row, due);
+    this.regularCount = this.moveCount;
+    const mayFail = row[columns.fail]! < faults.fail;
+    const mayCrash = row[columns.crash]! < faults.crash;
+    for (let at = 0; mayFail && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.failures);
+    if (isBusy && row[columns.late]! < faults.late) this.#enableLateness(now, due);
+    for (let at = 0; mayCrash && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.crash);
     return progress;
+  }
+
+  #enable(moves: readonly Move[]): void {
+    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
+  }
+
+  /** With nothing else to do, time moves to the next timer. */
+  #wait(row: Row, due: number): Progress {
+    if (due === Number.POSITIVE_INFINITY || !this.#isKeptAlive(row)) return "end";
+    if (due > this.#settings.until) return "cut";
+    this.#enable([this.#advance]);
+    return "running";
+  }
+
+  #enableLateness(now: number, due: number): void {
+    const { until } = this.#settings;
+    if (due > now && due <= until && due < Number.POSITIVE_INFINITY) this.#enable([this.lateAdvance]);
+    if (this.#stalls.length > 0) this.#enable(this.#stalls.filter(({ ms }) => now + ms <= until));
   }
 
   /**
@@ -197,7 +197,7 @@ export class System {
    * selects one, and the result is their number.
    */
   apply(row: Row, move: Move, branch: number, target: Row): number {
-    for (let at = 0; at < row.length; at++) target[at] = row[at]!;
+    target.set(row);
     this.lastStep = undefined;
     this.lastStoreStep = undefined;
     const { owner, kind } = move;
@@ -232,9 +232,39 @@ export class System {
     return this.#run(owner, move, branch, target);
   }
 
+  /** Makes a move with one look-up, if `addShortcut` has seen it in an equivalent row. Returns whether it has. */
+  takeShortcut(row: Row, move: Move, target: Row): boolean {
+    const shortcut = move.shortcuts?.get(row[move.keyColumn]!);
+    const time = row[columns.time]!;
+    if (shortcut === undefined || (shortcut.time !== time && shortcut.time >= 0)) return false;
+    target.set(row);
+    target[move.keyColumn] = shortcut.keyValue;
+    target[shortcut.ownerColumn] = shortcut.ownerValue;
+    return true;
+  }
+
+  /** Remembers the only outcome of the move that `apply` has just made, unless it involves other nodes. */
+  addShortcut(row: Row, move: Move, target: Row): void {
+    const { owner, kind, call } = move;
+    if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
+    if (kind === "crash" && this.valueOf(row, owner).state.requests.length > 0) return;
+    const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
+    const ownerColumn = columns.actors + owner.index;
+    if (kind === "arrive") move.keyColumn = columns.actors + call!.target;
+    else if (kind === "crash" || kind === "fail") move.keyColumn = columns[kind];
+    else move.keyColumn = dependsOnTime ? columns.time : columns.violation;
+    move.shortcuts ??= new Map();
+    move.shortcuts.set(row[move.keyColumn]!, {
+      ownerColumn,
+      ownerValue: target[ownerColumn]!,
+      keyValue: target[move.keyColumn]!,
+      time: dependsOnTime ? row[columns.time]! : -1,
+    });
+  }
+
   /** A node takes calls once its function has returned. */
-  #isListening(row: Row, index: number): boolean {
-    const node = this.nodeAt(index);
+  #isDeliverable(row: Row, { kind, call }: Move): boolean {
+    const node = kind === "arrive" ? this.nodeAt(call!.target) : undefined;
     return !node || this.valueOf(row, node).state.status === "returned";
   }
 
@@ -282,7 +312,7 @@ export class System {
   #entryOf(store: StoreTable, { method }: Request, step: StoreStep): StoreEntry {
     const assertion = assertionIn(store.name, step.error);
     const violation = assertion ? this.violations.idOf(assertion) : 0;
-    const entry = { state: step.state, error: step.error, answer: this.#answerOf(step.answer), violation };
+    const entry = { ...step, answer: this.#answerOf(step.answer), violation };
     this.#storeEntries.set(step, entry);
     if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
       this.suspectErrors.set(`${store.name}.${method}`, step.error);

@@ -19,10 +19,8 @@ export class AtomicCalls {
   #run: (() => unknown) | undefined;
   #settled: Settled | undefined;
 
-  /** Must be called outside a turn. */
   constructor(runtime: Runtime) {
     this.runtime = runtime;
-    runtime.prepare({ main: this.#main });
   }
 
   /** `run` may be async, but must not wait for anything other than its own promises. */
@@ -32,7 +30,7 @@ export class AtomicCalls {
   ): Settled & { readonly readsClock: boolean; readonly usesRandom: boolean } {
     this.#run = run;
     this.#settled = undefined;
-    const instance = new NodeInstance(this.runtime, { name: seed, who, main: this.#main, targets: [] }, 0);
+    const instance = new NodeInstance(this.runtime, { name: seed, who, main: this.main, targets: [] }, 0);
     const { effects, readsClock, usesRandom } = instance.runSync({ kind: "start" }, now);
     const [timer] = instance.describe().timers;
     if (timer)
@@ -44,8 +42,8 @@ export class AtomicCalls {
     return { ...settled, readsClock, usesRandom };
   }
 
-  /** One function serves all calls, because the runtime inspects each new one. */
-  readonly #main = async (): Promise<void> => {
+  /** One function serves all calls, because the runtime inspects each new one. Pass it to `Runtime.prepare`. */
+  readonly main = async (): Promise<void> => {
     const run = this.#run!;
     try {
       this.#settled = { ok: true, value: await run() };

@@ -26,6 +26,7 @@ export interface StoreStep {
   readonly answer: Answer;
   /** What the method threw, if it did. */
   readonly error: unknown;
+  readonly readsClock: boolean;
 }
 
 interface Origin {
@@ -96,7 +97,12 @@ export class StoreTable {
     this.#scope.afterCall();
     const from = { state, request, now, answer };
     if (!this.#copies) instances.push(this.#repeat(this.#instanceIn(state), from));
-    const step = { state: this.#stateOf(instances, state.randomCalls + Number(usesRandom), from), answer, error };
+    const step = {
+      state: this.#stateOf(instances, state.randomCalls + Number(usesRandom), from),
+      answer,
+      error,
+      readsClock,
+    };
     state.steps.set(readsClock ? `${request.id}@${now}` : request.id, step);
     return step;
   }
