@@ -2,6 +2,7 @@
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
 import { ActivitySummary } from "./activity-summary.ts";
+import { watchChecks } from "./check-scope.ts";
 import { CheckedSystem } from "./checked-system.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
 import { Counts, type Finding, type Inconclusive, loopAdvice, type Search, type Violated } from "./findings.ts";
@@ -60,6 +61,7 @@ class Exploration {
   /** The system that the search is using. It is not yet part of `#activity`. */
   #system: CheckedSystem | undefined;
   #search: Search | undefined;
+  #hasSearchEnded = false;
   #thrown: unknown;
 
   constructor(input: ExplorationInput, runtime: Runtime) {
@@ -102,10 +104,14 @@ class Exploration {
       const own = { "(always)": always, "(atEnd)": atEnd, "(as)": as, "(call)": this.#atomic.main };
       runtime.prepare({ ...Object.fromEntries([...stores, ...nodes, ...shown]), ...own });
       for (const [name, store] of stores) this.#scopes.set(name, new StoreScope(runtime, name, store));
+      const checkVariables = watchChecks(runtime, this.#input.settings);
       const progress = () => ({ states: this.#search?.counts.states ?? 0 });
       const result = await runner.run(this.#find(), progress, (slice) => runtime.turn(slice));
+      this.#hasSearchEnded = true;
       for (const scope of this.#scopes.values()) scope.check();
-      const finding = "stop" in result ? this.#stopped(result.stop) : (result.value ?? this.#vacuity());
+      checkVariables();
+      const finding =
+        "stop" in result ? (this.#search?.found ?? this.#stopped(result.stop)) : (result.value ?? this.#vacuity());
       if (!finding) return { verdict: "holds" };
       return "cause" in finding ? { verdict: "inconclusive", ...finding } : await this.#finish(this.#violated(finding));
     } catch (problem) {
@@ -173,7 +179,7 @@ class Exploration {
   }
 
   *#stepsBeforeError(): Pausable<readonly TraceStep[]> {
-    const run = this.#search && (yield* this.#search.current());
+    const run = this.#search && !this.#hasSearchEnded && (yield* this.#search.current());
     return run ? yield* traceOf(run, this.#runtime.inspector) : [];
   }
 

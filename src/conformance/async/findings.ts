@@ -38,6 +38,8 @@ export class Counts {
 
 export interface Search {
   readonly counts: Counts;
+  /** A violation that is known although `run` has not ended. */
+  readonly found?: Violated;
   /** Returns nothing if every check holds. */
   run(): Pausable<Finding | undefined>;
   /** The steps to the state that was being expanded, for an error in the user's code. */

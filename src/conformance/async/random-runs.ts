@@ -64,6 +64,7 @@ class Scheduler {
 
 export class RandomRuns implements Search {
   readonly counts = new Counts();
+  found: Violated | undefined;
   readonly #settings: Settings;
   readonly #newSystem: (seed: number) => CheckedSystem;
   #run: Run | undefined;
@@ -81,7 +82,10 @@ export class RandomRuns implements Search {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
       const finding = yield* this.#runSeed(seed);
-      if (finding && "failure" in finding) return { ...(yield* shrink(finding)), seed };
+      if (finding && "failure" in finding) {
+        this.found = { ...finding, seed };
+        return { ...(yield* shrink(finding)), seed };
+      }
       // A later run may still fail, unless the runs are too long to try them all.
       if (finding && (finding.cause !== "maxDepth" || this.#settings.maxDepth === undefined)) return finding;
       unfinished ??= finding;

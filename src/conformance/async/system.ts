@@ -91,6 +91,8 @@ export class System {
     this.stores = [...stores].map(
       ([name, store]) => new StoreTable(name, store, options.scopes.get(name)!, options.atomic),
     );
+    for (const [at, store] of this.stores.entries())
+      for (const other of this.stores.slice(0, at)) store.checkDisjointFrom(other);
     const requests = new Interner<Request>();
     const setting: ColumnSetting = {
       isOrdered: ordered,

@@ -65,6 +65,12 @@ export class OuterScope {
     return [...this.#reachable.variables.values()].flat().find(({ value }) => value === object)?.name;
   }
 
+  hasVariable(name: string, value: unknown): boolean {
+    return [...this.#reachable.variables.values()]
+      .flat()
+      .some((one) => one.name === name && Object.is(one.value, value));
+  }
+
   /** Hooks the captured clocks and random sources. Call it after the globals and named imports have been hooked. */
   hookCaptured(patches: Patches): void {
     const { captures, capturingFields, variables } = this.#reachable;
@@ -103,6 +109,7 @@ export class OuterScope {
   changedNames(): readonly string[] {
     const names = new Set<string>();
     for (const [holder, before] of this.#reachable.variables) {
+      if (before.every(({ value }) => typeof value === "function")) continue;
       const { scopes } = this.#inspector.internalsOf(holder);
       for (const { name, value, depth } of before)
         if (typeof value !== "function" && !Object.is(scopes[depth]?.object[name], value)) names.add(name);

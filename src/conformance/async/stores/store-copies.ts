@@ -33,6 +33,9 @@ function contentsOf(object: object): readonly unknown[] {
   return types.isAnyArrayBuffer(object) ? [Buffer.from(object).toString("hex")] : [];
 }
 
+const isConstant = (object: object): boolean =>
+  Object.isFrozen(object) && contentsOf(object).length === 0 && !types.isMap(object) && !types.isSet(object);
+
 const sourceOf = (fn: object): string => Function.prototype.toString.call(fn);
 
 /** Whether a class or one of its superclasses uses `#private` members. */
@@ -56,6 +59,8 @@ export class StoreCopies {
   readonly #name: string;
   readonly #original: object;
   readonly #scope: StoreScope;
+  /** The mutable objects of the original, each with a path to it. */
+  readonly parts = new Map<object, string>();
   /** Numbers what is compared by identity: prototypes, symbols, and the functions in the fields of the original. */
   readonly #identities = new Map<unknown, number>();
   readonly #isPrivate = new Map<object | null, boolean>();
@@ -82,6 +87,7 @@ export class StoreCopies {
       if (problem) throw uncopyableStore(this.#name, this.#original, problem);
       if (typeof value === "function") return identity(value);
       seen.set(value, seen.size);
+      if (store === this.#original && !isConstant(value)) this.parts.set(value, path);
       let text = `${identity(Object.getPrototypeOf(value))}${Object.isExtensible(value) ? "" : "!"}{`;
       for (const part of contentsOf(value)) text += `${textOf(part, `${path}[…]`)},`;
       for (const key of stateKeysOf(value)) {

@@ -29,10 +29,10 @@ export class StoreScope {
     return this.#weakCollections.some((collection) => collection.has(object));
   }
 
-  /** A check takes milliseconds, so they get rarer. The search must end with one. */
+  /** A check may take milliseconds, so later calls are sampled. The search must end with one. */
   afterCall(): void {
     const calls = ++this.#calls;
-    if (calls <= 4 || (calls & (calls - 1)) === 0) this.check();
+    if (calls <= 64 || (calls & (calls - 1)) === 0) this.check();
   }
 
   check(): void {

@@ -3,6 +3,7 @@
  * the method on a new instance in that state: a copy, or else one that a function creates and that is given the earlier
  * requests again.
  */
+import { isUtf8 } from "node:buffer";
 import { types } from "node:util";
 import { decode, type Encoded, encode, encodeThrown, errorSite, heapKeyOf, NodeError } from "../runtime/index.ts";
 import type { AtomicCalls } from "./atomic-calls.ts";
@@ -75,6 +76,17 @@ export class StoreTable {
         `the function that creates the store \`${name}\` returns the same object each time. It must create a new one`,
       );
     this.#stateOf(instances, 0);
+  }
+
+  /** Throws if two stores hold the same object. Their copies would not. */
+  checkDisjointFrom(other: StoreTable): void {
+    for (const [part, path] of this.#copies?.parts ?? []) {
+      const otherPath = other.#copies?.parts.get(part);
+      if (otherPath !== undefined)
+        throw new UnexplorableError(
+          `\`${otherPath}\` and \`${path}\` are the same object, but stores cannot share state. Give each store its own, or freeze it if it is constant`,
+        );
+    }
   }
 
   step(state: number, request: Request, now: number): StoreStep {
@@ -165,7 +177,10 @@ export class StoreTable {
         `a node calls ${who}, but the store has no such method${fn === undefined ? "" : "; nodes cannot read its fields"}`,
       );
     const call = { who, now, seed: `${this.name} ${randomCalls}`, advice: waitingAdvice };
-    const settled = this.#atomic.call(call, () => fn.apply(instance, decode(args)));
+    const settled = this.#atomic.call(call, async () => {
+      const result: unknown = await fn.apply(instance, decode(args));
+      return Object.prototype.toString.call(result) === "[object Response]" ? replyOf(result as Response) : result;
+    });
     const { readsClock, usesRandom } = settled;
     if (!settled.ok) {
       const { error } = settled;
@@ -188,6 +203,18 @@ export class StoreTable {
       throw new UnexplorableError(`${who} must return data, but ${problem.message}`);
     }
   }
+}
+
+/** A `Response` as the data from which a node's `fetch` builds one. */
+async function replyOf(response: Response): Promise<object> {
+  const { status, statusText } = response;
+  const bytes = Buffer.from(await response.arrayBuffer());
+  const headers: Record<string, string> = {};
+  response.headers.forEach((value, name) => {
+    headers[name] = value;
+  });
+  const isText = isUtf8(bytes) && "content-type" in headers;
+  return { status, statusText, headers, body: isText ? bytes.toString() : bytes };
 }
 
 /** `Map.set` returns the store itself, and `Map.keys` an iterator. A caller gets `undefined` and an array. */

@@ -190,6 +190,19 @@ describe("a search that decides nothing is inconclusive", () => {
   });
 });
 
+it("refuses a check that reads a variable which a node changes", async () => {
+  let finished = 0;
+  const app = async ({ log }) => {
+    await log.add(1);
+    finished++;
+  };
+  const outcome = await outcomeOf({ ...log, nodes: { app }, always: ({ log }) => finished <= log.entries.length });
+  expect(outcome).toMatchObject({
+    verdict: "error",
+    message: expect.stringContaining("share the variable `finished`"),
+  });
+});
+
 describe("limits", () => {
   const app = async ({ log }) => {
     for (;;) await log.add("x".repeat(1000));

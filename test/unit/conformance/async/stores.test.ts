@@ -168,3 +168,25 @@ it("lets a check change only its own copy", async () => {
   const always = ({ counter }) => counter.set(7);
   expect(await endsOf({ ...racing(new Plain()), always }, ({ counter }) => counter.value)).toEqual(["1", "2"]);
 });
+
+it("refuses stores that share an object, unless it is frozen", async () => {
+  const options = (settings: object) => {
+    const store = () => Object.assign(new Plain(), { settings });
+    return { stores: { counter: store(), other: store() }, nodes: { increment } };
+  };
+  expect((await outcomeOf(options({}))).message).toContain(
+    "`counter.settings` and `other.settings` are the same object",
+  );
+  expect((await outcomeOf(options(Object.freeze({})))).verdict).toBe("holds");
+});
+
+it("lets the store `http` answer with a Response", async () => {
+  const http = { fetch: (url: string) => Response.json({ url }, { status: 201 }) };
+  const app = async () => {
+    const response = await fetch("https://shop.invalid/");
+    return [response.status, await response.json()];
+  };
+  expect(await endsOf({ stores: { http }, nodes: { app } }, ({ app }) => app)).toEqual([
+    '[201,{"url":"https://shop.invalid/"}]',
+  ]);
+});
