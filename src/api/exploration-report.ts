@@ -96,6 +96,8 @@ function withoutOwnFrames(thrown: unknown): unknown {
   if (typeof stack !== "string") return thrown;
   const isOwnFrame = (line: string) => {
     const file = /^\s+at (?:.*? \(|async )?(.+?):\d+:\d+\)?$/.exec(line)?.[1] ?? "";
+    // Built-in functions have no file, and the script that enforces the time limit has no name.
+    if (/^\s+at .*<anonymous>(?:\)|:\d+:\d+)$/.test(line)) return true;
     return file.startsWith("node:") || isOwnSource(file.startsWith("file:") ? fileURLToPath(file) : file);
   };
   const lines = stack.split("\n").filter((line) => !isOwnFrame(line));

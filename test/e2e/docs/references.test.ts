@@ -44,9 +44,9 @@ describe.each(documentation())("%s", (page) => {
   });
 });
 
-/** Names that look like paths under `src/` but are not: `log/2`, `lockstep/protocols/raft`. */
+/** Names that look like paths under `src/` but are not: `log/2`, `lockstep/protocols/raft`, `node:timers`. */
 const formatVersion = /\/\d+$/;
-const importSpecifier = /^lockstep\/(protocols|dist)\//;
+const importSpecifier = /^lockstep\/(protocols|dist)\/|^node$/;
 /** The file that `docs/ci.md` tells readers to create in their own repository. */
 const exampleWorkflow = ".github/workflows/models.yml";
 

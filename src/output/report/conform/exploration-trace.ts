@@ -153,9 +153,9 @@ function requestText({ to, method, args: [url = "", init = ""] }: TraceCall): st
 export const methodText = (call: TraceCall): string =>
   requestText(call) ?? `${call.method}(${call.args.map((argument) => valueText(argument)).join(", ")})`;
 
-/** The value or the error that a call ended with. */
+/** The value or the error that a call ended with, or `done` if it has neither. */
 export const answerText = (answer: TraceAnswer): string =>
-  valueText("error" in answer ? answer.error : (answer.value ?? "undefined"));
+  valueText("error" in answer ? answer.error : (answer.value ?? "done"));
 
 /** Names a call whose arguments an earlier row has shown. */
 const callName = (call: TraceCall): string => {

@@ -16,7 +16,6 @@ import {
   sourcesOf,
   traceRemarks,
 } from "../../report/conform/index.ts";
-import { count } from "../../report/index.ts";
 import { emptyRun, startStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";
@@ -128,7 +127,7 @@ function statesOf(
   const isPartOf = (path: string, whole: string) =>
     path.startsWith(whole) && /^(?:$|[.[])/.test(path.slice(whole.length));
   const down = new Set<string>();
-  function stateAfter(step: number, time: number): StateData {
+  function stateAfter(step: number): StateData {
     const groups = owners.map((owner) => ({
       owner,
       values: [
@@ -141,16 +140,14 @@ function statesOf(
       ],
     }));
     return {
-      groups: [{ owner: "", values: [{ name: "time", value: `${count(time)} ms` }] }, ...groups].filter(
-        (group) => group.values.length > 0,
-      ),
+      groups: groups.filter((group) => group.values.length > 0),
       inFlight: messages
         .filter(({ begin, end = Infinity }) => begin <= step && step < end)
         .map(({ from, to, text }) => `${from} ─${text}→ ${to}`),
     };
   }
-  const initial = stateAfter(0, 0);
-  const later = steps.map(({ actor = "", event, changes, time }, at) => {
+  const initial = stateAfter(0);
+  const later = steps.map(({ actor = "", event, changes }, at) => {
     if (event.kind === "crash") down.add(actor);
     else if (event.kind === "start") down.delete(actor);
     for (const { path, after } of changes) {
@@ -158,7 +155,7 @@ function statesOf(
       for (const part of values.keys()) if (isPartOf(part, path)) values.set(part, undefined);
       values.set(path, after);
     }
-    return stateAfter(at + 1, time);
+    return stateAfter(at + 1);
   });
   return [initial, ...later];
 }

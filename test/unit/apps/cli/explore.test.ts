@@ -51,16 +51,16 @@ it("prints a verdict for each export, and the trace of a failure with its source
       6 states · 5 transitions · depth 5 · 0.0 s
 
     ✗ \`atEnd\` fails    10 steps, shortest
-      #   who  what happens            source      what changed, messages
-      1   a    starts                  both.mjs:2  → db.get("n")
-      2   db   runs get("n") for a     both.mjs:2  returns 0
-      3   a    db.get("n") returns 0   both.mjs:3  → db.set("n", 1)
-      4   b    starts                  both.mjs:2  → db.get("n")
-      5   db   runs get("n") for b     both.mjs:2  returns 0
-      6   db   runs set("n", 1) for a  both.mjs:3  db.get("n"): 0 → 1
+      #   who  what happens             source      what changed, messages
+      1   a    starts                   both.mjs:2  → db.get("n")
+      2   db   runs get("n") for a      both.mjs:2  returns 0
+      3   a    db.get("n") returns 0    both.mjs:3  → db.set("n", 1)
+      4   b    starts                   both.mjs:2  → db.get("n")
+      5   db   runs get("n") for b      both.mjs:2  returns 0
+      6   db   runs set("n", 1) for a   both.mjs:3  db.get("n"): 0 → 1
       7   a    db.set("n", 1) resolves  both.mjs:3  finishes
-      8   b    db.get("n") returns 0   both.mjs:3  → db.set("n", 1)
-      9   db   runs set("n", 1) for b  both.mjs:3
+      8   b    db.get("n") returns 0    both.mjs:3  → db.set("n", 1)
+      9   db   runs set("n", 1) for b   both.mjs:3
       10  b    db.set("n", 1) resolves  both.mjs:3  finishes
       end    db = Map { "n" => 1 }
       why    an increment is lost
