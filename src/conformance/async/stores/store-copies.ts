@@ -140,7 +140,8 @@ function emptyLike(object: object): object {
   if (Array.isArray(object)) return [];
   if (types.isMap(object)) return new Map();
   if (types.isSet(object)) return new Set();
-  if (types.isDate(object)) return new Date(object.getTime());
+  // Under fake timers, `new Date` would add a property of its own.
+  if (types.isDate(object)) return structuredClone(object);
   if (types.isRegExp(object)) return new RegExp(object);
   if (types.isNativeError(object)) return Object.assign(new Error(), { stack: object.stack });
   if (types.isBoxedPrimitive(object)) return Object(object.valueOf());
