@@ -62,6 +62,7 @@ export class NodeTable {
   readonly #inputIds = new Map<string, number>();
   readonly #dataViews = new Map<Encoded | undefined, NodeView>();
   #viewCount = 0;
+  #stepsSinceSample = 0;
   /** Instances that can take the next step without a replay, oldest first. */
   readonly #live = new Map<History, NodeInstance[]>();
 
@@ -115,9 +116,7 @@ export class NodeTable {
     if (known) return known;
     const state = this.#states[id]!;
     const after = this.#extend(state.history, this.#inputs[input]!, now);
-    const { steps } = this.statistics;
-    // The sample gets sparser as histories get longer, so that it adds at most one replayed step for each new one.
-    if (steps <= repeatedSteps || steps % Math.max(16, after.length) === 0) this.#keep(after, this.#replay(after));
+    if (this.#isSampled(after)) this.#keep(after, this.#replay(after));
     const { effects, readsClock, draws, usesRandom } = after.last!;
     const untested: (() => void)[] = [];
     const transition = { state: this.#stateOf(after, untested), effects, readsClock, draws, usesRandom };
@@ -149,6 +148,14 @@ export class NodeTable {
     const state = this.#states[id]!;
     state.view = this.view(id) ?? { id: this.#viewCount++, value: this.#instanceAt(state.history).result };
     return state.view;
+  }
+
+  /** The sample gets sparser as histories get longer, so that it adds at most two replayed steps for each new one. */
+  #isSampled({ length }: History): boolean {
+    if (this.statistics.steps <= repeatedSteps) return true;
+    if (++this.#stepsSinceSample < Math.max(16, length / 2)) return false;
+    this.#stepsSinceSample = 0;
+    return true;
   }
 
   #add(history: History, idleKey: string | undefined): number {

@@ -74,6 +74,19 @@ describe("the table", () => {
     });
   });
 
+  it("replays a long history a number of times that grows only with its logarithm", () => {
+    async function main({ db }) {
+      for (;;) await db.get();
+    }
+    return withTable(main, async ({ runtime, table, take }) => {
+      let { state } = await take(table.initial(0), start);
+      await runtime.turn(() => {
+        for (let round = 0; round < 1000; round++) state = table.computeSync(state, table.inputId(answer(0)), 0).state;
+      });
+      expect(table.statistics.replayedSteps).toBeLessThan(5000);
+    });
+  });
+
   it("has the time in the key only of a step that reads the clock", () => {
     const main = ({ db }) => db.get().then(Date.now);
     return withTable(main, async ({ table, take }) => {
