@@ -51,10 +51,10 @@ describe("the lock service", () => {
     };
     const system = await RunningSystem.start({ ...lockWith(example), commands }, model);
     try {
-      expect(await system.ask("c1 try")).toContain("Grant");
+      expect(await system.ask("c1: try")).toContain("Grant");
       await system.kill("server");
       await system.begin("server");
-      expect(await system.ask("c2 try")).toContain("Refuse");
+      expect(await system.ask("c2: try")).toContain("Refuse");
       expect(await system.verdict()).toBe("accepted");
     } finally {
       system.remove();

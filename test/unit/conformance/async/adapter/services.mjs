@@ -36,19 +36,19 @@ export const misusingDisk = { ...server, start: ({ disk, send }) => new LockServ
 export const misspelt = { start: server.start, recieve: server.receive, shows: server.shows };
 
 /** For lease.spec. */
-const leaseOf = (restartsTimer) => ({
+const leaseOf = (startsTimer) => ({
   timers: { lease: 2000 },
   start: () => ({ held: false, timer: undefined }),
   receive(lease, { type }) {
-    if (type !== "renew" || (lease.held && !restartsTimer)) return;
+    if (type !== "renew") return;
     clearTimeout(lease.timer);
     lease.held = true;
-    lease.timer = setTimeout(() => Object.assign(lease, { held: false }), 2000);
+    if (startsTimer) lease.timer = setTimeout(() => Object.assign(lease, { held: false }), 2000);
   },
   shows: ({ held }) => ({ held }),
 });
 export const lease = leaseOf(true);
-export const shortLease = leaseOf(false);
+export const endlessLease = leaseOf(false);
 
 /** For limiter.spec. */
 export const limiter = {

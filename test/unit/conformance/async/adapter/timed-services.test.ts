@@ -12,7 +12,8 @@ const mirror = (backup: string): Protocol => ({
     Backup: asyncProcess("./mirror.ts", { export: backup }),
   },
   goal: {
-    missing: (states) => (states.get("primary").acked < states.get("primary").version ? "an acknowledgement" : undefined),
+    missing: (states) =>
+      states.get("primary").acked < states.get("primary").version ? "an acknowledgement" : undefined,
   },
 });
 
@@ -32,11 +33,13 @@ describe.runIf(isFull)("a primary with an interval timer, and a backup with p-qu
   });
 });
 
-const service = (name: string, options = {}) => ({ Server: asyncProcess("./services.mjs", { export: name, ...options }) });
+const service = (name: string, options = {}) => ({
+  Server: asyncProcess("./services.mjs", { export: name, ...options }),
+});
 
 it("matches a timer with the model's by its delay", async () => {
   expect(await lockstep("lease.spec", service("lease"))).toMatchObject({ cut: 0, never: [] });
-  if (isFull) await expect(lockstep("lease.spec", service("shortLease"))).rejects.toThrow("server.lease");
+  if (isFull) await expect(lockstep("lease.spec", service("endlessLease"))).rejects.toThrow("server.lease");
 });
 
 it.runIf(isFull)("gives the service the model's clock", async () => {
