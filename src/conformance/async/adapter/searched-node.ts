@@ -78,7 +78,8 @@ export class SearchedNode {
     const resumes = touchesOlderPromises(() => node.take(input, now));
     const { steps } = node;
     this.#history.push(...steps);
-    const isIgnored = steps.length === 0 || (!resumes && isPassive(steps) && this.#hasSameData(steps.length));
+    const isIgnored =
+      this.#known.mergesIdle && (steps.length === 0 || (!resumes && isPassive(steps) && this.#hasSameData(steps.length)));
     if (isIgnored) node.ignoreLast();
     const effects = node.effects();
     if (!isIgnored || surroundings !== hashOf([node.surroundings, node.held])) {
@@ -103,8 +104,7 @@ export class SearchedNode {
 
   /** Whether the instance has the same data as before its last `count` steps. */
   #hasSameData(count: number): boolean {
-    const { mergesIdle, dataKeys } = this.#known;
-    if (!mergesIdle) return false;
+    const { dataKeys } = this.#known;
     const earlier = this.#history.slice(0, -count);
     const before = cached(dataKeys, this.identity.id, () => dataKeyOf(this.#replay(earlier), this.#replay(earlier)));
     return before !== undefined && before.key === this.#dataKey()?.key;

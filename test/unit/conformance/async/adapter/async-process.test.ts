@@ -80,7 +80,7 @@ describe("the lock service", () => {
 
 it.runIf(isFull).each([
   ["stuck", "server holds Request from c1 forever"],
-  ["throwing", /RangeError: no such lock \(.*services\.mjs:30\)/s],
+  ["throwing", /RangeError: no such lock\s+\(.*services\.mjs:30\)/s],
   ["misusingDisk", "the disk has no method `load`"],
   ["misspelt", /did\s+you\s+mean\s+`receive`/],
   ["absent", "the module has no export `absent`"],

@@ -44,7 +44,8 @@ it("matches a timer with the model's by its delay", async () => {
 
 it.runIf(isFull)("gives the service the model's clock", async () => {
   const time = { clock: "now", unit: 1000 };
-  expect(await lockstep("../../lockstep/limiter.spec", service("limiter", { time }))).toMatchObject({ never: [] });
+  const { reachable } = await lockstep("limiter.spec", service("limiter", { time }));
+  expect(reachable?.reached).toEqual(["Later"]);
 });
 
 it.runIf(isFull)("completes disk calls in any order, unless the disk is ordered", async () => {
