@@ -1421,6 +1421,8 @@ interface ProcessFor<K extends Kind> {
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
   readonly readings?: Readings | ((me: any) => Readings);
+  holds?(state: any): readonly object[];
+  readonly maxHeld?: number;
   readonly uses?: readonly string[];
   readonly uncompared?: readonly string[];
   readonly shows?: {

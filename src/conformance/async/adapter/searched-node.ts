@@ -79,7 +79,8 @@ export class SearchedNode {
     const { steps } = node;
     this.#history.push(...steps);
     const isIgnored =
-      this.#known.mergesIdle && (steps.length === 0 || (!resumes && isPassive(steps) && this.#hasSameData(steps.length)));
+      this.#known.mergesIdle &&
+      (steps.length === 0 || (!resumes && isPassive(steps) && this.#hasSameData(steps.length)));
     if (isIgnored) node.ignoreLast();
     const effects = node.effects();
     if (!isIgnored || surroundings !== hashOf([node.surroundings, node.held])) {
