@@ -26,10 +26,13 @@ export function runTurn<Result>(work: () => Result, timeout: number | undefined)
   return new Promise((resolve, reject) => {
     realNextTick(() => {
       runNextTicks();
+      const { prepareStackTrace, stackTraceLimit } = Error;
       isInTurn = true;
       const outcome = watched(work, timeout);
       isInTurn = false;
       if (outcome) return outcome.ok ? resolve(outcome.value) : reject(outcome.error);
+      // The work may have been terminated while it was capturing a stack.
+      Object.assign(Error, { prepareStackTrace, stackTraceLimit });
       const error = endlessLoop(timeout!);
       currentActivity()?.end();
       void yieldToEventLoop().then(() => reject(error));
