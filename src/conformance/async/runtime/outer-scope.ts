@@ -5,7 +5,8 @@
 import { types } from "node:util";
 import { type Capture, type Inspector, Reachable, variablesIn } from "../../lockstep/index.ts";
 import { NodeError } from "./errors/node-error.ts";
-import { type AnyFunction, hookOf, isHook, type Patches } from "./globals/patches.ts";
+import { virtualFetch } from "./globals/fetch.ts";
+import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
 import { readingSubstitutes } from "./globals/readings.ts";
 import { platformFilter } from "./platform-code.ts";
 
@@ -13,6 +14,10 @@ const maxFunctions = 5000;
 const maxNames = 5;
 /** The traversal is breadth first, so the functions beyond this number are those of large libraries. */
 const nearFunctions = 200;
+
+/** HTTP clients often keep `fetch`. Like a clock, it can only be replaced where it is kept. */
+const fetchSource = { name: "fetch", kind: "clock", owner: globalThis, key: "fetch", substitute: () => {} } as const;
+const substitutes: Readonly<Record<string, Substitute>> = { ...readingSubstitutes, fetch: virtualFetch };
 
 type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
 
@@ -33,7 +38,7 @@ export class OuterScope {
   /** Captured sources are recognized by identity, so they are only found while the real globals are in place. */
   constructor(inspector: Inspector, roots: object) {
     this.#inspector = inspector;
-    const limits = { ...platformFilter(), maxFunctions, followsProxies: true };
+    const limits = { ...platformFilter(), maxFunctions, followsProxies: true, sources: [fetchSource] };
     const isCovered = methodFilter();
     const skips = (value: object) => limits.skips(value) || isCovered(value) || this.#isKnownLibrary(value);
     this.#reachable = new Reachable(inspector, roots, { ...limits, skips });
@@ -76,7 +81,7 @@ export class OuterScope {
     const { captures, capturingFields, variables } = this.#reachable;
     for (const capture of captures) {
       const { source, holder, name, value, isVariable } = capture;
-      const substitute = readingSubstitutes[source.name];
+      const substitute = substitutes[source.name];
       if (!substitute) continue;
       if (name === "__proto__") patches.replace(holder, name, hookOf(value, substitute));
       else if (!isVariable) patches.hook(holder, name, substitute);
@@ -89,7 +94,7 @@ export class OuterScope {
       }
     }
     for (const { owner, key, value, source } of capturingFields) {
-      const substitute = readingSubstitutes[source.name];
+      const substitute = substitutes[source.name];
       if (!substitute) continue;
       const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
       for (const holder of variables.keys())

@@ -45,7 +45,8 @@ export function runTurn<Result>(work: () => Result, timeout: number | undefined)
 /** Undefined if the work was terminated. */
 function watched<Result>(work: () => Result, timeout: number | undefined): Attempt<Result> | undefined {
   const key = Symbol.for(workKey);
-  script ??= new Script(`globalThis[Symbol.for("${workKey}")]()`);
+  // With this name, the script is never taken for the user's code in a stack.
+  script ??= new Script(`globalThis[Symbol.for("${workKey}")]()`, { filename: "node:lockstep" });
   Object.defineProperty(globalThis, key, { value: () => attempt(work), configurable: true });
   try {
     return script.runInThisContext({ timeout });

@@ -45,6 +45,8 @@ export interface PrivateField {
 export interface TraversalLimits {
   /** The maximum number of functions to visit (default 500). */
   readonly maxFunctions?: number;
+  /** Further functions whose captures are wanted. */
+  readonly sources?: readonly Source[];
   /** Whether to follow the targets of proxies, in which loaders wrap modules (default false). */
   readonly followsProxies?: boolean;
   /** Whether to leave out an object or a function, and what can only be reached through it. */
@@ -86,6 +88,7 @@ export class Reachable {
     this.#limits = limits;
     this.#inspector = inspector;
     this.#addRealm(globalThis);
+    for (const source of limits.sources ?? []) this.#sources.set(Reflect.get(source.owner, source.key), source);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
     for (const [value, name] of this.#queue) {
       if (this.#size >= maxValues || this.variables.size >= maxFunctions) {

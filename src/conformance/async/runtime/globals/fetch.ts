@@ -34,7 +34,11 @@ function responseOf(value: unknown, url: string): Response {
   return Object.defineProperties(response, { url: { value: url }, json: { value: json } });
 }
 
-async function virtualFetch({ activity }: Invocation, resource: Request | URL | string, given?: RequestInit | null) {
+export async function virtualFetch(
+  { activity }: Invocation,
+  resource: Request | URL | string,
+  given?: RequestInit | null,
+) {
   const node = activity.requireNode("calls `fetch`");
   if (!node.targets.includes("http"))
     throw activity.refuse(

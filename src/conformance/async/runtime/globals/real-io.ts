@@ -149,5 +149,10 @@ export function hookProcess(patches: Patches, realm: Realm): void {
       );
     });
   for (const key of ["compile", "instantiate"])
-    patches.hook(realm.WebAssembly, key, inThreadPool(`WebAssembly.${key}`));
+    patches.hook(realm.WebAssembly, key, (invocation) =>
+      // Node compiles its HTTP parser when `Headers` or `Response` is first used, and nothing waits for that.
+      hasFrame(currentFrames(), /^node:internal\/deps\/undici/)
+        ? invocation.original()
+        : inThreadPool(`WebAssembly.${key}`)(invocation),
+    );
 }

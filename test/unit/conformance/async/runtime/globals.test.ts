@@ -175,6 +175,12 @@ describe("fetch", () => {
     expect(effects[0].site).toEqual(site);
   });
 
+  it("is virtual where a client has kept it", async () => {
+    const client = { send: fetch.bind(globalThis) };
+    const main = async () => (await client.send("/a")).text();
+    expect(await resultOf(main, { targets, reply: () => answer(0, "text") })).toBe("text");
+  });
+
   it("fails as the real one does", async () => {
     const main = () => fetch("/a").catch((error) => `${error}, ${error.cause}`);
     const reply = () => failure(0, new Error("reset"));
