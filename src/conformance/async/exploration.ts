@@ -143,7 +143,8 @@ class Exploration {
   }
 
   #newSystem(seed: number, mergeIdle: boolean): CheckedSystem {
-    const options = { runtime: this.#runtime, atomic: this.#atomic, scopes: this.#scopes, seed, mergeIdle };
+    const isTested = this.#activity.nodeStates > 0;
+    const options = { isTested, runtime: this.#runtime, atomic: this.#atomic, scopes: this.#scopes, seed, mergeIdle };
     return new CheckedSystem(this.#input.settings, options, this.#follower);
   }
 

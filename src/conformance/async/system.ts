@@ -48,6 +48,8 @@ export interface SystemOptions {
   /** What each store can reach outside itself. */
   readonly scopes: ReadonlyMap<string, StoreScope>;
   readonly mergeIdle: boolean;
+  /** Whether an earlier system has already tested the nodes for nondeterminism. Their steps are then only sampled. */
+  readonly isTested: boolean;
   /** Selects the random values of the nodes. */
   readonly seed: number;
 }
@@ -84,6 +86,7 @@ export class System {
   constructor(settings: Settings, options: SystemOptions) {
     const { stores, nodes, shows, ordered, random, stalls } = settings;
     const { runtime, mergeIdle, seed } = options;
+    const repeatedSteps = options.isTested ? 0 : undefined;
     this.#settings = settings;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.width = columns.actors + this.names.length;
@@ -106,7 +109,7 @@ export class System {
     };
     this.nodes = [...nodes].map(([name, main]) => {
       const show = shows.get(name);
-      const table = new NodeTable(runtime, { name, main, targets: this.names, mergeIdle, seed, show });
+      const table = new NodeTable(runtime, { name, main, targets: this.names, mergeIdle, seed, show, repeatedSteps });
       return new NodeColumn(name, table, setting);
     });
     this.#stalls = stalls.map((ms) => new Move("stall", undefined, undefined, ms));

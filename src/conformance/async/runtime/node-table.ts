@@ -152,7 +152,7 @@ export class NodeTable {
 
   /** The sample gets sparser as histories get longer, so that it adds at most two replayed steps for each new one. */
   #isSampled({ length }: History): boolean {
-    if (this.statistics.steps <= repeatedSteps) return true;
+    if (this.statistics.steps <= (this.#options.repeatedSteps ?? repeatedSteps)) return true;
     if (++this.#stepsSinceSample < Math.max(16, length / 2)) return false;
     this.#stepsSinceSample = 0;
     return true;

@@ -88,6 +88,8 @@ export interface NodeOptions {
   readonly show?: ((result: never) => unknown) | undefined;
   /** Whether a table merges idle states that hold the same data (default false). */
   readonly mergeIdle?: boolean | undefined;
+  /** How many of its first steps a table runs twice, to detect nondeterminism (default 64). */
+  readonly repeatedSteps?: number | undefined;
   /** Varies the random values (default 0). */
   readonly seed?: number | undefined;
 }
