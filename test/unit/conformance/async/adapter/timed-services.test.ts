@@ -27,6 +27,10 @@ describe.runIf(isFull)("a primary with an interval timer, and a backup with p-qu
     const { sizes } = await simulate(mirror("backup"), { seeds: 4, validate: "all", sizes: [] });
     expect(sizes![0]!.validated).toHaveLength(4);
   });
+
+  it.runIf(includesSlow)("lose a version if the backup's jobs overlap", async () => {
+    await expect(lockstep(mirror("racyBackup"), {}, { set: { "loss.total": 0 } })).rejects.toThrow("does not allow");
+  });
 });
 
 const service = (name: string, options = {}) => ({
