@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 
 const rows = [
   { name: "two shops, one crash and one failure", shops: 2, faults: { crash: 1, fail: 1 } },
-  { name: "three shops, one failure", shops: 3, faults: { fail: 1 } },
+  { name: "three shops, one crash and one failure", shops: 3, faults: { crash: 1, fail: 1 } },
 ];
 
 async function measureRow({ shops, faults }) {
