@@ -83,7 +83,8 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
     const part = answerPartOf(event);
     if (event.kind === "conclusion")
       codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
-    if (!failure && (part.next || part.places?.length || part.diagnostics?.length)) {
+    const isProblem = part.verdict !== "inconclusive" && (part.next || part.places?.length || part.diagnostics?.length);
+    if (!failure && isProblem) {
       failure = event;
       parts.unshift(part);
     } else parts.push({ ...part, places: [] });

@@ -9,7 +9,7 @@ const expectations = {
   payment: { randomKey: [/charged twice/, /crashes/, /checkout\.mjs:17/], orderAsKey: true },
   "circuit-breaker": {
     atLeastOnce: true,
-    atMostOnce: [/a mail is sent twice/, /100 ms timer fires/],
+    atMostOnce: [/a mail is sent twice/, /100 ms timer fires/, /cockatiel\/RetryPolicy\.js:/],
     oneTrial: true,
     oneTrialWithSlowCalls: [/`atEnd` fails/, /app = 2/],
   },

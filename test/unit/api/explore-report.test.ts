@@ -28,6 +28,13 @@ it("rejects with the report, and prints neither its data nor frames of Lockstep"
   expect(inspect(error)).not.toMatch(/[\\/]src[\\/](?:api|conformance)|evalmachine|counterexample/);
 });
 
+it("omits the deepest parts of a long value, and keeps them in the outcome", async () => {
+  const cache = { lists: [[1], [2]], note: "}]".repeat(60) };
+  const error = await errorOf({ nodes: { a: () => ({ cache, size: 2 }) }, always: ({ a }) => a === undefined });
+  expect(error.message).toContain("end    a = { cache: {…}, size: 2 }\n");
+  expect(error.outcome.counterexample.finalState.a).toContain(cache.note);
+});
+
 it("saves a failure, and says how to replay it", async () => {
   const traceOut = join(folder, "new", "failure.json");
   const error = await errorOf({ ...racy, traceOut: pathToFileURL(traceOut) });

@@ -74,7 +74,7 @@ export function stepTable(
     faint("#"),
     faint("who"),
     faint("what happens"),
-    faint(actionsHeading),
+    { ...faint(actionsHeading), keepsWords: actionsHeading === "source" },
     faint("what changed, messages"),
   ];
   const lines = rows.map((row, at): Line => {

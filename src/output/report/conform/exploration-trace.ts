@@ -33,6 +33,10 @@ export type ShowPath = (file: string) => string;
 
 const maxValueWidth = 72;
 const maxFinalValueWidth = 400;
+/** A node's value is often a service, whose fields are the internals of libraries. */
+const maxFinalResultWidth = 120;
+const maxResultWidth = 40;
+const maxNesting = 4;
 const maxReasonLines = 24;
 
 /** Returns the trace of a violation or an error. Other outcomes have none. */
@@ -50,7 +54,10 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
     ...traceOf(steps, violation.message, violation.source, style),
     title: violationTitle(violation),
     origin: outcome.mode === "replay" ? "replayed" : found,
-    end: Object.entries(finalState).map(([name, value]) => `${name} = ${valueText(value, maxFinalValueWidth)}`),
+    end: Object.entries(finalState).map(
+      ([name, value]) =>
+        `${name} = ${valueText(value, outcome.nodes.includes(name) ? maxFinalResultWidth : maxFinalValueWidth)}`,
+    ),
   };
 }
 
@@ -125,22 +132,34 @@ function sourceOfEffect(effect: TraceEffect): readonly SourceLine[] {
   return source ? [source] : [];
 }
 
-/** Names each file by its base name, or a package's index file as `PACKAGE/index.js`. Ambiguous names are given in full. */
+/** Names each file by its base name, after the name of its package if it has one. Ambiguous names are given in full. */
 function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPath {
   const short = (file: string) => {
     const path = file.replaceAll("\\", "/");
     const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1] ?? "";
-    const name = path.slice(path.lastIndexOf("/") + 1);
-    return name.startsWith("index.") ? owner + name : name;
+    return owner + path.slice(path.lastIndexOf("/") + 1);
   };
   const files = [...new Set(sources.map(({ file }) => file))];
   return (file) =>
     files.some((other) => other !== file && short(other) === short(file)) ? showPath(file) : short(file);
 }
 
-/** Shortens UUIDs and other random tokens, which would fill a row. `--json` has the full values. */
-const valueText = (value: string, width = maxValueWidth): string =>
-  crop(value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…"), width);
+/** Shortens random tokens such as UUIDs, and omits the deepest parts of a long value. `--json` has the full values. */
+function valueText(value: string, width = maxValueWidth): string {
+  let text = value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…");
+  for (let depth = maxNesting; depth >= 1 && text.length > width; depth--) text = withoutPartsBelow(depth, text);
+  return crop(text, width);
+}
+
+/** Replaces the contents of the objects and arrays that are nested more than `maxDepth` deep with an ellipsis. */
+function withoutPartsBelow(maxDepth: number, text: string): string {
+  let depth = 0;
+  return text.replace(/"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\]]|[^"{}[\]]+/g, (token) => {
+    if (token === "{" || token === "[") return ++depth <= maxDepth ? token : depth === maxDepth + 1 ? `${token}…` : "";
+    if (token === "}" || token === "]") return depth-- <= maxDepth + 1 ? token : "";
+    return depth <= maxDepth ? token : "";
+  });
+}
 
 /** Shows a call of `fetch` as a request, such as `POST shop.example/orders`. Other calls have no such text. */
 function requestText({ to, method, args: [url = "", init = ""] }: TraceCall): string | undefined {
@@ -213,7 +232,7 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
     case "random":
       return `Math.random() returns ${effect.values.join(", ")}`;
     case "return":
-      return effect.value === undefined ? "finishes" : `result: ${valueText(effect.value)}`;
+      return effect.value === undefined ? "finishes" : `result: ${valueText(effect.value, maxResultWidth)}`;
     default:
       return unreachable(effect);
   }

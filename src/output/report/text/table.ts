@@ -10,6 +10,8 @@ export interface Cell {
   readonly stacked?: boolean;
   /** The maximum width of the cell, in columns. */
   readonly maxWidth?: number;
+  /** Its column never shrinks so far that a word is split, as a source location must not be. */
+  readonly keepsWords?: boolean;
   readonly paint?: (text: string) => string;
 }
 
@@ -27,12 +29,15 @@ export function columnWidths(lines: readonly Line[], available: number): readonl
   const minimum = Array.from({ length: count }, (_, column) =>
     Math.min(natural[column] ?? 0, Math.max(10, ...lines.map((line) => longestWord(line[column])))),
   );
+  const floors = minimum.map((width, column) =>
+    lines.some((line) => line[column]?.keepsWords) ? width : Math.min(width, 24),
+  );
   const widths = [...natural];
   const total = () => widths.reduce((sum, width) => sum + width, 0) + gap * (count - 1);
   while (total() > available) {
     let widest = -1;
     for (const [column, width] of widths.entries()) {
-      if (width > Math.min(minimum[column] ?? 0, 24) && (widest < 0 || width > (widths[widest] ?? 0))) widest = column;
+      if (width > (floors[column] ?? 0) && (widest < 0 || width > (widths[widest] ?? 0))) widest = column;
     }
     if (widest < 0) break;
     widths[widest] = (widths[widest] ?? 0) - 1;
