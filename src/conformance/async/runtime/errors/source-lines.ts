@@ -10,11 +10,11 @@ let ownFolder: string | undefined;
 
 export const forgetSites = (): void => sites.clear();
 
-/** Whether a file is Lockstep's own: in the folder of the bundle, or in `async` of the source. */
+/** Whether a file is Lockstep's own: in the folder of the bundle, or in `src`. */
 function isOwn(file: string): boolean {
   ownFolder ??= path
     .resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""))
-    .replace(/(?:runtime.errors.)?[^\\/]*$/, "");
+    .replace(/(?:conformance.async.runtime.errors.)?[^\\/]*$/, "");
   return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
 }
 
