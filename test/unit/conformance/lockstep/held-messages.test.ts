@@ -111,7 +111,9 @@ const networks = {
 
 describe.each(Object.entries(networks).slice(0, isFull ? undefined : 2))("on %s", (_name, declarations) => {
   it("code that queues its messages conforms to atomic handlers", async () => {
-    expect((await compared(protocolOf(declarations))).never).toEqual([]);
+    // Receiving a message that stays in its network, without any effect, is not a step.
+    const never = declarations.includes("network set") ? ["on Done"] : [];
+    expect((await compared(protocolOf(declarations))).never).toEqual(never);
   });
 
   it("a wrong answer to a held message is found", async () => {
