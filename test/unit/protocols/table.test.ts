@@ -23,6 +23,7 @@ it("the table of protocols is up to date", async () => {
       (file) => file.endsWith(".spec") && /^check deep/m.test(readFileSync(`models/${file}`, "utf8")),
     ),
   );
+  missing.delete("raft-permissive.spec"); // Its implementation is etcd's library, in `examples/etcd-raft`.
   const rows: string[] = [];
   for (const name of names) {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
