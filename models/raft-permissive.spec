@@ -168,10 +168,13 @@ reachable EntriesRejected: FreeReplies → inFlight(AppendEntriesResponse { succ
 /// A leader is a follower again in its own term, because it has resigned or restarted.
 reachable LeaderResigned: ∃ s ∈ Server: s.role = Follower ∧ s ∈ leaders[s.currentTerm]
 
-// Ignoring a message has the same effect as losing it, so the checks need no `loss`.
-/// Two elections, one entry, heartbeats and a restart.
-check default { FreeReplies = False, loss.total = 0 } expect holds
-/// Free replies, with one election for a quick search.
+/// Two elections and one entry. `check compare` starts from this configuration, so it leaves every choice free.
+check default { restart.total = 0 }
+  checks ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety, AppliedInOrder, ReplicatedLog
+  expect holds
+
+// Ignoring a message has the same effect as losing it, so the other checks need no `loss`.
+/// One election, for a quick search.
 check small { MaxElections = 1, restart.total = 0, loss.total = 0 }
   checks Validity, ReplicatedLog, EveryoneApplied, FollowerCaughtUp, HeartbeatAnswered, VoteRefused, EntriesRejected, LeaderResigned
   expect holds
@@ -179,8 +182,6 @@ check small { MaxElections = 1, restart.total = 0, loss.total = 0 }
 check four { Servers = 4, MaxTerm = 1, FreeReplies = False, restart.total = 0, loss.total = 0 }
   checks ElectionSafety
   expect holds
-/// Free replies across a change of leader.
-check replies { restart.total = 0, loss.total = 0 } checks LeaderCompleteness expect holds
 /// Two entries, so that a leader can send a part of its log that the follower cannot append yet.
 check logs {
   MaxLog = 2,
@@ -193,5 +194,7 @@ check logs {
 }
   checks LogMatching, AppliedInOrder, ReplicatedLog
   expect holds
-/// Like `default`, with free replies.
+/// Every property, with two elections and a restart.
+check restarts { FreeReplies = False, loss.total = 0 } expect holds
+/// Like `restarts`, with free replies.
 check deep { loss.total = 0 } expect holds

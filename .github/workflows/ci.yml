@@ -11,7 +11,8 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # .ci/run installs Debian packages, so it runs as root in a Debian image, on the oldest supported Node.
+    # .ci/run installs Debian packages, so it runs as root in a Debian image, on the oldest supported Node. Bookworm's
+    # golang-etcd-server-dev is etcd 3.4, for which examples/etcd-raft is written.
     container:
       image: node:20.19-bookworm
       # The cluster tests kill processes, and need an init process to reap them.

@@ -79,6 +79,16 @@ func (l *Log) Lost(message Message) {
 	l.write(Object{"fault": "loss", "msg": message.logged()})
 }
 
+// Events returns the number of events written so far.
+func (l *Log) Events() (count int) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	for _, logged := range l.nodes {
+		count += logged.events
+	}
+	return count
+}
+
 // Close ends the log, and returns the first error in writing it. It does not close the writer.
 func (l *Log) Close() error {
 	l.mutex.Lock()

@@ -13,7 +13,7 @@ import { LogTooWide } from "./log/items.ts";
 import { LogErrors } from "./log/log-errors.ts";
 import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
-import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
+import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
@@ -87,7 +87,8 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
       const { start } = problem.failure.span;
       first.set(start, first.get(start) ?? problem.message);
       const count = errors.get(problem.message) ?? 0;
-      const grown = count < 2 && fitter.grow(count === 0 ? problem.limit : undefined);
+      const factor = growthFactor(progress.explained, survey.events);
+      const grown = count < 2 && (count === 0 ? fitter.grow(problem.limit, factor) : fitter.grow(undefined));
       errors.set(problem.message, grown ? count + 1 : 3);
     }
   }

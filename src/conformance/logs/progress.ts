@@ -29,6 +29,8 @@ export interface FinishedPass {
   readonly attempt: LogSearch;
 }
 
+const explainedBy = ({ search }: Pass): number => search.partial().result.furthest?.explained ?? 0;
+
 export class Progress {
   readonly damage: LogErrors;
   phase: ConformancePhase = "reading";
@@ -43,6 +45,11 @@ export class Progress {
 
   constructor(damage: LogErrors) {
     this.damage = damage;
+  }
+
+  /** The number of events that the latest pass has explained. */
+  get explained(): number {
+    return this.#current ? explainedBy(this.#current) : 0;
   }
 
   begin(pass: Pass): void {
@@ -102,7 +109,6 @@ export class Progress {
     const violatedIn = earlier.path.violatedIn;
     if (current.path.hasViolation) return current;
     if (violatedIn !== undefined) return current.path.states > violatedIn ? current : earlier;
-    const explained = ({ search }: Pass) => search.partial().result.furthest?.explained ?? 0;
-    return explained(earlier) > explained(current) ? earlier : current;
+    return explainedBy(earlier) > explainedBy(current) ? earlier : current;
   }
 }

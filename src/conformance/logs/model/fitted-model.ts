@@ -114,16 +114,29 @@ export class ModelFitter {
   }
 
   /**
-   * Doubles the bounds from which `limit` may derive, or all bounds if none matches. Returns false if no bound can
+   * Multiplies the bounds from which `limit` may derive, or all bounds if none matches. Returns false if no bound can
    * grow.
    */
-  grow(limit: number | undefined): boolean {
+  grow(limit: number | undefined, factor = 2): boolean {
     const near = (distance: number) => [...this.#bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
     const candidates = [near(0), near(-1), near(1), [...this.#bounds]].find((found) => found.length > 0) ?? [];
     const growing = candidates.filter(([, bound]) => bound < largestBound);
-    for (const [name, bound] of growing) this.#bounds.set(name, Math.max(4, 2 * bound));
+    for (const [name, bound] of growing) this.#bounds.set(name, Math.max(4, 2 * bound, Math.min(factor * bound, largestBound)));
     return growing.length > 0;
   }
+}
+
+/** Restarts are cheap in a shorter log, and fewer explained events say too little about the rest. */
+const [minEventsToExtrapolate, minExplainedToExtrapolate] = [4096, 512];
+const maxGrowthFactor = 32;
+
+/**
+ * Returns the factor by which to raise a bound that lasted for `explained` of the log's `events`. Every raise restarts
+ * the search, so in a long log the bound is assumed to keep growing at the same rate, with a margin.
+ */
+export function growthFactor(explained: number, events: number): number {
+  if (events < minEventsToExtrapolate || explained < minExplainedToExtrapolate) return 2;
+  return Math.min(maxGrowthFactor, Math.max(2, Math.ceil((1.5 * events) / explained)));
 }
 
 const parsed = (settings: readonly string[]) => readSettings("the log's header", settings);

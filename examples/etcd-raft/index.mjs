@@ -1,0 +1,34 @@
+/** Checks etcd's Raft library, through the program that build.sh builds, against the permissive Raft model. */
+import { program } from "lockstep";
+
+/** The model's v1 is the empty entry that a new leader appends. Clients send the other values. */
+const command = (n) => (n === 1 ? "" : `put ${n}`);
+
+const inputs = ({ parameters: { Values, Heartbeats } }) =>
+  [
+    { type: "timeout" },
+    ...Array.from({ length: Values - 1 }, (_, at) => ({ type: "clientRequest", value: command(at + 2) })),
+    ...(Heartbeats ? [{ type: "heartbeat" }] : []),
+  ].map((input) => ({ ...input, from: "client" }));
+
+/** Bounds a search to these candidates: the first in term 1, the second in term 2, and so on. */
+const candidates =
+  (...names) =>
+  (states) =>
+    [...states].every(([name, { role, currentTerm }]) => role === "Follower" || name === names[currentTerm - 1]);
+
+export default {
+  model: import.meta.resolve("lockstep/models/raft-permissive.spec"),
+  // The library does not expose the votes that a candidate has received.
+  processes: { Server: { ...program("./etcd-node"), inputs, uncompared: ["votesGranted"] } },
+  values: { Value: command },
+  // A server sends to both of its peers in one step.
+  set: { InFlight: 2, Heartbeats: false },
+  searches: {
+    small: { set: { MaxElections: 1, "restart.total": 1 }, within: candidates("s1") },
+    elections: { set: {} },
+    commands: { set: { MaxElections: 1, MaxLog: 2, Values: 2, Heartbeats: true }, within: candidates("s1") },
+    "second-leader": { set: { MaxLog: 2 }, within: candidates("s1", "s2") },
+    "five-servers": { set: { Servers: 5, InFlight: 4, MaxElections: 1 }, within: candidates("s1") },
+  },
+};
