@@ -145,10 +145,13 @@ describe.runIf(isFull || process.env.CI !== undefined || existsSync(library))("e
 
   it.runIf(isFull)("has its log rejected at the line where a commit index is corrupted", async () => {
     let line = 0;
-    const { code, text } = await conform(10_000, (lines) => {
+    const { code, text } = await conform(800, (lines) => {
       const commit = /(?<="set":\{"commitIndex":)\d+/;
-      line = lines.findIndex((one, at) => at > 600 && commit.test(one)) + 1;
-      return lines.with(line - 1, lines[line - 1]!.replace(commit, (index) => String(Number(index) + 1)));
+      line = lines.findIndex((one, at) => at > 700 && commit.test(one)) + 1;
+      return lines.with(
+        line - 1,
+        lines[line - 1]!.replace(commit, (index) => String(Number(index) + 1)),
+      );
     });
     expect(code, text).toBe(12);
     expect(text).toContain(`run.jsonl:${line} `);

@@ -6,7 +6,7 @@ import { type Map as ImmutableMap, List } from "immutable";
 import { assert, InternalError, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expr, PathStep } from "../../../language/ir/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
-import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
+import { type CaseValue, MapOrBag, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
@@ -73,7 +73,7 @@ export function change(value: Value, path: readonly PathStep[], part: Value, sco
   const shown = () => [{ text: spanText(step.index.span), value: index }];
   const inner = item(value, index, step.span, shown, scope);
   const changed = rest.length === 0 ? part : change(inner, rest, part, scope);
-  if (value instanceof MapOrBag) return mapValue(value.entries.set(index, changed));
+  if (value instanceof MapOrBag) return value.with(index, changed);
   return (value as List<Value>).set((index as number) - 1, changed);
 }
 

@@ -3,11 +3,19 @@
  * of its items or fields, its length, or the result of comparing it with a value. When an entry is appended to a log,
  * the cells of the older entries keep their values, so nothing that read only those is re-evaluated.
  */
-import { equal, type Value } from "../values/values.ts";
+import type { List } from "immutable";
+import { equal, MapOrBag, type Value } from "../values/values.ts";
 import { type Graph, Source } from "./graph.ts";
 
 /** Derives a part from a value and an argument, such as an index. Undefined if there is no such part. */
 export type Projection = (whole: Value, argument: Value) => Value | undefined;
+
+/** Indexes a collection. Undefined where the interpreter would fail. */
+export const itemAt: Projection = (collection, index) => {
+  if (collection instanceof MapOrBag)
+    return collection.entries.get(index) ?? (collection.kind === "bag" ? 0 : undefined);
+  return (index as number) < 1 ? undefined : (collection as List<Value>).get((index as number) - 1);
+};
 
 export class Cell extends Source {
   value: Value | undefined;
@@ -39,9 +47,11 @@ export class Cell extends Source {
     if (value !== undefined && before !== undefined && equal(value, before)) return 1;
     graph.change(this);
     let visited = 1;
+    const key = value instanceof MapOrBag && before instanceof MapOrBag ? value.keyUpdatedFrom(before) : undefined;
     for (const [project, cells] of this.#parts ?? [])
       for (const cell of cells.values())
-        visited += cell.assign(graph, value === undefined ? undefined : project(value, cell.#argument));
+        if (key === undefined || project !== itemAt || equal(key, cell.#argument))
+          visited += cell.assign(graph, value === undefined ? undefined : project(value, cell.#argument));
     return visited;
   }
 }

@@ -12,6 +12,7 @@ import type { View } from "../states/state.ts";
 import type { Universe } from "../states/universe.ts";
 import { type CaseValue, equal, none, type Value } from "../values/values.ts";
 import { compileComprehension, compileQuantifier } from "./binding-forms.ts";
+import { itemAt } from "./cells.ts";
 import { type Code, type Context, itemCount, type LocalFlag } from "./context.ts";
 import type { Graph } from "./graph.ts";
 import { inputsOf } from "./inputs.ts";
@@ -19,7 +20,7 @@ import { Memo } from "./memo.ts";
 import type { Meter } from "./meter.ts";
 import { compileSent } from "./sent-query.ts";
 import { asItemwise } from "./slice-equality.ts";
-import { compileStateRead, itemAt } from "./state-reads.ts";
+import { compileStateRead } from "./state-reads.ts";
 import { TrackedState } from "./tracked-state.ts";
 
 export class Compiler implements Context {

@@ -1,19 +1,12 @@
 /** Compiles reads of the state so that each depends on the smallest part that decides it: `s.log[i].term`, `i ≤ len(s.log)`. */
-import type { Set as ImmutableSet, List } from "immutable";
+import type { Set as ImmutableSet } from "immutable";
 import type { ComparisonOperator, Expr } from "../../../language/ir/index.ts";
 import { fieldOf } from "../expressions/paths.ts";
-import { type CaseValue, MapOrBag, type Value } from "../values/values.ts";
-import type { Cell, Projection } from "./cells.ts";
+import type { CaseValue, Value } from "../values/values.ts";
+import { type Cell, itemAt, type Projection } from "./cells.ts";
 import { type Code, type Context, itemCount } from "./context.ts";
 import { inputsOf } from "./inputs.ts";
 import type { TrackedState } from "./tracked-state.ts";
-
-/** Indexes a collection. Undefined where the interpreter would fail. */
-export const itemAt: Projection = (collection, index) => {
-  if (collection instanceof MapOrBag)
-    return collection.entries.get(index) ?? (collection.kind === "bag" ? 0 : undefined);
-  return (index as number) < 1 ? undefined : (collection as List<Value>).get((index as number) - 1);
-};
 
 const field: Projection = (record, name) => fieldOf(record, name as string);
 const optionValue: Projection = (option) => (option as CaseValue).arguments.get(0);

@@ -3,7 +3,7 @@
  * distinct from records. These implement `equals` and `hashCode`, so that Immutable's collections compare them
  * structurally. Operations that need the model, such as ordering members, are in `order.ts`.
  */
-import { hash, type Map as ImmutableMap, type Set as ImmutableSet, List } from "immutable";
+import { hash, type Map as ImmutableMap, type Set as ImmutableSet, is, List } from "immutable";
 
 /** A run-time value. A member of a process type or symmetric type is represented by its name. */
 export type Value =
@@ -66,15 +66,34 @@ export class CaseValue implements Variant {
 export class MapOrBag implements MapValue {
   readonly kind: "map" | "bag";
   readonly entries: ImmutableMap<Value, Value>;
+  /** Stands for this value in its updates, which must not keep it alive. */
+  #token: object | undefined;
+  /** Set if this value is another one with a single key updated. */
+  #update: { readonly of: object; readonly key: Value } | undefined;
 
   constructor(kind: "map" | "bag", entries: ImmutableMap<Value, Value>) {
     this.kind = kind;
     this.entries = entries;
   }
 
+  /** Returns a copy with another value at `key`. */
+  with(key: Value, value: Value): MapOrBag {
+    const updated = new MapOrBag(this.kind, this.entries.set(key, value));
+    this.#token ??= {};
+    updated.#update = { of: this.#token, key };
+    return updated;
+  }
+
+  /** If this value is the result of `other.with`, returns the only key at which the two may differ. */
+  keyUpdatedFrom(other: MapOrBag): Value | undefined {
+    return this.#update && this.#update.of === other.#token ? this.#update.key : undefined;
+  }
+
   equals(other: unknown): boolean {
     if (this === other) return true;
-    return other instanceof MapOrBag && other.kind === this.kind && other.entries.equals(this.entries);
+    if (!(other instanceof MapOrBag) || other.kind !== this.kind) return false;
+    const key = this.keyUpdatedFrom(other) ?? other.keyUpdatedFrom(this);
+    return key === undefined ? other.entries.equals(this.entries) : is(this.entries.get(key), other.entries.get(key));
   }
 
   hashCode(): number {

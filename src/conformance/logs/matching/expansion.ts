@@ -231,7 +231,10 @@ export class Expansion<Start extends Path> {
     const isChanged = ({ variable, owner }: TargetValue) =>
       !equal(state.get(variable, owner), match.state.get(variable, owner));
     const changed = this.#problem.targets.filter(isChanged);
-    const differing = changed.length === 0 ? match.differing : this.#differing(state);
+    // Comparing an unchanged variable again would make a long step quadratic in the size of its values.
+    const differs = (one: TargetValue) =>
+      changed.includes(one) ? !equal(one.value, state.get(one.variable, one.owner)) : match.differing.includes(one);
+    const differing = changed.length === 0 ? match.differing : this.#problem.targets.filter(differs);
     const deviates = outbox.invented > match.outbox.invented || changed.some((one) => this.#isPassed(one, state));
     const isObserved = changed.length > 0 || outbox.done.some((isDone, at) => isDone !== match.outbox.done[at]);
     return {

@@ -121,7 +121,8 @@ export class ModelFitter {
     const near = (distance: number) => [...this.#bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
     const candidates = [near(0), near(-1), near(1), [...this.#bounds]].find((found) => found.length > 0) ?? [];
     const growing = candidates.filter(([, bound]) => bound < largestBound);
-    for (const [name, bound] of growing) this.#bounds.set(name, Math.max(4, 2 * bound, Math.min(factor * bound, largestBound)));
+    for (const [name, bound] of growing)
+      this.#bounds.set(name, Math.max(4, 2 * bound, Math.min(factor * bound, largestBound)));
     return growing.length > 0;
   }
 }

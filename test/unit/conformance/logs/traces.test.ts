@@ -274,6 +274,19 @@ process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
     expect(verdictOf(outcome)).toBe("accepted");
     expect(outcome.kind === "held" && outcome.conformance.fitted.lifted).toEqual([{ name: "Most", from: 2, to: 128 }]);
   });
+
+  it("raise a bound of a long log at once to what its growth so far predicts", () => {
+    const header = `{"trace":"lockstep/1","model":"Counter","constants":{},"nodes":["c"],"logged":{"variables":[],"args":true,"msg":true,"pre":false,"faults":true},"order":[]}\n`;
+    const model =
+      "model Counter\nparam Most = 600\nprocess Counter as c { durable value: 0..Most = 0\n  action add bound value < Most { value += 1 } }\n";
+    const events = Array.from({ length: 4100 }, (_none, at) => `{"node":"c","i":${at + 1},"action":"add"}\n`).join("");
+    const outcome = checkLog(model, `${header}${events}{"end":{"c":4100}}\n`);
+    expect(verdictOf(outcome)).toBe("accepted");
+    // Doubling would end at 4,800, after three restarts.
+    expect(outcome.kind === "held" && outcome.conformance.fitted.lifted).toEqual([
+      { name: "Most", from: 600, to: 6600 },
+    ]);
+  });
 });
 
 it("checks the model's invariants along the path", () => {
