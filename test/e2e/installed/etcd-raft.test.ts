@@ -97,7 +97,7 @@ describe.runIf(isFull || process.env.CI !== undefined || existsSync(library))("e
     program = installedProgram(project, true);
     unchanged = await build("unchanged");
   }, 1_200_000);
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => folder && rmSync(folder, { recursive: true, force: true }));
 
   const searches: readonly (readonly [name: string, claims: readonly string[]])[] = [
     ["small", ["LeaderElected", "EntryCommitted", "EveryoneApplied", "Restarted"]],

@@ -112,9 +112,8 @@ function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
     visit(instance, statusOf(plan.late, action.bound, scope), scope);
   };
   let any = false;
-  for (const position of deliverable(network, scope.view)) {
+  for (const position of deliverable(network, scope.view, message, self)) {
     const { envelope } = scope.view.networks[network.id]![position]!;
-    if (envelope.message !== message || envelope.to !== self) continue;
     if (known.envelope && !known.envelope(envelope)) continue;
     any = true;
     receive({ ...subject, envelope, position });

@@ -185,15 +185,21 @@ export function insert(
 }
 
 /**
- * Returns the positions of the parcels that can be received now: all of them, or in a FIFO network, the head of each
- * channel.
+ * Returns the positions of the parcels of one message type that `to` can receive now: all that are addressed to it, or
+ * in a FIFO network, those at the head of a channel.
  */
-export function deliverable(network: Network, view: View): readonly number[] {
+export function deliverable(network: Network, view: View, message: Message, to: string | undefined): readonly number[] {
   const parcels = view.networks[network.id]!;
-  const isHead = (position: number) =>
-    position === 0 || !sameChannel(parcels[position - 1]!.envelope, parcels[position]!.envelope);
-  const positions = parcels.map((_parcel, position) => position);
-  return network.discipline === "fifo" ? positions.filter(isHead) : positions;
+  const isFifo = network.discipline === "fifo";
+  const start = isFifo ? 0 : partitionPoint(parcels, ({ envelope }) => envelope.message.id < message.id);
+  const end = isFifo ? parcels.length : partitionPoint(parcels, ({ envelope }) => envelope.message.id <= message.id);
+  const positions: number[] = [];
+  for (let position = start; position < end; position++) {
+    const { envelope } = parcels[position]!;
+    if (envelope.message !== message || envelope.to !== to) continue;
+    if (!isFifo || position === 0 || !sameChannel(parcels[position - 1]!.envelope, envelope)) positions.push(position);
+  }
+  return positions;
 }
 
 /**

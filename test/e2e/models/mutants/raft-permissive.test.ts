@@ -12,7 +12,7 @@ brokenRules("raft-permissive", [
   ],
   ["a server votes twice", " ∧ votedFor ∈ {None, Some(candidate)}", "", "ElectionSafety", "four"],
   ["a server votes for an outdated log", " ∧ upToDate {", " {", "LeaderCompleteness", "default"],
-  ["a refusal counts as a vote", " ∧ msg.voteGranted {", " {", "LeaderCompleteness", "default"],
+  ["a refusal counts as a vote", " ∧ msg.voteGranted {", " {", "ElectionSafety", "default"],
   ["two of four votes elect", "agrees(votesGranted)", "len(votesGranted) ≥ 2", "ElectionSafety", "four"],
   ["any entry may be acknowledged", "index ≤ commitIndex ∧ hint = 0", "hint = 0", appliesMissingEntry],
   ["a rejection counts as a copy", " ∧ msg.success {", " {", appliesMissingEntry],
