@@ -76,7 +76,8 @@ export function writersOf(variable: Variable, actions: readonly Action[]): reado
 
 /**
  * Returns the statement that last writes the variable in these steps. If they do not write it, returns the one in their
- * actions that they come closest to executing, ignoring those that assign a constant other than `wanted`.
+ * actions that they come closest to executing, ignoring those that assign a constant other than `wanted`. If the last
+ * write assigns such a constant, a later statement of its action that could have overridden it is preferred.
  */
 export function blameVariable(
   machine: Machine,
@@ -89,34 +90,47 @@ export function blameVariable(
     ...replay(machine, steps[at - 1]?.target ?? before, step),
     occurrences: occurrencesIn(step.label.action, writes(variable)),
   }));
-  for (const { executed, occurrences } of runs.toReversed()) {
-    const last = executed.findLast(writes(variable));
-    const found = occurrences.find(({ statement }) => statement === last);
-    if (found) return blameOf(found);
-  }
   const mayHelp = ({ statement }: Occurrence) => {
     const isWhole = statement.kind === "assign" && statement.place.path.length === 0;
     const constant = isWhole && isFixed(statement.value) ? machine.value(statement.value, before) : undefined;
     return constant === undefined || wanted === undefined || equal(constant, wanted);
   };
-  const missed = runs.flatMap(({ executed, values, occurrences }) =>
-    occurrences.filter(mayHelp).map((occurrence) => {
-      const first = occurrence.enclosing.findIndex((one) => !executed.includes(one));
-      return { occurrence, values, reached: first < 0 ? occurrence.enclosing.length : first };
-    }),
+  let overriding: readonly Occurrence[] | undefined;
+  for (const { executed, occurrences } of runs.toReversed()) {
+    const last = executed.findLast(writes(variable));
+    const at = occurrences.findIndex(({ statement }) => statement === last);
+    if (at < 0) continue;
+    const found = occurrences[at]!;
+    const isSkipped = ({ statement }: Occurrence) => !executed.includes(statement);
+    overriding = mayHelp(found) ? [] : occurrences.slice(at).filter(isSkipped).filter(mayHelp);
+    if (overriding.length === 0) return blameOf(found);
+    break;
+  }
+  const missed = runs.flatMap(({ executed, values, falsified, occurrences }) =>
+    occurrences
+      .filter((one) => overriding?.includes(one) ?? mayHelp(one))
+      .map((occurrence) => {
+        const first = occurrence.enclosing.findIndex((one) => !executed.includes(one));
+        return { occurrence, values, falsified, reached: first < 0 ? occurrence.enclosing.length : first };
+      }),
   );
   const [nearest] = missed.sort((one, other) => other.reached - one.reached);
   if (!nearest) return undefined;
-  const { occurrence, values, reached } = nearest;
+  const { occurrence, values, falsified, reached } = nearest;
   const branch = occurrence.enclosing[reached - 1];
   if (branch?.kind !== "if") return blameOf(occurrence);
   const isTrue = values.get(branch.condition) === true;
-  const { span } =
-    (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
+  // Each iteration of a loop may fail on another conjunct, and any of them may be the one that the code has passed.
+  const isRepeated = occurrence.enclosing.slice(0, reached).some(({ kind }) => kind === "for");
+  const failed = conjunctsOf(branch.condition).filter((one) =>
+    isRepeated ? falsified.has(one) : values.get(one) === false,
+  );
+  const causes = isTrue || failed.length === 0 ? [branch.condition] : isRepeated ? failed : failed.slice(0, 1);
+  const text = causes.map(({ span }) => quoted(span)).join(" or ");
   const within = nameOf(occurrence.action, occurrence.enclosing.slice(0, reached));
   return {
     ...blameOf(occurrence),
-    obstacle: { text: `${quoted(span)} is ${isTrue} in ${containerText(within)}`, span },
+    obstacle: { text: `${text} is ${isTrue} in ${containerText(within)}`, span: causes[0]!.span },
   };
 }
 
@@ -138,15 +152,23 @@ export function blameMessage(
   return undefined;
 }
 
-/** Takes a step again, and records the statements that it executes and the last value of each expression. */
+/**
+ * Takes a step again, and records the statements that it executes, the last value of each expression, and the
+ * expressions that were ever false.
+ */
 function replay(machine: Machine, state: State, { label }: Step) {
   const executed: Stmt[] = [];
   const values = new Map<Expr, Value>();
-  machine.watch({ evaluated: (expr, value) => values.set(expr, value), executed: (one) => executed.push(one) });
+  const falsified = new Set<Expr>();
+  const evaluated = (expr: Expr, value: Value) => {
+    values.set(expr, value);
+    if (value === false) falsified.add(expr);
+  };
+  machine.watch({ evaluated, executed: (one) => executed.push(one) });
   try {
     retake(machine, state, label);
   } finally {
     machine.watch(undefined);
   }
-  return { executed, values };
+  return { executed, values, falsified };
 }
