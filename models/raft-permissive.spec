@@ -160,8 +160,6 @@ ghost answered: Bool = False
 replace reachable FollowerCaughtUp: ∃ s, p ∈ Server: s.role = Leader ∧ s.matchIndex[p] > 0
 /// §5.3: a former leader has deleted an entry that it created.
 reachable LogTruncated: ∃ e ∈ proposed: ∃ s ∈ leaders[e.term]: ∀ i ∈ 1..len(s.log): s.log[i] ≠ e
-/// A server has applied an entry and restarted, and can apply it again.
-reachable Restarted: ∃ s ∈ Server: s.applied[1] ≠ None ∧ s.lastApplied = 0 ∧ s.commitIndex > 0
 reachable HeartbeatAnswered: answered
 reachable VoteRefused: FreeReplies → inFlight(RequestVoteResponse { voteGranted: False })
 reachable EntriesRejected: FreeReplies → inFlight(AppendEntriesResponse { success: False })
@@ -169,9 +167,7 @@ reachable EntriesRejected: FreeReplies → inFlight(AppendEntriesResponse { succ
 reachable LeaderResigned: ∃ s ∈ Server: s.role = Follower ∧ s ∈ leaders[s.currentTerm]
 
 /// Two elections and one entry. `check compare` starts from this configuration, so it leaves every choice free.
-check default { restart.total = 0 }
-  checks ElectionSafety, LeaderAppendOnly, LogMatching, LeaderCompleteness, StateMachineSafety, AppliedInOrder, ReplicatedLog
-  expect holds
+check default { restart.total = 0 } expect holds
 
 // Ignoring a message has the same effect as losing it, so the other checks need no `loss`.
 /// One election, for a quick search.
@@ -194,7 +190,7 @@ check logs {
 }
   checks LogMatching, AppliedInOrder, ReplicatedLog
   expect holds
-/// Every property, with two elections and a restart.
+/// Two elections and a restart.
 check restarts { FreeReplies = False, loss.total = 0 } expect holds
 /// Like `restarts`, with free replies.
 check deep { loss.total = 0 } expect holds

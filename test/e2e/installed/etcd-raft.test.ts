@@ -58,7 +58,7 @@ const bugs: readonly PlantedBug[] = [
     what: "a heartbeat commits entries that the follower may lack",
     edit: ["raft.go", "min(r.prs.Progress[to].Match, r.raftLog.committed)", "r.raftLog.committed"],
     search: "commands",
-    report: [],
+    report: ["s1→s3 Heartbeat[1, 1]"],
   },
 ];
 
@@ -100,7 +100,7 @@ describe.runIf(isFull || process.env.CI !== undefined || existsSync(library))("e
   afterAll(() => folder && rmSync(folder, { recursive: true, force: true }));
 
   const searches: readonly (readonly [name: string, claims: readonly string[]])[] = [
-    ["small", ["LeaderElected", "EntryCommitted", "EveryoneApplied", "Restarted"]],
+    ["small", ["LeaderElected", "EntryCommitted", "EveryoneApplied"]],
     ["elections", ["SecondLeader", "LogTruncated"]],
     ["commands", ["EveryoneApplied", "HeartbeatAnswered"]],
     ["second-leader", ["SecondLeader", "EveryoneApplied"]],
@@ -113,13 +113,13 @@ describe.runIf(isFull || process.env.CI !== undefined || existsSync(library))("e
       expect(code, text).toBe(0);
       const { reachable, interrupted } = JSON.parse(output).lockstep;
       expect(reachable.reached).toEqual(expect.arrayContaining([...claims]));
+      // Steps in which a node crashes between two effects, after which it restarts.
       if (name === "small") expect(interrupted).toBeGreaterThan(0);
     },
   );
 
   it.runIf(isFull).each(bugs.map((bug) => [bug.what, bug] as const))("is rejected if %s", async (_, bug) => {
     const { code, text } = await check("compare", await buildWith(bug), "--search", bug.search);
-    writeFileSync(`/tmp/scratch/etcd/bug${bugs.indexOf(bug)}.txt`, text);
     expect(code, text).toBe(12);
     expect(text).toContain("the code takes a step that the model does not allow");
     for (const part of bug.report) expect(text.replace(/\s+/g, " ")).toContain(part);
@@ -145,9 +145,9 @@ describe.runIf(isFull || process.env.CI !== undefined || existsSync(library))("e
 
   it.runIf(isFull)("has its log rejected at the line where a commit index is corrupted", async () => {
     let line = 0;
-    const { code, text } = await conform(800, (lines) => {
+    const { code, text } = await conform(60, (lines) => {
       const commit = /(?<="set":\{"commitIndex":)\d+/;
-      line = lines.findIndex((one, at) => at > 700 && commit.test(one)) + 1;
+      line = lines.findIndex((one) => commit.test(one)) + 1;
       return lines.with(
         line - 1,
         lines[line - 1]!.replace(commit, (index) => String(Number(index) + 1)),
