@@ -54,11 +54,12 @@ export async function parseArguments(
   const isNamed = (name: string) => args.some((arg) => arg === name || arg === subcommandAliases.get(name));
   const parsed = await parse(names.filter(isNamed));
   if (parsed.kind === "work") return parsed;
-  // Releases 0f38c42 and 7ab3765 had no subcommand `compare`, so `check compare` checked the path of that name. It still does
-  // if that is the only operand, since the subcommand needs one of its own.
-  if (parsed.kind === "error" && args.includes("compare") && exists("compare")) {
+  // Releases 0f38c42 and 7ab3765 did not have these subcommands, so `check compare` checked the path of that name. It still
+  // does if that is the only operand, since each subcommand needs one of its own.
+  const path = ["compare", "explore"].find((name) => args.includes(name) && exists(name));
+  if (parsed.kind === "error" && path !== undefined) {
     const asPath = await parse([]);
-    if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === "compare") return asPath;
+    if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === path) return asPath;
   }
   return parse(names);
 }

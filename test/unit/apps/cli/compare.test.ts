@@ -50,3 +50,10 @@ it("wraps the list of commands at 80 columns, although it has both names", async
   expect(list).toContain("compare|lockstep");
   expect(list.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
+
+it("checks a folder named `explore` if that is the only operand", async () => {
+  const files = { "explore/flag.spec": model };
+  const expected = await run(["./explore"], files);
+  expect(expected.exit).toBe(0);
+  expect(await run(["explore"], files)).toEqual(expected);
+});
