@@ -64,7 +64,8 @@ export class ActivitySummary {
     };
   }
 
-  assumptions(): string[] {
+  /** `isPartlyInspected` tells whether the nodes reach more functions than were searched for captured clocks. */
+  assumptions(isPartlyInspected: boolean): string[] {
     const { random, seeds, replay } = this.#settings;
     const assumptions: string[] = [];
     if (this.#merged.size > 0)
@@ -76,6 +77,10 @@ export class ActivitySummary {
         random
           ? `Math.random returns only ${random.join(", ")}`
           : `Math.random returns one fixed sequence in ${[...this.#drawing].join(", ")}; \`random: [0, 0.999]\` tries both extremes`,
+      );
+    if (isPartlyInspected)
+      assumptions.push(
+        "the nodes reach too many functions to inspect; the rest keep no reference to a clock or a random function",
       );
     return assumptions;
   }

@@ -81,6 +81,7 @@ class Exploration {
     const { stores, nodes, faults, stalls, until, ordered, always, atEnd, as } = this.#input.settings;
     const { runs, ...counts } = this.#search?.counts ?? new Counts();
     const requested = Object.entries({ always, atEnd, model: as }).flatMap(([kind, given]) => (given ? [kind] : []));
+    const isPartlyInspected = this.#runtime.outerScopes.some(({ isPartial }) => isPartial);
     const outcome: ExploreOutcome = {
       ...verdict,
       mode: this.#mode,
@@ -88,7 +89,7 @@ class Exploration {
       nodes: [...nodes.keys()],
       checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
       bounds: { faults, stalls, ...(Number.isFinite(until) ? { until } : {}), ordered },
-      assumptions: verdict.verdict === "violated" ? [] : this.#activity.assumptions(),
+      assumptions: verdict.verdict === "violated" ? [] : this.#activity.assumptions(isPartlyInspected),
       warnings: this.#activity.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive"),
       statistics: { ...counts, nodeStates: this.#activity.nodeStates, ...(this.#mode === "random" ? { runs } : {}) },
       seconds: (this.#runtime.realNow() - began) / 1000,

@@ -31,6 +31,8 @@ export class OuterScope {
   readonly weakCollections = new Set<WeakCollection>();
   /** Whether some function contains `import()`. */
   readonly mayImport: boolean;
+  /** Whether the traversal ended at its limit, so that a captured source may have been missed. */
+  readonly isPartial: boolean;
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   readonly #hookedVariables = new Set<Capture>();
@@ -50,6 +52,7 @@ export class OuterScope {
       if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
     if (this.#reachable.variables === variables && variables.size < maxFunctions && !isHook(Math.random))
       for (const fn of [...variables.keys()].slice(nearFunctions)) knownLibraries.set(fn, this.weakCollections);
+    this.isPartial = this.#reachable.isPartial;
     this.mayImport = [...variables.keys()].some((fn) => /(?:\bimport|_dynamic_import__)\(/.test(textOf(fn)));
     inspector.releaseObjects();
     for (const [holder, { name }] of this.#reachable.unreplaceable)

@@ -69,6 +69,8 @@ export class Reachable {
   readonly unreplaceable = new Map<string, Source>();
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
+  /** Whether the traversal ended at one of its limits. */
+  isPartial = false;
   readonly #inspector: Inspector;
   readonly #sources = new Map<unknown, Source>();
   /**
@@ -92,6 +94,7 @@ export class Reachable {
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
     for (const [value, name] of this.#queue) {
       if (this.#size >= maxValues || this.variables.size >= maxFunctions) {
+        this.isPartial = true;
         this.mayImportSources = true;
         break;
       }

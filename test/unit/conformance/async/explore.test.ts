@@ -319,3 +319,13 @@ it.each([
   const given = options && Object.keys(options).length > 0 ? { nodes: { app() {} }, ...options } : options;
   await expect(explore(given as never)).rejects.toThrow(message);
 });
+
+it("names its assumption if the nodes reach too many functions to inspect", async () => {
+  const assumptionsWith = async (count: number) => {
+    const library = Array.from({ length: count }, (_none, at) => new Function(`return ${at}`));
+    const nodes = { app: ({ db }) => db.add(library[0]()) };
+    return (await explore({ stores: { db: new Set() }, nodes, atEnd: ({ db }) => db.has(0) })).assumptions;
+  };
+  expect(await assumptionsWith(10)).toEqual([]);
+  expect(await assumptionsWith(6000)).toEqual([expect.stringContaining("too many functions")]);
+});
