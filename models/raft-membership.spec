@@ -179,7 +179,6 @@ reachable BeginsWithTheEnd:
 reachable EarlierTermCommitted:
   MaxElections = 1 ∨ ∃ i ∈ Slot: committed[i] ≠ None ∧ committed[i].value.entry.term < committed[i].value.term
 reachable CandidateDisregarded: ¬Loyal ∨ disregarded
-replace reachable SecondLeader: MaxElections = 1 ∨ (leaders[1] ≠ {} ∧ leaders[2] ≠ {})
 
 /// §4.2: s1 becomes leader, commits an entry in its term, and removes s3, leaving s1 and s2 as the cluster.
 run removesAServer {

@@ -12,6 +12,7 @@ use "raft.spec"
 /// and the refinement. The model has no pre-vote, snapshots or membership changes.
 model PermissiveRaft from Raft
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5, §8"
+  cites "分布式系统深度分析", "Raft算法"
 
 /// Whether leaders send Heartbeat messages.
 replace param Heartbeats = True

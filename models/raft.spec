@@ -314,7 +314,7 @@ reachable EntryCommitted: ∃ s ∈ Server: s.role = Leader ∧ s.commitIndex > 
 reachable EveryoneApplied: ∀ s ∈ Server: s.lastApplied = MaxLog
 /// §5.3: a leader's nextIndex for a follower has moved past the first entry.
 reachable FollowerCaughtUp: ∃ s, p ∈ Server: s.role = Leader ∧ p ≠ s ∧ s.nextIndex[p] > 1
-reachable SecondLeader: leaders[1] ≠ {} ∧ leaders[2] ≠ {}
+reachable SecondLeader: min(MaxTerm, MaxElections) ≥ 2 → leaders[1] ≠ {} ∧ leaders[2] ≠ {}
 
 // -------------------------------------------------------------------------------------------------------- scenarios
 

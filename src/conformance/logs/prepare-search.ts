@@ -55,9 +55,17 @@ export interface Limits {
   readonly instances: number;
   /** The maximum number of missing events in an open-ended gap. */
   readonly gap: number;
+  /** The time in seconds for finding changes that would make a rejected log pass. The verdict does not depend on it. */
+  readonly remedySeconds: number;
 }
 
-export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };
+export const defaultLimits: Limits = {
+  places: 1_000_000,
+  workPerState: 200_000_000,
+  instances: 3_000_000,
+  gap: 8,
+  remedySeconds: 10,
+};
 
 /** The result of one search, with the objects that it used. */
 export interface LogSearch {

@@ -36,8 +36,26 @@ interface Rejected {
   readonly rejection: Rejection;
 }
 
-/** Appends each remedy to `found` immediately, so that it survives if the check is cancelled. */
+class OutOfTime extends Error {}
+
+/**
+ * Appends each remedy to `found` immediately, so that it survives if the check is cancelled. Each attempt may take as long
+ * as the check itself, so together they have a time limit.
+ */
 export function findRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
+  const deadline = performance.now() + 1000 * request.limits.remedySeconds;
+  const checkpoint = () => {
+    request.checkpoint?.();
+    if (performance.now() >= deadline) throw new OutOfTime();
+  };
+  try {
+    tryRelaxations({ ...request, checkpoint }, rejected, found);
+  } catch (problem) {
+    if (!(problem instanceof OutOfTime)) throw problem;
+  }
+}
+
+function tryRelaxations(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
   const { attempt, survey } = rejected;
   const [prefix] = rejected.rejection.prefixes;
   const [blocked] = prefix?.blocked ?? [];

@@ -7,7 +7,6 @@ $ check lockstep raft --set MaxElections=1
 |   restart ≤ 1, loss, network ≤ 1 (within bounds: 484 steps cut)
 |   356 product states · 438 steps of the code · 0.0 s
 |   steps cut: 290 by MaxElections = 1, 108 by InFlight = 1, 86 by MaxLog = 1
-|   never reached by the code: SecondLeader
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the

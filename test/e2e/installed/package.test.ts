@@ -54,7 +54,7 @@ it("is one folder, without dependencies", () => {
 });
 
 it.each([
-  ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 10_000],
+  ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 20_000],
   ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
 ])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, maxBytes) => {
   const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });

@@ -207,13 +207,23 @@ export function reasonLines(
         : "The model can take this step, but the values differ:",
     );
     const widest = Math.max(...differences.map(({ name }) => name.length), 8);
-    for (const { name, when, logged, model } of differences) {
+    for (const { name, when, ...values } of differences) {
+      const [logged, model] = withoutCommonStart(values.logged, values.model);
       const named = pad(when === "before" ? `${name}, before` : name, widest);
       const rows = [`  ${named}  log    ${logged}`, `  ${" ".repeat(named.length)}  model  ${model}`];
       for (const row of rows) lines.push(...wrap(row, width - 4).map((line) => `    ${line}`));
     }
   }
   return lines;
+}
+
+/** Elides the start of two values if it is equal and long, as in two logs that differ only in their last entries. */
+function withoutCommonStart(one: string, other: string): readonly [string, string] {
+  const [minElided, context] = [300, 40];
+  let common = 0;
+  while (common < one.length && one[common] === other[common]) common++;
+  const start = one.lastIndexOf(" ", common - context);
+  return start < minElided ? [one, other] : [`…${one.slice(start)}`, `…${other.slice(start)}`];
 }
 
 /** Notes on the scope of the verdict and the assumptions behind it. */

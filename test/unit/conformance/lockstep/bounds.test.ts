@@ -217,6 +217,7 @@ describe("a search that its bounds stop before every claim", () => {
           InFlight with \`set: { InFlight: 2 }\`"
     `);
     const set = { ...error.raise.set, MaxElections: 1, "restart.total": 0 };
-    expect((await lockstep(eagerRaft, {}, { set })).reachable?.reached).toEqual(["LeaderElected"]);
+    // SecondLeader holds trivially with one election.
+    expect((await lockstep(eagerRaft, {}, { set })).reachable?.reached).toEqual(["LeaderElected", "SecondLeader"]);
   });
 });

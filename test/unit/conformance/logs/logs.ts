@@ -139,7 +139,7 @@ export function requestOf(model: string, log: string | Uint8Array, options: Chec
     path: "run.jsonl",
     open: () => [bytes],
     mapping: options.mapping ?? {},
-    limits: { ...defaultLimits, ...options.limits },
+    limits: { ...defaultLimits, remedySeconds: Infinity, ...options.limits },
     advise: options.advise ?? false,
     seekRemedies: options.seekRemedies ?? false,
   };

@@ -275,3 +275,15 @@ terminal when True
     expect(reportOf(model, other, { limits: { gap: 2 } })).not.toContain("without being logged");
   });
 });
+
+it("shows only the ends of two long values that start alike", () => {
+  const model = `model Tape
+process Node as node {
+  durable cells: Seq<0..9, 300> = [0 for i in 1..200]
+  action write { append 1 to cells }
+}`;
+  const logged = { variables: ["cells"], args: true, msg: false, pre: false, faults: true };
+  const event = { node: "node", action: "write", set: { cells: [...Array(200).fill(0), 2] } };
+  const report = reportOf(model, log(header("Tape", ["node"], { logged }), [event]));
+  expect(report).toMatch(/cells +log +… (0, ){5,20}2\]\n +model +… (0, ){5,20}1\]\n/);
+});

@@ -201,6 +201,13 @@ describe("a rejection", () => {
     });
   });
 
+  it("keeps its verdict and explanation if there is no time to look for what would help", () => {
+    const options = { settings: "duplication.total = 0", seekRemedies: true, limits: { remedySeconds: 0 } };
+    const { result, rejection, remedies, stop } = conformanceOf(raft, logged("raft-duplication.jsonl"), options);
+    expect([result.verdict, remedies, stop]).toEqual(["rejected", [], undefined]);
+    expect(rejection?.prefixes[0]?.blocked).not.toHaveLength(0);
+  });
+
   it("reports events whose action is not in the model", () => {
     const renamed = lines.map(
       (line): TraceLine => (isEvent(line) && line.action === "timeout" ? { ...line, action: "tiemout" } : line),
