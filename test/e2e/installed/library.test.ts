@@ -38,7 +38,9 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
 `,
   );
   const shown = execFileSync(process.execPath, [file], { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
-  expect(shown).toBe("check,effectsOf,isSame,load,lockstep,persistentMap,program,rules,simulate true true holds\n");
+  expect(shown).toBe(
+    "asyncProcess,check,effectsOf,explore,isSame,load,lockstep,persistentMap,program,rules,simulate true true holds\n",
+  );
 });
 
 it("exports protocols that can be checked against their models", () => {
