@@ -33,6 +33,8 @@ export interface ConformanceRequest {
   readonly advise: boolean;
   /** Whether to search for changes that would make a rejected log pass. */
   readonly seekRemedies: boolean;
+  /** Returns the time in seconds. Without it, the search for such changes has no time limit of its own. */
+  readonly clock?: (() => number) | undefined;
   /** The number of recent moves to keep for a diagram. */
   readonly movesToKeep?: number;
   /** Called regularly in every phase. Throws when the time limit has been reached. */
@@ -55,17 +57,9 @@ export interface Limits {
   readonly instances: number;
   /** The maximum number of missing events in an open-ended gap. */
   readonly gap: number;
-  /** The time in seconds for finding changes that would make a rejected log pass. The verdict does not depend on it. */
-  readonly remedySeconds: number;
 }
 
-export const defaultLimits: Limits = {
-  places: 1_000_000,
-  workPerState: 200_000_000,
-  instances: 3_000_000,
-  gap: 8,
-  remedySeconds: 10,
-};
+export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };
 
 /** The result of one search, with the objects that it used. */
 export interface LogSearch {

@@ -27,6 +27,7 @@ export interface Remedy {
 /** Logs with more events are not searched again from the start. */
 const maxEvents = 20_000;
 const maxSearchNodes = 50_000;
+const maxSeconds = 10;
 
 /** A log that was rejected, and why. */
 interface Rejected {
@@ -43,10 +44,11 @@ class OutOfTime extends Error {}
  * as the check itself, so together they have a time limit.
  */
 export function findRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
-  const deadline = performance.now() + 1000 * request.limits.remedySeconds;
+  const { clock = () => 0 } = request;
+  const deadline = clock() + maxSeconds;
   const checkpoint = () => {
     request.checkpoint?.();
-    if (performance.now() >= deadline) throw new OutOfTime();
+    if (clock() >= deadline) throw new OutOfTime();
   };
   try {
     tryRelaxations({ ...request, checkpoint }, rejected, found);

@@ -136,6 +136,7 @@ async function checkLog(
       limits: { ...defaultLimits, places: request.maxStates, work: request.work, gap: request.gap },
       advise: request.advise === true,
       seekRemedies: true,
+      clock: () => watch.seconds,
       movesToKeep: shownMoves,
       checkpoint: maxTime === undefined ? undefined : checkpoint,
       cancellable: watch.cancellable,

@@ -112,6 +112,7 @@ export interface CheckOptions {
   readonly limits?: Partial<ConformanceRequest["limits"]>;
   readonly advise?: boolean;
   readonly seekRemedies?: boolean;
+  readonly clock?: () => number;
 }
 
 const programs = new Map<string, Pick<ConformanceRequest, "program" | "unit">>();
@@ -139,9 +140,10 @@ export function requestOf(model: string, log: string | Uint8Array, options: Chec
     path: "run.jsonl",
     open: () => [bytes],
     mapping: options.mapping ?? {},
-    limits: { ...defaultLimits, remedySeconds: Infinity, ...options.limits },
+    limits: { ...defaultLimits, ...options.limits },
     advise: options.advise ?? false,
     seekRemedies: options.seekRemedies ?? false,
+    clock: options.clock,
   };
 }
 

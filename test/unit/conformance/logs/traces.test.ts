@@ -202,7 +202,8 @@ describe("a rejection", () => {
   });
 
   it("keeps its verdict and explanation if there is no time to look for what would help", () => {
-    const options = { settings: "duplication.total = 0", seekRemedies: true, limits: { remedySeconds: 0 } };
+    let seconds = 0;
+    const options = { settings: "duplication.total = 0", seekRemedies: true, clock: () => (seconds += 60) };
     const { result, rejection, remedies, stop } = conformanceOf(raft, logged("raft-duplication.jsonl"), options);
     expect([result.verdict, remedies, stop]).toEqual(["rejected", [], undefined]);
     expect(rejection?.prefixes[0]?.blocked).not.toHaveLength(0);
