@@ -235,7 +235,7 @@ export type ExploreResult = Extract<ExploreOutcome, {
  * undecided.
  *
  * @example
- * test("nobody pays twice", () => explore({
+ * test("an order is charged once", () => explore({
  *   stores: { db: new Map(), bank: new Bank() },
  *   nodes: { shop: ({ db, bank }) => new Checkout(db, bank).pay("o1").catch(() => {}) },
  *   faults: { crash: 1, fail: 1 },
