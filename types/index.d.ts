@@ -48,6 +48,21 @@ export interface CheckOptions extends ModelOptions {
    * used where it is sound and the configuration does not expect a state count.
    */
   readonly symmetry?: "off" | "auto";
+  /** Memory limit of the search in bytes (default: 70% of free memory). */
+  readonly memory?: number;
+  /**
+   * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
+   * resolved against the working directory. The promise rejects if another search is using the folder, or if it holds an
+   * unfinished search and `resume` is not set.
+   */
+  readonly disk?: string | URL;
+  /**
+   * Whether to continue the search in `disk` from its last checkpoint. The promise rejects if there is no such search,
+   * or if the model or the options have changed, apart from limits, `memory` and `workers`.
+   */
+  readonly resume?: boolean;
+  /** Seconds between checkpoints (default: so that they take at most a tenth of the time). */
+  readonly checkpointEvery?: number;
   /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -63,8 +78,21 @@ export interface CheckResult {
   /** The name of the violated property, if any. */
   readonly property?: string;
   readonly error?: Diagnostic;
-  /** The limit that ended the search early, such as `states`, `depth`, `time` or `memory`. */
+  /** The limit that ended the search early, such as `states`, `depth`, `time`, `memory` or `disk`. */
   readonly limit?: string;
+  /** How the search used its folder. Present only with the option `disk`. */
+  readonly disk?: {
+    /** The largest total size of its files during this call. */
+    readonly peakBytes: number;
+    /** The number of states in the checkpoint from which it continued, if any. */
+    readonly resumedFrom?: number;
+    /** The number of states in its last checkpoint, if any. */
+    readonly savedStates?: number;
+    /** True if it started again, because another version of Lockstep wrote the checkpoint. */
+    readonly restarted?: boolean;
+    /** The I/O error that stopped it, such as a full disk. */
+    readonly error?: string;
+  };
   /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
   readonly within: string;
   readonly states: number;

@@ -11,15 +11,19 @@ import {
   checkItems,
   checksOfResult,
   diagnosticText,
+  diskJson,
+  diskWarnings,
   expectationText,
   formatCounterexample,
   jsonDiagnostic,
+  memoryAdvice,
   printableLines,
   verdictLine,
 } from "../output/report/index.ts";
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
+import { checkJobOnDisk, diskOptionError } from "./internal/disk.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
@@ -41,6 +45,21 @@ export interface CheckOptions extends ModelOptions {
    * used where it is sound and the configuration does not expect a state count.
    */
   readonly symmetry?: "off" | "auto";
+  /** Memory limit of the search in bytes (default: 70% of free memory). */
+  readonly memory?: number;
+  /**
+   * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
+   * resolved against the working directory. The promise rejects if another search is using the folder, or if it holds an
+   * unfinished search and `resume` is not set.
+   */
+  readonly disk?: string | URL;
+  /**
+   * Whether to continue the search in `disk` from its last checkpoint. The promise rejects if there is no such search,
+   * or if the model or the options have changed, apart from limits, `memory` and `workers`.
+   */
+  readonly resume?: boolean;
+  /** Seconds between checkpoints (default: so that they take at most a tenth of the time). */
+  readonly checkpointEvery?: number;
   /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -57,8 +76,21 @@ export interface CheckResult {
   /** The name of the violated property, if any. */
   readonly property?: string;
   readonly error?: Diagnostic;
-  /** The limit that ended the search early, such as `states`, `depth`, `time` or `memory`. */
+  /** The limit that ended the search early, such as `states`, `depth`, `time`, `memory` or `disk`. */
   readonly limit?: string;
+  /** How the search used its folder. Present only with the option `disk`. */
+  readonly disk?: {
+    /** The largest total size of its files during this call. */
+    readonly peakBytes: number;
+    /** The number of states in the checkpoint from which it continued, if any. */
+    readonly resumedFrom?: number;
+    /** The number of states in its last checkpoint, if any. */
+    readonly savedStates?: number;
+    /** True if it started again, because another version of Lockstep wrote the checkpoint. */
+    readonly restarted?: boolean;
+    /** The I/O error that stopped it, such as a full disk. */
+    readonly error?: string;
+  };
   /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
   readonly within: string;
   readonly states: number;
@@ -84,7 +116,10 @@ export interface CheckResult {
   readonly card: string;
 }
 
-const optionNames = "model config set only maxStates maxDepth maxTime workers symmetry signal".split(" ");
+const optionNames =
+  "model config set only maxStates maxDepth maxTime workers symmetry memory disk resume checkpointEvery signal".split(
+    " ",
+  );
 
 /**
  * Explores every reachable state of a model and checks its properties.
@@ -104,8 +139,16 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const { signal, ...requested } = options;
   signal?.throwIfAborted();
   const job = jobOf(model, options, optionNames, caller, { isSearched: true });
+  const invalid = diskOptionError(options);
+  if (invalid) throw diagnosticsError(caller, [invalid]);
   try {
-    const result = await checkJob(job, { ...defaultRequest, ...requested }, libraryEnvironment(signal));
+    const [request, environment] = [{ ...defaultRequest, ...requested }, libraryEnvironment(signal)];
+    const { disk } = options;
+    const { value: result, diagnostics } =
+      disk === undefined
+        ? { value: await checkJob(job, request, environment), diagnostics: [] }
+        : await checkJobOnDisk(job, { ...request, disk }, environment);
+    if (!result) throw diagnosticsError(caller, diagnostics);
     signal?.throwIfAborted();
     return resultData(result);
   } catch (error) {
@@ -152,6 +195,7 @@ function resultData(result: JobResult): CheckResult {
         }
       : {}),
     ...(limit === undefined ? {} : { limit }),
+    ...(result.disk && { disk: diskJson(result.disk) }),
     within: boundsText(model, statistics),
     states,
     transitions,
@@ -175,7 +219,8 @@ function resultData(result: JobResult): CheckResult {
 }
 
 /** Formats the failure report. It is empty only if every check holds, because tests may assert on nothing else. */
-function failureReport({ job, machine, verdict, runs, mismatch }: JobResult, checks: readonly Checked[]): string {
+function failureReport(result: JobResult, checks: readonly Checked[]): string {
+  const { job, machine, verdict, runs, mismatch, disk } = result;
   const { findings } = verdict;
   const failed = runs.flatMap(({ failure }) => failure ?? []);
   if (allHold(checks)) return "";
@@ -192,6 +237,8 @@ function failureReport({ job, machine, verdict, runs, mismatch }: JobResult, che
     ),
     ...failed.map((failure) => diagnosticText(failure, paint, width)),
     verdictLine(job.name, job.model, verdict, checks, paint, width),
+    ...(verdict.limit === "memory" ? [`  ${memoryAdvice(result, {})}`] : []),
+    ...(disk ? diskWarnings(disk) : []).map((text) => `  ${text}`),
     ...(missed ? [`  expected ${missed.expected}; found ${missed.found}`] : []),
   ].join("\n");
 }

@@ -39,6 +39,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
   /** Awaits `work`, and abandons it after `milliseconds`. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
+  /** Like `onInterrupt`, for SIGTERM, which otherwise ends the process. Absent in hosts without signals. */
+  onTerminate?(handler: () => void): () => void;
   /** The names in a folder, sorted. */
   list(path: string): readonly string[];
   /** Writes a file, creating its parent folders. Returns the reason if that fails. */
@@ -148,6 +150,10 @@ export function createHost(entry: string): Host {
     onInterrupt(handler) {
       process.on("SIGINT", handler);
       return () => process.off("SIGINT", handler);
+    },
+    onTerminate(handler) {
+      process.on("SIGTERM", handler);
+      return () => process.off("SIGTERM", handler);
     },
     yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
     cancellable,

@@ -8,9 +8,10 @@ import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { symmetries } from "../../checker/checker/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
-import { type CheckRequest, type TraceRequest, tableFormats } from "./check/requests.ts";
+import { type CheckRequest, type TraceRequest, tableFormats, validateDiskOptions } from "./check/requests.ts";
 import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
+import { concludeWithErrors } from "./invocation/conclude.ts";
 import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
 import { addReportOptions } from "./invocation/reports.ts";
 import { atLeast, collect, memoryOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
@@ -115,6 +116,13 @@ function parseWith(
     .option("--max-time <seconds>", "time limit in seconds", parseSeconds)
     .option("-w, --workers <n>", "number of worker threads (default: one per CPU core)", atLeast(1, true))
     .addOption(memoryOption())
+    .option("--disk <folder>", "spill to this folder when memory is short, and save checkpoints there")
+    .option("--resume", "continue the search in the --disk folder from its last checkpoint")
+    .option(
+      "--checkpoint-every <seconds>",
+      "time between checkpoints (default: so that they take at most a tenth of the time)",
+      atLeast(0, false),
+    )
     .option(
       "--exact",
       "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",
@@ -184,10 +192,15 @@ function parseWith(
         quiet: false,
         strict: false,
       };
-      const request: CheckRequest = { paths, ...flags, ...(options as Omit<CheckRequest, "paths">) };
+      const request: CheckRequest = { args, paths, ...flags, ...(options as Omit<CheckRequest, "args" | "paths">) };
       const given = program.options
         .filter((option) => program.getOptionValueSource(option.attributeName()) === "cli")
         .map((option) => option.name());
+      const conflict = validateDiskOptions(request, given);
+      if (conflict) {
+        work = async (context) => concludeWithErrors(request, context, [conflict]);
+        return;
+      }
       work = withPictures(options, async (context) => {
         const { scenario, replay } = request;
         if (scenario !== undefined) return (await import("./check/scenario.ts")).checkScenario(request, given, context);

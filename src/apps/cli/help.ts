@@ -13,6 +13,7 @@ Examples:
   ${command} models --all                                   check all expected verdicts
   ${command} models/raft.spec --trace-out raft.itf.json     save the counterexample
   ${command} --replay raft.itf.json                         replay a saved counterexample
+  ${command} big.spec --disk states/                        search beyond memory; continue with --resume
   ${command} fmt models --check
   ${command} new lock                                       create a starter model, lock.spec`;
 

@@ -121,6 +121,11 @@ export const rules = {
     explanation:
       "The run reached its time or memory limit, or was interrupted, while the model was being loaded or compiled. `--max-time` applies separately to each phase that it limits. A model with fewer or smaller types compiles faster.",
   },
+  checkpoint: {
+    title: "The folder of a disk-backed search cannot be used",
+    explanation:
+      "`--disk FOLDER` keeps its files in `FOLDER/lockstep-search`, and only one command can use them at a time. `--resume` needs the same model files, configuration, parameters, properties, symmetry and seed; limits, memory and workers may change. An unfinished or damaged search is never replaced: to start again, delete that subfolder.\n\n    check big.spec --disk states/\n    check big.spec --disk states/ --resume",
+  },
   "not-text": {
     title: "The file is not text",
     explanation: "The file contains a zero byte, so it appears to be binary. Specifications must be UTF-8 text.",

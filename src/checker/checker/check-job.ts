@@ -22,9 +22,11 @@ import type { CheckerEnvironment } from "./environment.ts";
 import { checkExpectation, countMismatch, type Expectation, missingViolation, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import { profile } from "./profile.ts";
-import type { JobRequest } from "./request.ts";
+import type { JobRequest, SearchRequest } from "./request.ts";
+import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { checksProperty, type Job } from "./selection.ts";
 import { type Simulation, simulateModel } from "./simulate.ts";
+import type { DiskUse } from "./storage-folder.ts";
 import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
 
@@ -46,6 +48,8 @@ export interface JobResult {
   readonly mismatch?: Expectation;
   /** Present only for random walks. */
   readonly simulation?: Simulation;
+  /** Present only for a disk-backed search. */
+  readonly disk?: DiskUse;
   /** The tasks after the search that a limit stopped. */
   readonly unfinished: readonly UnfinishedTask[];
 }
@@ -107,17 +111,15 @@ async function runJob(
   const machine = watch.cancellable(() => createMachine(job.model));
   const renaming = watch.cancellable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;
-  // With `expect violates A, violates B`, the search must continue after the first violation.
-  const expectsSeveral = request.compares && withoutCounts(outcomes).length > 1;
   const asked = {
     ...request,
-    continue: request.continue || expectsSeveral,
+    continue: continuesAfterViolation(job, request),
     deadlock: checksProperty("deadlock", job),
     renaming,
   };
-  const { verdict, simulation }: Pick<JobResult, "verdict" | "simulation"> = request.simulate
+  const { verdict, simulation, disk }: Pick<JobResult, "verdict" | "simulation" | "disk"> = request.simulate
     ? await simulateModel(machine, asked, environment)
-    : { verdict: await checkModel(machine, asked, environment) };
+    : await searchExhaustively(job, machine, asked, environment);
   /** The request with its time limit reduced to the time that remains after the search. */
   const remainingRequest = () => {
     const { maxTime } = asked;
@@ -166,6 +168,7 @@ async function runJob(
     // If time ran out before the scenarios finished, the verdict is inconclusive.
     verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
     simulation,
+    ...(disk && { disk }),
     runs: runs ?? [],
     profile: profiled,
     coverage: measured,
@@ -176,6 +179,25 @@ async function runJob(
       (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
       (isCounted ? countMismatch(outcomes, verdict) : undefined),
   };
+}
+
+/** Runs the exhaustive search, in its own storage if the request has a folder for that. */
+async function searchExhaustively(
+  job: Job,
+  machine: Machine,
+  request: JobRequest & SearchRequest,
+  environment: CheckerEnvironment,
+): Promise<Pick<JobResult, "verdict" | "disk">> {
+  const storage = request.storageFolder?.open(identityOf(job, request));
+  if (!storage) return { verdict: await checkModel(machine, request, environment) };
+  let verdict: Verdict;
+  let disk: DiskUse;
+  try {
+    verdict = await checkModel(machine, { ...request, storage }, environment);
+  } finally {
+    disk = storage.close();
+  }
+  return { verdict, disk };
 }
 
 /**

@@ -9,6 +9,7 @@ export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
 export { reachesAny } from "./reachability.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
+export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
   checksProperty,
   type Family,
@@ -20,4 +21,11 @@ export {
 } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";
 export { limitOf, stoppedDiagnostic } from "./stopped.ts";
+export {
+  type DiskUse,
+  isResumable,
+  type JobStorage,
+  type SearchIdentity,
+  type StorageFolder,
+} from "./storage-folder.ts";
 export { Supervisor } from "./supervisor.ts";

@@ -1,7 +1,9 @@
 /** The options of a model check: what to look for, which engine to use, and when to stop. */
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
+import type { SearchStorage } from "../explore/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
+import type { StorageFolder } from "./storage-folder.ts";
 
 /** Options for one search, and for the liveness check on the states that it finds. */
 export interface SearchRequest {
@@ -26,6 +28,8 @@ export interface SearchRequest {
   readonly memory?: number;
   /** The symmetry reduction to apply, and how to report it. */
   readonly renaming?: SymmetryPlan;
+  /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
+  readonly storage?: SearchStorage;
 }
 
 export interface SymmetryPlan {
@@ -38,7 +42,7 @@ export interface SymmetryPlan {
 export const symmetries = ["off", "auto"] as const;
 
 /** Options for a whole configuration. The configuration itself determines which properties are checked. */
-export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming"> {
+export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming" | "storage"> {
   /**
    * Whether to use symmetry reduction. By default it is used if it is sound and worthwhile, and the file expects no
    * state or transition counts.
@@ -53,6 +57,8 @@ export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming">
   readonly coverage: boolean;
   /** Whether to check the verdict against the configuration's `expect` clause. */
   readonly compares: boolean;
+  /** Present for a disk-backed search. */
+  readonly storageFolder?: StorageFolder;
 }
 
 /** An exhaustive search that stops at the first violation, with no extra tasks. */

@@ -3,7 +3,14 @@
  * Every error is returned as a diagnostic.
  */
 
-import { closest, type Diagnostic, type Phase, type Span, typeSizeRules } from "../../base/source/index.ts";
+import {
+  closest,
+  type Diagnostic,
+  type Phase,
+  type Source,
+  type Span,
+  typeSizeRules,
+} from "../../base/source/index.ts";
 import {
   type Configuration,
   configurations,
@@ -24,6 +31,10 @@ export interface Job {
   readonly path: string;
   readonly configuration: Configuration;
   readonly model: Model;
+  /** The files of the model and of everything that it uses. */
+  readonly sources: readonly Source[];
+  /** The settings of the configuration, the member and the user, after overrides. */
+  readonly settings: readonly Setting[];
   /** The display name: `TwoPhase`, `TwoPhase (seven)`. */
   readonly name: string;
   /** The parameter values that identify this member of a family. Empty if the job is not in a family. */
@@ -253,6 +264,8 @@ function selectFamily(context: SelectionContext): Phase<Job | Family> {
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }
 
+const sourceOf = ({ name }: Unit): Source => name.span.source;
+
 function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<Job> {
   const { path, program, unit, configuration, isStandard, choice } = context;
   const settings = [...configuration.settings, ...settingsOfMember(member)];
@@ -270,6 +283,8 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     configuration,
     member,
     model: restrict(model, wanted),
+    sources: [...new Set([unit, ...program.models.values(), ...program.theories.values()].map(sourceOf))],
+    settings: override(settings, choice.settings),
     wanted,
     isNarrowedByUser: choice.only.length > 0,
     withAllProperties:

@@ -22,6 +22,7 @@ export {
 } from "./checks/conclusion.ts";
 export { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "./checks/exit-codes.ts";
 export { coverageContent, coverageJson, coverageText } from "./coverage.ts";
+export { diskJson, diskWarnings, memoryAdvice } from "./disk.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
@@ -32,7 +33,7 @@ export { sarifText } from "./sarif.ts";
 export { simulationJson } from "./simulation.ts";
 export { diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/escape.ts";
-export { count, plural } from "./text/numbers.ts";
+export { byteSize, count, plural } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
 export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";

@@ -2,9 +2,10 @@
  * Builds the notes printed under a verdict. They state what was not checked or not decided, so that a verdict never
  * appears to prove more than it does.
  */
-import type { Job, JobResult } from "../../checker/checker/index.ts";
+import { isResumable, type Job, type JobResult } from "../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
+import { diskText, diskWarnings, type EngineOptions, memoryAdvice } from "./disk.ts";
 import { simulationTexts } from "./simulation.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -17,7 +18,7 @@ export interface Footnote {
 }
 
 /** The options of the run that decide which notes are worth printing. */
-export interface NoteOptions {
+export interface NoteOptions extends EngineOptions {
   readonly only?: readonly string[];
   readonly symmetry?: string;
 }
@@ -28,7 +29,8 @@ const warning = (text: string): Footnote => ({ text, style: "warning" });
 export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: number): readonly string[] =>
   notes.flatMap(({ text, style }) => wrap(text, width - 4, "  ").map((line) => `  ${paint[style](line)}`));
 
-export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteOptions): readonly Footnote[] {
+export function footnotesOf(result: JobResult, options: NoteOptions): readonly Footnote[] {
+  const { only = [], symmetry } = options;
   const { job, verdict, simulation, expectation } = result;
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const isAskedFor = verdict.findings.length > 0 && only.length === 0 && !job.configuration.checks;
@@ -38,7 +40,8 @@ export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteOpti
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
     ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
     ...undecidedNotes(verdict),
-    ...memoryNotes(verdict),
+    ...memoryNotes(result, options),
+    ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
       faint(`symmetry not used${type === undefined ? "" : ` for ${type}`}: ${reason}`),
     ),
@@ -54,17 +57,23 @@ export const selectedPropertiesNotes = ({ wanted }: Job): readonly Footnote[] =>
     : [];
 
 /**
- * Lists the properties that are undecided because they depend on steps cut by bounds, or because their formula is too
- * large.
+ * Lists the properties that are undecided although all states were explored: they depend on steps cut by bounds, or
+ * their formula or the state graph is too large.
  */
-function undecidedNotes({ limit, properties }: Verdict): readonly Footnote[] {
+function undecidedNotes({ limit, properties, marks }: Verdict): readonly Footnote[] {
   const open = properties.filter(({ verdict }) => verdict === "unknown");
-  if ((limit !== "bounds" && limit !== "formula") || open.length === 0) return [];
+  const isExplored = limit === "bounds" || limit === "formula" || (limit === "memory" && marks !== undefined);
+  if (!isExplored || open.length === 0) return [];
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
 }
 
-function memoryNotes({ limit, outOfMemoryAt }: Verdict): readonly Footnote[] {
-  const advice = "use `--memory` to raise the memory limit of the search";
+function diskNotes({ disk, verdict }: JobResult): readonly Footnote[] {
+  return disk ? [...diskWarnings(disk).map(warning), faint(diskText(disk, isResumable(verdict.limit)))] : [];
+}
+
+function memoryNotes(result: JobResult, options: EngineOptions): readonly Footnote[] {
+  const { limit, outOfMemoryAt } = result.verdict;
+  const advice = memoryAdvice(result, options);
   if (outOfMemoryAt === undefined) return limit === "memory" ? [warning(advice)] : [];
   const restart = `memory ran out after ${plural(outOfMemoryAt, "state")}, and the search restarted without recording the graph for liveness`;
   return [(limit === undefined ? faint : warning)(`${restart}; ${advice}`)];

@@ -93,6 +93,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     theories.push(...(selected.value?.theories ?? []));
   }
   if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
+    if (request.disk !== undefined) {
+      const message = "`--disk` applies to models, not to theories";
+      return concludeWithErrors(request, context, [{ rule: "usage", message }]);
+    }
     const code = await checkTheories(theories, library, request, context);
     if (code !== undefined) return code;
   }
@@ -113,13 +117,24 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   watch.end();
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
-  for (const job of jobs) {
-    const first = results.checks.length;
-    if (verdicts.includes(exitCodes.interrupted)) results.checks.push(unchecked(job, "interrupted"));
-    else {
-      await checkOne(job, request, context, results);
-      verdicts.push(conclusionOf(results.checks.slice(first)).exit);
+  const checkEach = async (asked: CheckRequest, within: CommandContext) => {
+    for (const job of jobs) {
+      const first = results.checks.length;
+      if (verdicts.includes(exitCodes.interrupted)) results.checks.push(unchecked(job, "interrupted"));
+      else {
+        await checkOne(job, asked, within, results);
+        verdicts.push(conclusionOf(results.checks.slice(first)).exit);
+      }
     }
+  };
+  let resume: string | undefined;
+  if (request.disk === undefined || jobs.length === 0) await checkEach(request, context);
+  else {
+    const { checkOnDisk } = await import("./disk.ts");
+    const outcome = await checkOnDisk(request.disk, jobs, request, context, results, checkEach);
+    context.printDiagnostics(outcome.errors);
+    if (outcome.errors.length > 0) return conclude(request, context, { errors: [...errors, ...outcome.errors] });
+    resume = outcome.resume;
   }
   if (!request.json && !request.quiet && !request.asRun) printWellTyped(theories, context);
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
@@ -151,6 +166,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...warned.json,
+        ...(resume === undefined ? {} : { resume }),
         ...(skipped.length === 0
           ? {}
           : { skipped: skipped.map(({ model, diagnostic }) => ({ model, ...jsonDiagnostic(diagnostic) })) }),
@@ -184,6 +200,7 @@ async function checkOne(
     if (limit === undefined) throw error;
     context.printDiagnostics([stoppedDiagnostic(limit)]);
     results.stops.push(stoppedDiagnostic(limit));
+    results.limits.add(limit);
     results.checks.push(unchecked(job, limit));
   }
 }

@@ -6,6 +6,8 @@ import type { Host } from "../../../node/host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 
 export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">, ReportRequest {
+  /** The whole command line, without the program. */
+  readonly args: readonly string[];
   readonly paths: readonly string[];
   readonly model?: string;
   readonly config?: string;
@@ -18,6 +20,11 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   readonly only: readonly string[];
   /** The LCOV output path, or the empty string to print coverage only. */
   readonly coverage?: string;
+  /** The folder of a disk-backed search. */
+  readonly disk?: string;
+  readonly resume?: boolean;
+  /** The time between checkpoints, in seconds. */
+  readonly checkpointEvery?: number;
   readonly trace: TraceRequest;
   readonly traceOut?: string;
   readonly replay?: string;
@@ -49,6 +56,38 @@ export interface TraceRequest {
   readonly full: boolean;
   readonly first?: number;
   readonly last?: number;
+}
+
+/** The options that cannot be combined with `--disk`, and why. */
+const diskConflicts: Readonly<Record<string, string>> = {
+  "--exact": "a search on disk stores 96-bit fingerprints instead of whole states",
+  "--engine interpreter": "only the compiled engine can search on disk",
+  "--simulate": "random walks need little memory, and have nothing to resume",
+  "--profile": "it measures in memory; profile a smaller configuration",
+  "--coverage": "it measures in memory; measure a smaller configuration",
+  "--watch": "a checkpoint is valid only for an unchanged model",
+  "--replay": "a replay does not search",
+  "--queue": "a search on disk stays on one machine",
+};
+
+/** Returns a usage error if `--disk` is missing or cannot work. `flags` lists the options given on the command line. */
+export function validateDiskOptions(request: CheckRequest, flags: readonly string[]): Diagnostic | undefined {
+  if (request.disk === undefined) {
+    const flag = flags.find((name) => name === "resume" || name === "checkpoint-every");
+    const hint = "add `--disk FOLDER`, where the search keeps its checkpoints";
+    return flag === undefined ? undefined : { rule: "usage", message: `\`--${flag}\` requires \`--disk\``, hint };
+  }
+  if (request.disk === "" || request.disk.startsWith("--"))
+    return { rule: "usage", message: "`--disk` needs a value", expected: "<folder>" };
+  const conflict = flags
+    .map((name) => (name === "engine" ? `--engine ${request.engine}` : `--${name}`))
+    .find((flag) => flag in diskConflicts);
+  if (conflict === undefined) return undefined;
+  return {
+    rule: "usage",
+    message: `\`--disk\` cannot be combined with \`${conflict}\``,
+    hint: diskConflicts[conflict],
+  };
 }
 
 /** Returns a usage error if the request combines incompatible options. */

@@ -5,7 +5,7 @@
 
 import type { ModelResultEvent } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { JobResult } from "../../../checker/checker/index.ts";
+import { isResumable, type JobResult } from "../../../checker/checker/index.ts";
 import { saveText } from "../../../node/files.ts";
 import {
   type Checked,
@@ -33,6 +33,8 @@ export class Results {
   readonly stops: Diagnostic[] = [];
   /** Errors for output files that could not be written. */
   readonly unwritten: Diagnostic[] = [];
+  /** The limits that left a check unfinished, such as `time`. */
+  readonly limits = new Set<string>();
   readonly #deprecated = new Set<string>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
@@ -57,6 +59,7 @@ export class Results {
     else if (isShown)
       printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);
+    for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
     const about = { suite: result.job.name, file: result.job.path };
     if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
@@ -77,6 +80,7 @@ export class Results {
   addFamily(summary: FamilySummary): void {
     const member = this.#member;
     this.#member = undefined;
+    if (summary.limit) this.limits.add(summary.limit);
     this.families.push(summary.json());
     this.checks.push(...summary.checks(this.#request.strict));
     this.#context.listener?.({ kind: "family", summary, member });

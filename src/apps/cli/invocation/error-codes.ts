@@ -10,6 +10,7 @@ export function exitCodeOfError(diagnostic: Diagnostic): ExitCode {
     case "missing-file":
       return diagnostic.span ? exitCodes.input : exitCodes.usage;
     case "usage":
+    case "checkpoint":
     case "unreadable-file":
     case "no-specs":
     case "unknown-configuration":

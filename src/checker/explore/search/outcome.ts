@@ -47,8 +47,9 @@ export type Violation<State, Step, Label, Failure> = { readonly depth: number } 
 
 /**
  * The reason that a search ended before exploring everything. `walks` is for random walks, which are never exhaustive.
+ * `disk` is an I/O error, such as a full disk.
  */
-export type Limit = "states" | "depth" | "time" | "memory" | "walks" | "interrupted";
+export type Limit = "states" | "depth" | "time" | "memory" | "disk" | "walks" | "interrupted";
 
 export interface PropertyVerdict {
   readonly name: string;

@@ -13,3 +13,11 @@ export function duration(seconds: number): string {
   const rest = `${minutes % 60} min ${Math.floor(seconds % 60)} s`;
   return minutes < 60 ? rest : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
+
+const byteUnits = ["KiB", "MiB", "GiB", "TiB"];
+
+/** Formats a size: `312 bytes`, `1.5 GiB`. */
+export function byteSize(bytes: number): string {
+  const power = Math.min(byteUnits.length, Math.floor(Math.log2(bytes) / 10));
+  return power >= 1 ? `${(bytes / 1024 ** power).toFixed(1)} ${byteUnits[power - 1]}` : plural(bytes, "byte");
+}

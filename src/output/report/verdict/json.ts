@@ -58,6 +58,10 @@ interface JsonExtras {
   /** Present with `--profile` and `--coverage`, respectively. */
   readonly profile?: Readonly<Record<string, unknown>>;
   readonly coverage?: Readonly<Record<string, unknown>>;
+  /** Present with `--disk`. */
+  readonly disk?: Readonly<Record<string, unknown>>;
+  /** What to do about a lack of memory. */
+  readonly hint?: string;
   /** Present with `--simulate`. */
   readonly simulation?: Readonly<Record<string, unknown>>;
   /**
@@ -92,6 +96,8 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(extras.image === undefined ? {} : { image: extras.image }),
     ...(verdict.limit === undefined ? {} : { limit: verdict.limit }),
     ...(verdict.outOfMemoryAt === undefined ? {} : { restart: { reason: "memory", states: verdict.outOfMemoryAt } }),
+    ...(extras.hint === undefined ? {} : { hint: extras.hint }),
+    ...(extras.disk === undefined ? {} : { disk: extras.disk }),
     ...(verdict.found ? { found: verdict.found } : {}),
     ...(first?.kind === "error" ? { error: errorJson(first.failure, model) } : {}),
     ...(verdict.isRetraced ? { retraced: true } : {}),

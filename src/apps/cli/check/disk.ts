@@ -1,0 +1,105 @@
+/** `--disk` and `--resume`: holds the folder while a command's checks run, and builds the command that continues them. */
+import type { Diagnostic } from "../../../base/source/index.ts";
+import {
+  type Family,
+  identityOf,
+  identityOfFamily,
+  isJob,
+  type Job,
+  Supervisor,
+} from "../../../checker/checker/index.ts";
+import { openDiskFolder } from "../../../node/disk/disk-folder.ts";
+import type { Host } from "../../../node/host.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
+import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
+import type { Results } from "./results.ts";
+
+interface DiskOutcome {
+  /** Why the folder cannot be used. Nothing has been checked if there are any. */
+  readonly errors: readonly Diagnostic[];
+  /** The command that continues, if a search is unfinished. */
+  readonly resume?: string;
+}
+
+/** Locks the folder at `path`, and calls `work` with a request whose searches are stored there. */
+export async function checkOnDisk(
+  path: string,
+  checks: readonly (Job | Family)[],
+  request: CheckRequest,
+  context: CommandContext,
+  results: Results,
+  work: (request: CheckRequest, context: CommandContext) => Promise<void>,
+): Promise<DiskOutcome> {
+  const { host, release } = interruptedByTermination(context.host);
+  try {
+    const { value: folder, diagnostics } = await open(path, checks, request, host);
+    if (!folder) return { errors: diagnostics };
+    let isFinished = false;
+    try {
+      await work({ ...request, storageFolder: folder }, { ...context, host });
+      isFinished = results.limits.size === 0;
+    } finally {
+      folder.close(isFinished);
+    }
+    // The same command would only run out of memory again.
+    if ([...results.limits].every((limit) => limit === "memory")) return { errors: [] };
+    const resume = resumeCommand(host.command, request.args, results.limits);
+    const note = `\nTo continue${results.limits.has("disk") ? ", free some disk space and run" : ", run"}:\n  ${resume}\n`;
+    if (!request.json) (request.asRun ? host.errors : host.output).write(note);
+    return { errors: [], resume };
+  } finally {
+    release();
+  }
+}
+
+async function open(path: string, checks: readonly (Job | Family)[], request: CheckRequest, host: Host) {
+  const watch = new Supervisor(withProgressLine(host, "checkpoint", hidesProgress(request, host)), {});
+  try {
+    const asked = jobRequest(request);
+    const identities = watch.cancellable(() =>
+      checks.map((check) => (isJob(check) ? identityOf(check, asked) : identityOfFamily(check, asked))),
+    );
+    const { resume = false, checkpointEvery: checkpointSeconds } = request;
+    return await openDiskFolder(
+      { path, resume, checks: identities, checkpointSeconds, resumeOption: "--resume" },
+      watch,
+    );
+  } finally {
+    watch.end();
+  }
+}
+
+/**
+ * Returns a host for which SIGTERM is an interrupt, so that a search saves its work before a shutdown. It also reaches
+ * handlers that are added later.
+ */
+function interruptedByTermination(given: Host): { readonly host: Host; readonly release: () => void } {
+  const handlers = new Set<() => void>();
+  let isInterrupted = false;
+  const interrupt = () => {
+    isInterrupted = true;
+    for (const handler of handlers) handler();
+  };
+  const subscriptions = [given.onInterrupt(interrupt), given.onTerminate?.(interrupt)];
+  const onInterrupt = (handler: () => void) => {
+    if (isInterrupted) handler();
+    handlers.add(handler);
+    return () => handlers.delete(handler);
+  };
+  const release = () => {
+    for (const unsubscribe of subscriptions) unsubscribe?.();
+  };
+  return { host: { ...given, onInterrupt }, release };
+}
+
+/** Returns the command line with `--resume`, and without the limits that were reached. */
+function resumeCommand(command: string, args: readonly string[], limits: ReadonlySet<string>): string {
+  const reached = [...limits].map((limit) => `--max-${limit}`);
+  const end = args.includes("--") ? args.indexOf("--") : args.length;
+  const isDropped = (arg: string, at: number) =>
+    arg === "--resume" || reached.some((flag) => arg.split("=")[0] === flag || args[at - 1] === flag);
+  const options = args.slice(0, end).filter((arg, at) => !isDropped(arg, at));
+  return [command, ...[...options, "--resume", ...args.slice(end)].map(shellQuote)].join(" ");
+}

@@ -1,0 +1,41 @@
+/**
+ * Identifies a search by everything that determines its result. Limits and the number of workers are left out, so they
+ * may change when a search is resumed.
+ */
+import { assert, spanText } from "../../base/source/index.ts";
+import { settingName } from "../../language/ir/index.ts";
+import { withoutCounts } from "./expectation.ts";
+import type { JobRequest } from "./request.ts";
+import { checksProperty, type Family, type Job } from "./selection.ts";
+import type { SearchIdentity } from "./storage-folder.ts";
+import { planSymmetry } from "./symmetry.ts";
+
+/** Whether the search goes on after a violation. It must do so for `expect violates A, violates B`. */
+export const continuesAfterViolation = ({ configuration }: Job, request: JobRequest): boolean =>
+  request.continue || (request.compares && withoutCounts(configuration.outcomes).length > 1);
+
+export function identityOf(job: Job, request: JobRequest): SearchIdentity {
+  const { model, configuration, sources, settings } = job;
+  const declared = [...model.properties, ...model.behaviours.properties].map(({ name }) => name);
+  return {
+    model: model.name,
+    config: configuration.name,
+    sources,
+    parameters: Object.fromEntries([
+      ...settings.map((setting) => [settingName(setting), spanText(setting.value.span)]),
+      ...model.parameters.map(({ name, shown }) => [name, shown]),
+    ]),
+    properties: checksProperty("deadlock", job) ? [...declared, "deadlock"] : declared,
+    symmetry: planSymmetry(job, request).sorts.map(({ name }) => name),
+    seed: request.seed ?? 0,
+    continue: continuesAfterViolation(job, request),
+  };
+}
+
+/** Identifies a family by its first member and its size. Each member's search has an identity of its own. */
+export function identityOfFamily({ members, jobOf }: Family, request: JobRequest): SearchIdentity {
+  const job = members[0] && jobOf(members[0]).value;
+  assert(job !== undefined, "a family is selected only if its first member is valid");
+  const first = identityOf(job, request);
+  return { ...first, parameters: { ...first.parameters, "the size of the family": String(members.length) } };
+}

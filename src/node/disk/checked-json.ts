@@ -1,0 +1,50 @@
+/** Reads and writes the JSON files of a `--disk` folder. Each has a format version and a checksum, and is replaced atomically. */
+import { readFileSync } from "node:fs";
+import { crc32 } from "node:zlib";
+import type { Diagnostic } from "../../base/source/index.ts";
+import { replaceFile } from "../../conformance/cluster/disk/durable-files.ts";
+import { codeOf } from "../../conformance/cluster/outside/failure.ts";
+
+const format = "lockstep/checkpoint/1";
+
+/** A folder that cannot be used. The diagnostic says why. */
+export class FolderError extends Error {
+  readonly diagnostic: Diagnostic;
+
+  constructor(message: string, hint?: string) {
+    super(message);
+    this.diagnostic = { rule: "checkpoint", message, hint };
+  }
+}
+
+/** A file whose contents are not what was written. */
+export class DamagedFile extends FolderError {
+  constructor(path: string, problem: string) {
+    super(`the checkpoint is damaged: \`${path}\` ${problem}`);
+  }
+}
+
+export function writeCheckedJson(path: string, content: unknown): void {
+  const text = JSON.stringify({ format, crc32: crc32(JSON.stringify(content)), content });
+  replaceFile(path, Buffer.from(`${text}\n`));
+}
+
+/** Returns undefined if there is no such file. Throws `FolderError` if it is damaged or has another format. */
+export function readCheckedJson<Content>(path: string): Content | undefined {
+  let document: { readonly format?: unknown; readonly crc32?: unknown; readonly content?: Content } | null;
+  try {
+    document = JSON.parse(readFileSync(path, "utf8"));
+  } catch (error) {
+    if (codeOf(error) === "ENOENT") return undefined;
+    throw error instanceof SyntaxError ? new DamagedFile(path, "is not valid JSON") : error;
+  }
+  if (typeof document?.format !== "string") throw new DamagedFile(path, "has no format");
+  if (document.format !== format)
+    throw new FolderError(
+      `\`${path}\` has the format ${JSON.stringify(document.format)}, but this version of Lockstep reads "${format}"`,
+      "use the version that wrote it, or choose another folder",
+    );
+  if (document.content === undefined || document.crc32 !== crc32(JSON.stringify(document.content)))
+    throw new DamagedFile(path, "has the wrong checksum");
+  return document.content;
+}

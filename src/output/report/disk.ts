@@ -1,0 +1,48 @@
+/** Reports how a search used its `--disk` folder, and what to do when memory runs out. */
+import type { DiskUse, JobResult } from "../../checker/checker/index.ts";
+import { byteSize, plural } from "./text/numbers.ts";
+
+/** The field `disk` of a JSON result. */
+export const diskJson = ({ peakBytes, resumedFrom, savedStates, isRestarted, failure }: DiskUse) => ({
+  peakBytes,
+  ...(resumedFrom === undefined ? {} : { resumedFrom }),
+  ...(savedStates === undefined ? {} : { savedStates }),
+  ...(isRestarted ? { restarted: true } : {}),
+  ...(failure === undefined ? {} : { error: failure }),
+});
+
+/** Describes the checkpoints and the space used: `resumed at 1,200 states · peak disk use 3.1 MiB`. */
+export function diskText({ peakBytes, resumedFrom, savedStates }: DiskUse, isUnfinished: boolean): string {
+  const saved = savedStates === undefined ? "no checkpoint yet" : `checkpoint at ${plural(savedStates, "state")}`;
+  return [
+    ...(resumedFrom === undefined ? [] : [`resumed at ${plural(resumedFrom, "state")}`]),
+    ...(isUnfinished ? [saved] : []),
+    `peak disk use ${byteSize(peakBytes)}`,
+  ].join(" · ");
+}
+
+export const diskWarnings = ({ isRestarted, failure }: DiskUse): readonly string[] => [
+  ...(isRestarted
+    ? [
+        "the checkpoint was written by a version of Lockstep that stores states differently, so the search started again",
+      ]
+    : []),
+  ...(failure === undefined ? [] : [failure]),
+];
+
+/** The options of a run that rule out `--disk`. */
+export interface EngineOptions {
+  readonly exact?: boolean;
+  readonly engine?: string;
+}
+
+/** Says what to do about a search that ran out of memory. */
+export function memoryAdvice({ verdict, disk, simulation }: JobResult, { exact, engine }: EngineOptions): string {
+  const raise = "use `--memory` to raise the memory limit of the search";
+  const advice = disk ? `${raise}, together with \`--resume\`` : raise;
+  // Marks are present once the search for safety violations is complete.
+  if (verdict.marks) return `${advice}; temporal properties need the state graph in memory, even with \`--disk\``;
+  if (disk || simulation) return advice;
+  const obstacle = exact ? "--exact" : engine === "interpreter" ? "--engine interpreter" : undefined;
+  return `${raise}, or \`--disk FOLDER\`${obstacle ? ` instead of \`${obstacle}\`` : ""} to search on disk`;
+}
