@@ -103,10 +103,10 @@ export type AssemblyOptions = Omit<RuntimeOptions, "tables" | "exact"> &
   };
 
 export function assemble(model: Model, layout: Layout, options: AssemblyOptions = {}): Assembly {
-  const { compiler = compile, exact = false, fingerprintMask, properties, sorts, recording } = options;
+  const { compiler = compile, exact = false, fingerprintMask, properties, sorts, recording, wide } = options;
   const { maxMemoEntries = maxCacheEntries } = options;
   const tables = recording ? 1 : (options.tables ?? 1);
-  const runtimeOptions = { tables, exact, fingerprintMask, recording };
+  const runtimeOptions = { tables, exact, fingerprintMask, recording, wide };
   const module = new ModuleBuilder();
   const runtime = declareRuntime(module, runtimeOptions);
   const compiled = compiler(model, layout, module, runtime, {
@@ -114,6 +114,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     sorts,
     maxMemoEntries,
     exact,
+    wide,
     marks: true,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });

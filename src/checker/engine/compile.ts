@@ -114,7 +114,8 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const { sorts = [] } = options;
   const states = { past: runtime.frame + slots.cur, next: runtime.frame + slots.next };
   const symmetry = sorts.length > 0 ? defineOrbits(unit, options, states) : undefined;
-  cacheFlags.push(...(symmetry?.known ?? []));
+  const second = options.wide && symmetry?.orbits ? defineOrbits(unit, options, states) : undefined;
+  cacheFlags.push(...(symmetry?.known ?? []), ...(second?.known ?? []));
   unpacking.finish([
     unpackWords(unpacking, plan, local.get(0), past, next),
     cacheFlags.map((known) => global.set(known, i32.const(0))),
@@ -140,11 +141,12 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     atoms,
     mapped,
     observe,
-    tables: [...tables.values(), ...(symmetry?.tables ?? [])],
+    tables: [...tables.values(), ...(symmetry?.tables ?? []), ...(second?.tables ?? [])],
     properties,
     images,
     representatives: symmetry?.representatives,
     orbits: symmetry?.orbits,
+    secondOrbits: second?.orbits,
     orderShows: unit.orderShows,
   };
 };

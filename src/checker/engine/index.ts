@@ -24,6 +24,7 @@ export { occupancyOf } from "./layout/occupancy.ts";
 export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
 export { assembleProbe, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
+export { candidateFields } from "./search/candidates.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";
 export { graphFrame } from "./search/graph-writer.ts";

@@ -92,6 +92,8 @@ export interface CompileOptions {
   readonly maxMemoEntries?: number;
   /** Whether full states are compared instead of fingerprints. */
   readonly exact?: boolean;
+  /** Whether each state needs two independent fingerprints. */
+  readonly wide?: boolean;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
   /** The state predicates that the `atoms` function evaluates. */
@@ -159,6 +161,8 @@ export interface CompiledModel {
   readonly representatives?: Representatives;
   /** Computes a fingerprint that is equal for all states of an orbit. */
   readonly orbits?: OrbitFingerprint;
+  /** With `wide`: a copy of `orbits` with its own caches, so that it can be called with other keys. */
+  readonly secondOrbits?: OrbitFingerprint;
   /** With `sorts`: an i32 global, nonzero once a result may have depended on the order of members (see `quantify`). */
   readonly orderShows?: number;
 }

@@ -29,6 +29,8 @@ export interface RuntimeOptions {
   readonly tables: number;
   /** Compare full states instead of fingerprints. */
   readonly exact: boolean;
+  /** Use no table, and pass successors to the host with wide fingerprints (see `candidates.ts`). */
+  readonly wide?: boolean;
   /** Also record the state graph. Requires a single table, and is incompatible with `exact`. */
   readonly recording?: RecordingOptions;
   /** The fingerprint bits to use. For testing the effects of a weak hash. */
@@ -101,6 +103,8 @@ export interface DeclaredRuntime extends Runtime {
      * incrementally.
      */
     readonly sums: readonly [number, number];
+    /** With `wide`: the sums of the second fingerprint. */
+    readonly secondSums: readonly [number, number];
     readonly room: number;
     readonly halted: number;
     readonly mode: number;
@@ -125,13 +129,16 @@ export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): 
   const notice = imported("notice", 2);
   const drain = imported("drain", 0);
   const pressure = imported("pressure", 0);
-  const tables = options.exact || options.recording ? 0 : options.tables;
+  const tables = options.exact || options.recording || options.wide ? 0 : options.tables;
   const imports = {
     drain,
     pressure,
     insert: numbers(tables).map((table) => module.importFunction(`table${table}`, "insert", ["i64"], ["i32"])),
     contains: numbers(tables).map((table) => module.importFunction(`table${table}`, "contains", ["i64"], ["i32"])),
-    warm: options.exact ? -1 : module.importFunction("table0", "warm", new Array(warmCount).fill("i64"), ["i64"]),
+    warm:
+      options.exact || options.wide
+        ? -1
+        : module.importFunction("table0", "warm", new Array(warmCount).fill("i64"), ["i64"]),
     seek: options.exact ? module.importFunction("table0", "seek", ["i32", "i32"], ["i32"]) : -1,
     low: options.exact ? module.importFunction("table0", "low", ["i32"], ["i32"]) : -1,
     number: options.recording ? module.importFunction("table0", "number", ["i64", "i32"], ["i32"]) : -1,
@@ -145,6 +152,7 @@ export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): 
     logged: module.global("i32", 0, "logged"),
     logTail: module.global("i32", 0, "logTail"),
     sums: [module.global("i64"), module.global("i64")] as const,
+    secondSums: [module.global("i64"), module.global("i64")] as const,
     room: module.global("i32", 0, "room"),
     halted: module.global("i32", 0, "halted"),
     mode: module.global("i32", 0, "mode"),

@@ -30,6 +30,7 @@ import {
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
 import { batchSize, flushBody, joinBatch, lookUpBody, recentEntries, recordBytes } from "./batch.ts";
+import { addCandidate, wideRecentBytes } from "./candidates.ts";
 import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./declared-runtime.ts";
 import { defineExactLookup } from "./exact.ts";
 import { defineSums, fingerprintCode, isIncrementalCheaper, spreadCode, whenSame } from "./fingerprint.ts";
@@ -75,7 +76,9 @@ export function defineRuntime(
     return start;
   };
   const { representatives, orbits } = compiled;
-  const keysNeeded = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
+  const { wide } = options;
+  const keysOfOne = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
+  const keysNeeded = wide ? 2 * keysOfOne : keysOfOne;
   const keys = take(keysNeeded * 8);
   // Prefetching reads eight records at a time, so it may read past the end of the batch.
   const { recording } = runtime;
@@ -87,39 +90,40 @@ export function defineRuntime(
   const output = take(chunkBytes + batch * stride);
   // Two LEB128 numbers of at most 5 bytes each per new state.
   const log = take((chunkBytes / stride + batch) * 10);
-  const recent = options.exact || recorder ? undefined : take(recentEntries * 8);
+  const recent = options.exact || recorder ? undefined : take(wide ? wideRecentBytes : recentEntries * 8);
   const batchAddresses = { records, recent };
   const stored = take(0);
 
   const { wordCount } = compiled.layout;
   const { touched } = compiled;
   const hashed = { tail, parent, sums: globals.sums, keys, wordCount, touched, mask: options.fingerprintMask };
-  functions.sums.body = defineSums(functions.sums, hashed);
+  const hashedAgain = { ...hashed, sums: globals.secondSums, keys: keys + 8 * keysOfOne, mask: undefined };
+  functions.sums.body = (wide ? [hashed, hashedAgain] : [hashed]).map((inputs) => defineSums(functions.sums, inputs));
   const isUnreduced = !representatives && !orbits;
   const needsSums = isUnreduced && touched.some((words) => isIncrementalCheaper(words, wordCount));
+  const candidateAddresses = { recent: recent ?? 0, outputEnd: output + chunkBytes };
   const join: Join = (builder, action, ordinal) => {
     const fingerprint = builder.local("i64");
     // A successor that equals its parent has already been visited. Only a recording search needs to see the step.
     const stay = recorder || action === undefined ? nothing : ret();
+    const hash = (into: number, inputs: typeof hashed, orbit: typeof orbits, ifSame: Code): Code =>
+      orbit
+        ? [local.set(into, call(orbit.index, i32.const(inputs.keys))), spreadCode(into, inputs.mask)]
+        : // A representative may differ from the parent in any word.
+          fingerprintCode(builder, inputs, into, representatives ? undefined : action, ifSame);
+    const widen = (second: number): Code => [
+      hash(second, hashedAgain, compiled.secondOrbits, nothing),
+      addCandidate(builder, runtime, stride, candidateAddresses, [fingerprint, second], ordinal),
+    ];
     return [
       isUnreduced ? nothing : whenSame(hashed, stay),
       representatives ? call(representatives.index) : nothing,
-      orbits
-        ? [
-            local.set(fingerprint, call(orbits.index, i32.const(keys))),
-            spreadCode(fingerprint, options.fingerprintMask),
-          ]
-        : // A representative may differ from the parent in any word.
-          fingerprintCode(
-            builder,
-            hashed,
-            fingerprint,
-            representatives ? undefined : action,
-            isUnreduced ? stay : nothing,
-          ),
-      recorder
-        ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
-        : joinBatch(builder, runtime, stride, batchAddresses, fingerprint, ordinal),
+      hash(fingerprint, hashed, orbits, isUnreduced ? stay : nothing),
+      wide
+        ? widen(builder.local("i64"))
+        : recorder
+          ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
+          : joinBatch(builder, runtime, stride, batchAddresses, fingerprint, ordinal),
     ];
   };
   functions.emit.body = emitBody(functions.emit, runtime, compiled, join, recorder?.outside() ?? nothing);
@@ -138,12 +142,13 @@ export function defineRuntime(
   ];
   functions.lookUp.body = options.exact
     ? defineExactLookup(functions.lookUp, runtime, stride, stored)
-    : recorder
+    : recorder || wide
       ? i32.const(0)
       : lookUpBody(runtime);
-  functions.flush.body =
-    recorder?.flush(functions.flush, output + chunkBytes) ??
-    flushBody(functions.flush, runtime, stride, batchAddresses, output + chunkBytes);
+  functions.flush.body = wide
+    ? nothing
+    : (recorder?.flush(functions.flush, output + chunkBytes) ??
+      flushBody(functions.flush, runtime, stride, batchAddresses, output + chunkBytes));
   functions.run.body = [
     block(
       loop([

@@ -10,7 +10,7 @@ import type { Findings } from "../search/findings.ts";
 import { type Arrival, type Predecessors, pathOf } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import type { Engine } from "./engine.ts";
-import type { Event } from "./explorer.ts";
+import type { Event } from "./instance.ts";
 
 export interface LevelEvent {
   readonly event: Event;

@@ -8,7 +8,7 @@ import type { Outcome } from "../search/outcome.ts";
 import type { SearchOptions } from "../search/search.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
-import type { Explorer } from "./explorer.ts";
+import type { SearchInstance } from "./instance.ts";
 import type { SearchTask } from "./parallel-expander.ts";
 
 /** A compiled model, with conversions between interpreter states and packed words. */
@@ -67,12 +67,12 @@ export type CompiledOutcome<State, Step, Label, Failure> =
 export function withSymmetryReduction<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { assembly, encode, decode }: Engine<State>,
-  explorer: Explorer,
+  instance: SearchInstance,
 ): Searchable<State, Step, Label, Failure> {
   if (!assembly.symmetric) return machine;
   return overOrbits(machine, (state) => {
     const words = encode(state);
     assert(decode && !("crowded" in words), "every reached state can be encoded");
-    return decode(explorer.representative(words));
+    return decode(instance.representative(words));
   });
 }

@@ -1,30 +1,18 @@
 /**
- * One worker's instance of the compiled search module. It has private memory and expands chunks of the shared frontier.
- * Violations, failures and deadlocks are recorded as events, together with the state in which they occurred.
+ * One worker's part of the in-memory search. It connects an instance of the search module to the shared frontier and
+ * visited table, and expands chunks of the frontier.
  */
-import {
-  type Assembly,
-  checking,
-  expanding,
-  maxPages,
-  type Notice,
-  notices,
-  randomKeys,
-  type SearchExports,
-} from "../../engine/index.ts";
+import { type Assembly, checking, expanding, maxPages, type SearchExports } from "../../engine/index.ts";
 import type { RecordedPiece } from "../liveness/index.ts";
-import { AbstractSteps } from "./abstract-steps.ts";
 import type { ControlBlock } from "./control-block.ts";
 import { Frontier, type StateNumbers } from "./frontier.ts";
+import { type Counts, type Event, type Program, SearchInstance } from "./instance.ts";
 import { type LevelShare, ShareWriter } from "./share.ts";
 import { VisitedTable } from "./visited-table.ts";
 
 /** An assembly with its compiled WebAssembly modules, ready to instantiate. It can be sent to workers. */
-export interface Executable {
-  readonly assembly: Assembly;
-  readonly search: WebAssembly.Module;
+export interface Executable extends Program {
   readonly table: WebAssembly.Module;
-  readonly seed: number;
   /** The maximum size of one table's memory, in pages. Below 4 GiB only in tests. */
   readonly maxTablePages: number;
   readonly maxChunks: number;
@@ -37,26 +25,8 @@ export interface SharedMemory {
   readonly tables: readonly WebAssembly.Memory[];
 }
 
-/** Something that the engine detected in a state, or in a step from it. */
-export interface Event {
-  readonly notice: Notice;
-  /** The id of the action, property or network concerned. */
-  readonly id: number;
-  /** True if the event occurred while the state was expanded, false if it occurred while the state was checked. */
-  readonly expanding: boolean;
-  /** The index of the state in its level, in discovery order. */
-  readonly position: number;
-  readonly words: Uint32Array;
-}
-
-export interface Counts {
-  readonly states: number;
-  readonly transitions: number;
-  readonly cut: number;
-  readonly constrained: number;
-}
-
 export class Explorer {
+  readonly instance: SearchInstance;
   readonly frontier: Frontier;
   readonly table: VisitedTable;
   /**
@@ -72,19 +42,9 @@ export class Explorer {
   readonly #control: ControlBlock;
   readonly #assembly: Assembly;
   readonly #exports: SearchExports;
-  #view: Uint8Array;
-  readonly #memory: WebAssembly.Memory;
-  readonly #stopAtViolation: boolean;
   #target: 0 | 1 = 0;
-  /** Set once a state has violated a property. The remaining states of the level are then checked but not expanded. */
-  #foundViolation = false;
   #at = 0;
   #end = 0;
-  #events: Event[] = [];
-  /** Keys of the events already recorded, so that each is recorded once (a failure: once per failure site). */
-  readonly #recordedEvents = new Set<string>();
-  /** The abstract model of each refinement, by property index. */
-  readonly #abstract: ReadonlyMap<number, AbstractSteps>;
 
   constructor(program: Executable, shared: SharedMemory, control: ControlBlock, stopAtViolation: boolean) {
     const { assembly } = program;
@@ -92,10 +52,6 @@ export class Explorer {
     this.#control = control;
     this.#share = new ShareWriter(control);
     this.#assembly = assembly;
-    this.#stopAtViolation = stopAtViolation;
-    this.#abstract = new Map(
-      [...assembly.images].map(([position, { abstract }]) => [position, new AbstractSteps(abstract)]),
-    );
     this.table = new VisitedTable(
       control,
       program.table,
@@ -104,58 +60,37 @@ export class Explorer {
       assembly.recorded ? "numbered" : "plain",
     );
     this.frontier = new Frontier(control, shared.frontier, addresses.chunkBytes, program.maxChunks);
-    this.#memory = new WebAssembly.Memory({
-      initial: addresses.pages,
-      maximum: addresses.pages + reserveExactPages(assembly, control),
+    this.instance = new SearchInstance(program, {
+      stopAtViolation,
+      extraPages: reserveExactPages(assembly, control),
+      drain: () => this.#drain(),
+      pressure: () => this.#pressure(),
+      tables: this.table.imports(assembly.tables),
     });
-    const instance = new WebAssembly.Instance(program.search, {
-      search: {
-        memory: this.#memory,
-        notice: (kind: number, id: number) => this.#notice(kind, id),
-        drain: () => this.#drain(),
-        pressure: () => this.#pressure(),
-      },
-      ...this.table.imports(assembly.tables),
-    });
-    this.#exports = instance.exports as unknown as SearchExports;
-    const keys = randomKeys(addresses.keyCount, program.seed);
-    this.#view = new Uint8Array(this.#memory.buffer);
-    this.#bytes.set(new Uint8Array(keys.buffer), addresses.keys);
-    for (const { offset, values } of addresses.tables)
-      this.#bytes.set(new Uint8Array(Uint32Array.from(values).buffer), addresses.frame + offset);
+    this.#exports = this.instance.exports;
     this.#reset();
   }
 
   get counts(): Counts {
-    const { fresh, transitions, cut, constrained } = this.#exports;
-    return {
-      states: Number(fresh.value),
-      transitions: Number(transitions.value),
-      cut: Number(cut.value),
-      constrained: Number(constrained.value),
-    };
-  }
-
-  /** A view of the instance's memory. Growing the memory detaches the view, so it is recreated on demand. */
-  get #bytes(): Uint8Array {
-    if (this.#view.length === 0) this.#view = new Uint8Array(this.#memory.buffer);
-    return this.#view;
+    return this.instance.counts;
   }
 
   /** Whether the instance has stopped because it ran out of memory or a capacity overflowed. */
   get halted(): boolean {
-    return this.#exports.halted.value !== 0;
+    return this.instance.halted;
   }
 
-  /** Coverage marks: 1 for each mark that was hit. */
   get marks(): Uint8Array {
-    const { address, count } = this.#assembly.marks;
-    return this.#bytes.slice(address, address + count);
+    return this.instance.marks;
+  }
+
+  takeEvents(): readonly Event[] {
+    return this.instance.takeEvents();
   }
 
   /** The bytes used to store full states in exact mode. */
   get exactStateBytes(): number {
-    return this.#assembly.exact ? this.#memory.buffer.byteLength - this.#assembly.addresses.stored : 0;
+    return this.#assembly.exact ? this.instance.bytes.length - this.#assembly.addresses.stored : 0;
   }
 
   /** Resets the position counters for a new level. New states go to queue `target`. */
@@ -169,24 +104,14 @@ export class Explorer {
 
   /** Inserts an initial state. */
   offer(words: Uint32Array, ordinal: number): void {
-    const { tail, offer } = this.#exports;
-    this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
-    offer(ordinal);
-  }
-
-  /** Returns the canonical representative of a state's orbit. */
-  representative(words: Uint32Array): Uint32Array {
-    const { tail, represent } = this.#exports;
-    this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
-    represent();
-    return new Uint32Array(this.#bytes.slice(tail.value, tail.value + words.byteLength).buffer);
+    this.instance.place(words);
+    this.#exports.offer(ordinal);
   }
 
   /** When the graph is recorded: returns the number of a state, or 0 if it was not visited. */
   numberOf(words: Uint32Array): number {
-    const { tail, find } = this.#exports;
-    this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
-    return find?.() ?? 0;
+    this.instance.place(words);
+    return this.#exports.find?.() ?? 0;
   }
 
   /** When the graph is recorded: whether evaluating an atom failed in some state. */
@@ -218,7 +143,7 @@ export class Explorer {
     const chunk = this.frontier.claim(queue);
     if (!chunk) return false;
     const { input } = this.#assembly.addresses;
-    this.frontier.read(chunk, this.#bytes.subarray(input));
+    this.frontier.read(chunk, this.instance.bytes.subarray(input));
     this.frontier.release(chunk);
     if (this.#assembly.recorded && !this.onSteps)
       this.#share.claim({ ...chunk, count: chunk.bytes / (4 * this.#assembly.wordCount) });
@@ -234,7 +159,7 @@ export class Explorer {
   explore(expand: boolean, states = defaultStatesPerCall): boolean {
     const { mode, run } = this.#exports;
     if (this.#at >= this.#end || this.halted) return false;
-    mode.value = expand && !this.#foundViolation ? checking | expanding : checking;
+    mode.value = expand && !this.instance.foundViolation ? checking | expanding : checking;
     const piece = states * this.#assembly.wordCount * 4;
     this.#at = run(this.#at, Math.min(this.#end, this.#at + piece));
     return this.#at < this.#end && !this.halted;
@@ -261,12 +186,6 @@ export class Explorer {
     if (this.#exports.orderShows?.value) this.#control.set("orderShows", 1);
   }
 
-  takeEvents(): readonly Event[] {
-    const events = this.#events;
-    this.#events = [];
-    return events;
-  }
-
   #reset(): void {
     const { out, tail, logTail, stepTail, startTail, atomTail } = this.#exports;
     const { output, log, recording } = this.#assembly.addresses;
@@ -277,36 +196,6 @@ export class Explorer {
     stepTail.value = recording.steps;
     startTail.value = recording.starts;
     atomTail.value = recording.atoms;
-  }
-
-  #notice(kind: number, id: number): void {
-    const notice = notices[kind]!;
-    const { phase, parent, position, mode, halted, site } = this.#exports;
-    const isExpanding = phase.value === expanding;
-    if (notice === "image") {
-      this.#compare(id);
-      return;
-    }
-    const name = `${kind} ${id} ${isExpanding} ${notice.startsWith("failed") ? site.value : ""}`;
-    if (this.#recordedEvents.has(name)) return;
-    this.#recordedEvents.add(name);
-    const start = parent.value;
-    const words = new Uint32Array(this.#bytes.slice(start, start + this.#assembly.wordCount * 4).buffer);
-    this.#events.push({ notice, id, expanding: isExpanding, position: position.value, words });
-    if (notice === "crowded") halted.value = 1;
-    else if (this.#stopAtViolation && !isExpanding && notice !== "reached") {
-      this.#foundViolation = true;
-      mode.value = checking;
-    }
-  }
-
-  /** Checks that the abstract model allows a step whose abstract state changed. */
-  #compare(property: number): void {
-    const { address, abstract, capacityIdOffset } = this.#assembly.images.get(property)!;
-    const images = new Uint32Array(this.#bytes.buffer, address, 2 * abstract.wordCount);
-    const answer = this.#abstract.get(property)!.allows(images);
-    if (answer === "refused") this.#notice(notices.indexOf("violated"), property);
-    else if (answer !== "allowed") this.#notice(notices.indexOf("crowded"), capacityIdOffset + answer.crowded);
   }
 
   #pressure(): void {
@@ -323,8 +212,9 @@ export class Explorer {
     const count = (out.value - output) / (4 * this.#assembly.wordCount);
     const { first: next, stride } = this.numbers;
     const numbers = { first: next - count * stride, stride };
-    const isStored = count === 0 || this.frontier.push(this.#target, this.#bytes.subarray(output, out.value), numbers);
-    const isLogged = !this.onLog || this.onLog(this.#bytes.subarray(log, logTail.value));
+    const isStored =
+      count === 0 || this.frontier.push(this.#target, this.instance.bytes.subarray(output, out.value), numbers);
+    const isLogged = !this.onLog || this.onLog(this.instance.bytes.subarray(log, logTail.value));
     if (!isStored || !isLogged) {
       halted.value = 1;
       this.#control.set("exhausted", 1);
@@ -337,7 +227,7 @@ export class Explorer {
     const { stepTail, startTail, atomTail, fresh } = this.#exports;
     const addresses = this.#assembly.addresses.recording;
     if (!addresses || !stepTail || !startTail || !atomTail) return;
-    const words = (from: number, to: number) => new Uint32Array(this.#bytes.buffer, from, (to - from) / 4);
+    const words = (from: number, to: number) => new Uint32Array(this.instance.bytes.buffer, from, (to - from) / 4);
     const piece = {
       steps: words(addresses.steps, stepTail.value),
       starts: words(addresses.starts, startTail.value),

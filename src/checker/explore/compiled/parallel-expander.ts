@@ -6,8 +6,8 @@ import type { Limit } from "../search/outcome.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
 import type { ControlBlock } from "./control-block.ts";
-import type { Counts, Event } from "./explorer.ts";
 import type { StateNumbers } from "./frontier.ts";
+import type { Counts, Event } from "./instance.ts";
 import type { Preparation } from "./prepare.ts";
 import type { LevelShare } from "./share.ts";
 

@@ -23,7 +23,8 @@ import {
   type Resources,
   withSymmetryReduction,
 } from "./engine.ts";
-import { type Counts, type Event, Explorer } from "./explorer.ts";
+import { Explorer } from "./explorer.ts";
+import type { Counts, Event } from "./instance.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
 import { prepare } from "./prepare.ts";
@@ -121,7 +122,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.#control = new ControlBlock(shared.control);
     const stopAtViolation = !options.continueAfterViolation;
     this.#explorer = new Explorer(program, shared, this.#control, stopAtViolation);
-    this.#machine = withSymmetryReduction(machine, engine, this.#explorer);
+    this.#machine = withSymmetryReduction(machine, engine, this.#explorer.instance);
     this.#findings = new Findings(this.#machine, options.only);
     if (!this.#explorer.table.start()) this.#control.set("exhausted", 1);
     this.#predecessors = new PredecessorLog((bytes) => this.#control.reserveBytes(bytes));

@@ -1,0 +1,166 @@
+/**
+ * An instance of the compiled search module, with its private memory. Violations, failures and deadlocks are recorded
+ * as events, together with the state in which they occurred.
+ */
+import {
+  type Assembly,
+  checking,
+  expanding,
+  type Notice,
+  notices,
+  randomKeys,
+  type SearchExports,
+} from "../../engine/index.ts";
+import { AbstractSteps } from "./abstract-steps.ts";
+
+/** An assembly with its compiled search module. It can be sent to workers. */
+export interface Program {
+  readonly assembly: Assembly;
+  readonly search: WebAssembly.Module;
+  readonly seed: number;
+}
+
+/** Something that the engine detected in a state, or in a step from it. */
+export interface Event {
+  readonly notice: Notice;
+  /** The id of the action, property or network concerned. */
+  readonly id: number;
+  /** True if the event occurred while the state was expanded, false if it occurred while the state was checked. */
+  readonly expanding: boolean;
+  /** The index of the state in its level, in discovery order. */
+  readonly position: number;
+  readonly words: Uint32Array;
+}
+
+export interface KeyedEvent extends Event {
+  /** Identifies what was detected. An instance records only the first event with each key. */
+  readonly key: string;
+}
+
+export interface Counts {
+  readonly states: number;
+  readonly transitions: number;
+  readonly cut: number;
+  readonly constrained: number;
+}
+
+interface InstanceOptions {
+  readonly stopAtViolation: boolean;
+  /** The number of pages by which the memory may grow. */
+  readonly extraPages?: number;
+  /** Called when the output buffer is full. */
+  readonly drain: () => void;
+  /** Called when the insertion quota is used up. */
+  readonly pressure?: () => void;
+  /** The imports of the visited tables, if the module has any. */
+  readonly tables?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+}
+
+export class SearchInstance {
+  readonly exports: SearchExports;
+  /** Set once a state has violated a property. The remaining states of the level are then checked but not expanded. */
+  foundViolation = false;
+  readonly #assembly: Assembly;
+  readonly #memory: WebAssembly.Memory;
+  #view: Uint8Array;
+  readonly #stopAtViolation: boolean;
+  #events: KeyedEvent[] = [];
+  /** Keys of the events already recorded, so that each is recorded once (a failure: once per failure site). */
+  readonly #recordedEvents = new Set<string>();
+  /** The abstract model of each refinement, by property index. */
+  readonly #abstract: ReadonlyMap<number, AbstractSteps>;
+
+  constructor({ assembly, search, seed }: Program, options: InstanceOptions) {
+    const { addresses } = assembly;
+    const { extraPages = 0, drain, pressure = () => {}, tables } = options;
+    this.#assembly = assembly;
+    this.#stopAtViolation = options.stopAtViolation;
+    this.#abstract = new Map(
+      [...assembly.images].map(([position, { abstract }]) => [position, new AbstractSteps(abstract)]),
+    );
+    this.#memory = new WebAssembly.Memory({ initial: addresses.pages, maximum: addresses.pages + extraPages });
+    const notice = (kind: number, id: number) => this.#notice(kind, id);
+    const imports = { search: { memory: this.#memory, notice, drain, pressure }, ...tables };
+    this.exports = new WebAssembly.Instance(search, imports).exports as unknown as SearchExports;
+    this.#view = new Uint8Array(this.#memory.buffer);
+    this.bytes.set(new Uint8Array(randomKeys(addresses.keyCount, seed).buffer), addresses.keys);
+    for (const { offset, values } of addresses.tables)
+      this.bytes.set(new Uint8Array(Uint32Array.from(values).buffer), addresses.frame + offset);
+  }
+
+  /** A view of the instance's memory. Growing the memory detaches the view, so it is recreated on demand. */
+  get bytes(): Uint8Array {
+    if (this.#view.length === 0) this.#view = new Uint8Array(this.#memory.buffer);
+    return this.#view;
+  }
+
+  get counts(): Counts {
+    const { fresh, transitions, cut, constrained } = this.exports;
+    return {
+      states: Number(fresh.value),
+      transitions: Number(transitions.value),
+      cut: Number(cut.value),
+      constrained: Number(constrained.value),
+    };
+  }
+
+  /** Whether the instance has stopped because it ran out of memory or a capacity overflowed. */
+  get halted(): boolean {
+    return this.exports.halted.value !== 0;
+  }
+
+  /** Coverage marks: 1 for each mark that was hit. */
+  get marks(): Uint8Array {
+    const { address, count } = this.#assembly.marks;
+    return this.bytes.slice(address, address + count);
+  }
+
+  /** Copies a state to `tail`, where the exported functions expect it. */
+  place(words: Uint32Array): void {
+    this.bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), this.exports.tail.value);
+  }
+
+  /** Returns the canonical representative of a state's orbit. */
+  representative(words: Uint32Array): Uint32Array {
+    const { tail, represent } = this.exports;
+    this.place(words);
+    represent();
+    return new Uint32Array(this.bytes.slice(tail.value, tail.value + words.byteLength).buffer);
+  }
+
+  takeEvents(): readonly KeyedEvent[] {
+    const events = this.#events;
+    this.#events = [];
+    return events;
+  }
+
+  #notice(kind: number, id: number): void {
+    const notice = notices[kind]!;
+    const { phase, parent, position, mode, halted, site } = this.exports;
+    const isExpanding = phase.value === expanding;
+    if (notice === "image") {
+      this.#compare(id);
+      return;
+    }
+    const name = `${kind} ${id} ${isExpanding} ${notice.startsWith("failed") ? site.value : ""}`;
+    if (this.#recordedEvents.has(name)) return;
+    this.#recordedEvents.add(name);
+    const start = parent.value;
+    const words = new Uint32Array(this.bytes.slice(start, start + this.#assembly.wordCount * 4).buffer);
+    this.#events.push({ notice, id, expanding: isExpanding, position: position.value, words, key: name });
+    if (notice === "crowded") halted.value = 1;
+    else if (this.#stopAtViolation && !isExpanding && notice !== "reached") {
+      this.foundViolation = true;
+      mode.value = checking;
+    }
+  }
+
+  /** Checks that the abstract model allows a step whose abstract state changed. */
+  #compare(property: number): void {
+    const { address, abstract, capacityIdOffset } = this.#assembly.images.get(property)!;
+    const images = new Uint32Array(this.bytes.buffer, address, 2 * abstract.wordCount);
+    const answer = this.#abstract.get(property)!.allows(images);
+    if (answer === "refused") this.#notice(notices.indexOf("violated"), property);
+    else if (answer !== "allowed") this.#notice(notices.indexOf("crowded"), capacityIdOffset + answer.crowded);
+  }
+}
