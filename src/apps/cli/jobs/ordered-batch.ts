@@ -1,0 +1,143 @@
+/**
+ * Gives a command the results of a batch in the order in which it would have computed them itself. The command keeps its
+ * sequential loop and only waits where it would have worked, so its output does not depend on when jobs finish.
+ */
+import type { Supervisor } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
+import {
+  type Batch,
+  type BatchProgress,
+  type JobOutcome,
+  type JobQueue,
+  QueueError,
+} from "../../../node/queue/job-queue.ts";
+import { count, plural } from "../../../output/report/index.ts";
+
+/** How often a waiting command looks at its limits and redraws its progress line. */
+const pollMilliseconds = 100;
+/** Cancelling a running job costs its worker a new process, so a skipped job gets this many polls to end by itself. */
+const pollsBeforeCancelling = 10;
+
+export interface BatchPlan {
+  readonly shared: unknown;
+  /** The jobs in the order in which they should start, each with a key of its own. Read lazily. */
+  readonly jobs: Iterable<readonly [key: string, job: unknown]>;
+  /** The number of jobs, if it is known. */
+  readonly size?: number;
+}
+
+export class OrderedBatch {
+  readonly #batch: Batch;
+  readonly #outcomes: AsyncIterator<JobOutcome>;
+  readonly #size: number | undefined;
+  readonly #isInterrupted: () => boolean;
+  /** The position in the batch of each job that the queue has read, and that was neither taken nor skipped. */
+  readonly #indices = new Map<string, number>();
+  readonly #finished = new Map<number, JobOutcome>();
+  /** The positions of the jobs whose outcome is still wanted. */
+  readonly #open = new Set<number>();
+  /** Jobs that are no longer needed: the keys of those not yet read, and the positions of those that may be running. */
+  readonly #unread = new Set<string>();
+  readonly #unwanted = new Set<number>();
+  #next: Promise<boolean> | undefined;
+  #progress: BatchProgress | undefined;
+
+  constructor(queue: JobQueue, { shared, jobs, size }: BatchPlan, isInterrupted: () => boolean) {
+    this.#size = size;
+    this.#isInterrupted = isInterrupted;
+    const onProgress = (progress: BatchProgress) => {
+      this.#progress = progress;
+    };
+    this.#batch = queue.submit({ shared, jobs: this.#numbered(jobs), onProgress });
+    this.#outcomes = this.#batch[Symbol.asyncIterator]();
+  }
+
+  /**
+   * Waits for the result of a job and decodes it. `name` describes the job in errors. Throws `Cancelled` at the limits of
+   * `watch`, and `QueueError` if the job has no valid result.
+   */
+  async take<T>(key: string, name: string, watch: Supervisor, decode: (result: unknown) => T): Promise<T> {
+    const outcome = await this.#outcomeOf(key, watch);
+    const fail = (problem: string) => new QueueError({ rule: "queue", message: `the job for ${name} ${problem}` });
+    if (!outcome) throw fail("ended without a result");
+    if ("failure" in outcome) throw fail(`failed on a worker: ${outcome.failure}`);
+    try {
+      return decode(outcome.result);
+    } catch (error) {
+      const reason = error instanceof Error && error.name === "Error" ? `: ${error.message}` : "";
+      throw fail(`returned an invalid result${reason}`);
+    }
+  }
+
+  /** Declares that the result of a job will not be taken. */
+  skip(key: string): void {
+    const index = this.#indices.get(key);
+    if (index === undefined) return void this.#unread.add(key);
+    this.#indices.delete(key);
+    this.#finished.delete(index);
+    if (this.#open.delete(index)) this.#unwanted.add(index);
+  }
+
+  /** Cancels all remaining jobs. */
+  close(): void {
+    this.#batch.cancelAfter(-1);
+    // Nothing waits for the batch any more, and closing the queue deletes what is left of it.
+    this.#outcomes.return?.().catch(() => {});
+  }
+
+  *#numbered(jobs: BatchPlan["jobs"]): Generator<unknown> {
+    let index = 0;
+    for (const [key, job] of jobs) {
+      if (this.#unread.delete(key)) continue;
+      this.#indices.set(key, index);
+      this.#open.add(index++);
+      yield job;
+    }
+  }
+
+  async #outcomeOf(key: string, watch: Supervisor): Promise<JobOutcome | undefined> {
+    let polls = 0;
+    for (;;) {
+      const index = this.#indices.get(key);
+      const outcome = index === undefined ? undefined : this.#finished.get(index);
+      if (this.#isInterrupted()) watch.limit = "interrupted";
+      if (outcome && watch.limit !== "interrupted") {
+        this.skip(key);
+        return outcome;
+      }
+      watch.show(this.#progressText(index));
+      if (await watch.pause()) throw new Cancelled(watch.limit!);
+      const event = await this.#receive();
+      if (event === "end") return undefined;
+      if (event === "timeout" && ++polls >= pollsBeforeCancelling) {
+        for (const unwanted of this.#unwanted) this.#batch.cancel(unwanted);
+        this.#unwanted.clear();
+      }
+    }
+  }
+
+  /** Waits for the next outcome of any job, but not for longer than one poll. */
+  async #receive(): Promise<"outcome" | "timeout" | "end"> {
+    this.#next ??= this.#outcomes.next().then(({ done, value }) => {
+      if (done) return false;
+      this.#unwanted.delete(value.index);
+      if (this.#open.delete(value.index)) this.#finished.set(value.index, value);
+      this.#next = undefined;
+      return true;
+    });
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<"timeout">((resolve) => {
+      timer = setTimeout(resolve, pollMilliseconds, "timeout");
+    });
+    const received = await Promise.race([this.#next, timeout]).finally(() => clearTimeout(timer));
+    return received === "timeout" ? received : received ? "outcome" : "end";
+  }
+
+  #progressText(awaited: number | undefined): string {
+    const { workers = 0, finished = 0, running = [] } = this.#progress ?? {};
+    const done = this.#size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(this.#size, "job")}`;
+    const where = workers === 0 ? "waiting for a worker" : `${running.length} running on ${plural(workers, "worker")}`;
+    const own = running.find(({ index }) => index === awaited)?.progress;
+    return [`${done} done`, where, ...(typeof own === "string" ? [own] : [])].join(", ");
+  }
+}

@@ -1,0 +1,152 @@
+/**
+ * The client's side of `check --queue`. Each configuration and each member of a family is a job. With `--simulate`, the
+ * walks of a configuration are divided into jobs instead. `check` replaces `checkJob`, and returns the same result.
+ */
+import * as z from "zod/v4";
+import {
+  type CheckerEnvironment,
+  checkJob,
+  type Family,
+  isJob,
+  type Job,
+  type JobRequest,
+  type JobResult,
+  LimitReached,
+  type RemoteWalks,
+  Supervisor,
+} from "../../../checker/checker/index.ts";
+import { Cancelled, type WalkReport, walksPerBlock } from "../../../checker/explore/index.ts";
+import { createMachine } from "../../../checker/interpreter/index.ts";
+import type { Library } from "../../../language/ir/index.ts";
+import { bundleModels } from "./model-bundle.ts";
+import {
+  checkResultSchema,
+  type ModelBatch,
+  type ModelJob,
+  modelBatchSchema,
+  walksResultSchema,
+} from "./model-jobs.ts";
+import { decodeGraph } from "./object-graph.ts";
+import type { OrderedBatch } from "./ordered-batch.ts";
+import type { QueueSession } from "./session.ts";
+
+/** A configuration or family, with its position among the checks of its file. */
+export interface PlannedCheck {
+  readonly check: Job | Family;
+  readonly position: number;
+  readonly compares: boolean;
+}
+
+/** The most steps in a job of random walks. It takes about 0.2 s, and returns 8 bytes for each distinct state. */
+const stepsPerJob = 200_000;
+
+export class QueuedChecks {
+  readonly #session: QueueSession;
+  readonly #library: Library;
+  readonly #shared: ModelBatch;
+  readonly #planned: readonly PlannedCheck[];
+  /** The jobs in the order of a local run. The key of each is its position here. */
+  readonly #jobs: readonly { readonly of: PlannedCheck; readonly member?: number }[];
+  readonly #batch: OrderedBatch | undefined;
+  /** The number of jobs that were taken or skipped. */
+  #passed = 0;
+
+  constructor(
+    session: QueueSession,
+    planned: readonly PlannedCheck[],
+    library: Library,
+    options: Pick<z.input<typeof modelBatchSchema>, "kind"> & { readonly selection: object; readonly request: JobRequest },
+  ) {
+    this.#session = session;
+    this.#library = library;
+    this.#planned = planned;
+    const paths = planned.map(({ check }) => check.path);
+    this.#shared = modelBatchSchema.parse({ ...options, bundle: bundleModels(paths, library) });
+    this.#jobs = planned.flatMap((of) => {
+      if (isJob(of.check)) return options.request.simulate ? [] : [{ of }];
+      return of.check.members.map((_, member) => ({ of, member }));
+    });
+    const jobs = this.#jobs.map(({ of, member }, at) => [String(at), { ...addressOf(of), member }] as const);
+    this.#batch = jobs.length === 0 ? undefined : session.submit({ shared: this.#shared, jobs, size: jobs.length });
+  }
+
+  /** Like `checkJob`. Jobs must be asked for in the planned order, and those that are passed over are cancelled. */
+  readonly check = async (job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> => {
+    if (request.simulate && job.member.length === 0)
+      return checkJob(job, request, { ...environment, remoteWalks: this.#walksOf(job) });
+    const batch = this.#batch!;
+    while (!this.#isNext(job)) batch.skip(String(this.#passed++));
+    // The worker enforces the time limit of a configuration. That of a family covers all its members, so it is kept here.
+    const watch = new Supervisor(environment, job.member.length > 0 ? request : {});
+    watch.enter("queued");
+    try {
+      const name = [job.name, ...job.member].join(", ");
+      const result = await batch.take(String(this.#passed), name, watch, (json) => decodeResult(json, job));
+      this.#passed++;
+      if (typeof result === "string") throw new LimitReached(result);
+      return result;
+    } finally {
+      watch.end();
+    }
+  };
+
+  #isNext({ configuration, member: values }: Job): boolean {
+    const { of, member = -1 } = this.#jobs[this.#passed]!;
+    return of.check.configuration === configuration && (isJob(of.check) || of.check.members[member] === values);
+  }
+
+  #walksOf(job: Job): RemoteWalks {
+    const address = addressOf(this.#planned.find(({ check }) => check === job)!);
+    const shared = { ...this.#shared, bundle: bundleModels([job.path], this.#library) };
+    return ({ model, slots, walks, depth, watch }) => {
+      const perJob = walksPerBlock * Math.max(1, Math.round(stepsPerJob / depth / walksPerBlock));
+      const common = { slots: slots.map((count) => count ?? null), hasAllProperties: model !== job.model };
+      function* jobs(): Generator<readonly [string, ModelJob]> {
+        for (let from = 0; from < walks; from += perJob)
+          yield [String(from), { ...address, walks: { ...common, from, to: Math.min(walks, from + perJob) } }];
+      }
+      let batch: OrderedBatch | undefined;
+      let blocks: (readonly WalkReport[])[] = [];
+      return {
+        run: async (from, _to, shouldStop) => {
+          batch ??= this.#session.submit({ shared, jobs: jobs(), size: Math.ceil(walks / perJob) });
+          try {
+            if (blocks.length === 0) blocks = await batch.take(String(from), job.name, watch, decodeBlocks);
+          } catch (error) {
+            if (!(error instanceof Cancelled)) throw error;
+          }
+          // The caller learns of a limit through this call.
+          if (watch.limit || blocks.length <= 1) await shouldStop();
+          return blocks.shift() ?? [];
+        },
+        terminate: async () => batch?.close(),
+      };
+    };
+  }
+}
+
+const addressOf = ({ check: { path }, position, compares }: PlannedCheck): ModelJob => ({
+  path,
+  check: position,
+  compares,
+});
+
+const decodeBlocks = (json: unknown) => walksResultSchema.min(1).parse(json);
+
+function decodeResult(json: unknown, asked: Job): JobResult | "time" | "memory" {
+  const result = checkResultSchema.parse(json);
+  if ("limit" in result) return result.limit;
+  const job = result.hasAllProperties ? asked.withAllProperties!()! : asked;
+  const machine = createMachine(job.model);
+  const decoded = decodeGraph(result.graph, job, machine);
+  resultOutline.parse(decoded);
+  return { ...(decoded as Omit<JobResult, "job" | "machine">), job, machine };
+}
+
+const list = z.array(z.unknown());
+const resultOutline = z.object({
+  verdict: z.object({ findings: list, properties: list, statistics: z.object({ states: z.number() }) }),
+  runs: list,
+  warnings: list,
+  unfinished: list,
+});

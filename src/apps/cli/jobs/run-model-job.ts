@@ -1,0 +1,69 @@
+/** Runs the jobs of `check` on a worker, with the functions that a local run uses. */
+import * as z from "zod/v4";
+import { parseSettings } from "../../../api/internal/settings.ts";
+import {
+  type CheckerEnvironment,
+  checkJob,
+  checksProperty,
+  type Family,
+  isJob,
+  type Job,
+  limitOf,
+  selectJobs,
+  takeWalkBlocks,
+} from "../../../checker/checker/index.ts";
+import type { Library } from "../../../language/ir/index.ts";
+import { filesOfBundle } from "./model-bundle.ts";
+import { type CheckResult, type ModelBatch, type ModelJob, modelJobSchema, walksResultSchema } from "./model-jobs.ts";
+import { encodeGraph } from "./object-graph.ts";
+
+export class ModelJobRunner {
+  readonly #batch: ModelBatch;
+  readonly #library: Library;
+  /** The checks of the latest file. Jobs arrive in file order. */
+  #selected: { readonly path: string; readonly checks: readonly (Job | Family)[] } | undefined;
+
+  constructor(batch: ModelBatch) {
+    this.#batch = batch;
+    this.#library = filesOfBundle(batch.bundle).library;
+  }
+
+  async run(given: unknown, environment: CheckerEnvironment): Promise<unknown> {
+    const wanted = modelJobSchema.parse(given);
+    const job = this.#jobOf(wanted);
+    // More threads than the worker's share would only slow down the jobs beside this one.
+    const cores = environment.computer?.cores ?? 1;
+    const workers = Math.min(cores, this.#batch.request.workers ?? cores);
+    const request = { ...this.#batch.request, workers, compares: wanted.compares };
+    if (wanted.walks) {
+      const { from, to, slots } = wanted.walks;
+      const range = { from, to, slots: slots.map((count) => count ?? undefined) };
+      const asked = { ...request, deadlock: checksProperty("deadlock", job) };
+      const blocks = await takeWalkBlocks(job.model, asked, range, environment);
+      return z.encode(walksResultSchema, blocks as z.output<typeof walksResultSchema>);
+    }
+    try {
+      const { job: checked, machine: _machine, ...result } = await checkJob(job, request, environment);
+      return { hasAllProperties: checked !== job, graph: encodeGraph(result, checked) } satisfies CheckResult;
+    } catch (error) {
+      const limit = limitOf(error);
+      if (limit === undefined || limit === "interrupted") throw error;
+      return { limit } satisfies CheckResult;
+    }
+  }
+
+  #jobOf({ path, check, member, walks }: ModelJob): Job {
+    if (this.#selected?.path !== path) {
+      const { selection } = this.#batch;
+      const settings = parseSettings(selection.set, selection.fault).value;
+      const selected = settings && selectJobs(path, this.#library, { ...selection, settings, skips: true, families: true });
+      this.#selected = { path, checks: selected?.value?.checks ?? [] };
+    }
+    const found = this.#selected.checks[check];
+    const values = found && !isJob(found) ? found.members[member ?? -1] : undefined;
+    const job = found && (isJob(found) ? found : values && found.jobOf(values).value);
+    const result = walks?.hasAllProperties ? job?.withAllProperties?.() : job;
+    if (!result) throw new Error("the models of the batch have no such configuration");
+    return result;
+  }
+}
