@@ -11,7 +11,10 @@ import { displayPath } from "./display-paths.ts";
 import type { Host } from "./host.ts";
 
 /** The part of the host that reading models needs. */
-export type Files = Pick<Host, "kind" | "read" | "packageFolder">;
+export interface Files extends Pick<Host, "kind" | "read" | "packageFolder"> {
+  /** If present, models come from here instead of from files. They have no syntax errors. */
+  readonly library?: Library;
+}
 type Folders = Pick<Host, "kind" | "list">;
 
 /** Overlays `texts` on the files at these absolute paths, such as an editor's unsaved buffers. */
@@ -143,6 +146,8 @@ export interface SpecLibrary extends Library {
 
 /** Creates a library that caches files by absolute path, so that different spellings of a path yield one file. */
 export function createLibrary(host: Files): SpecLibrary {
+  const { library } = host;
+  if (library) return { ...library, diagnostics: [], open: (path) => library.load(path)?.file };
   const known = new Map<string, { readonly file?: File; readonly failed: boolean }>();
   const diagnostics: Diagnostic[] = [];
   const load = (path: string) => {

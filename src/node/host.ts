@@ -14,6 +14,7 @@ import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
+import type { JobQueue } from "./queue/job-queue.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
 
@@ -41,6 +42,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** Like `onInterrupt`, for SIGTERM, which otherwise ends the process. Absent in hosts without signals. */
   onTerminate?(handler: () => void): () => void;
+  /** Replaces the connection to Redis for `--queue`. */
+  connectToQueue?(url: string): Promise<JobQueue>;
   /** The names in a folder, sorted. */
   list(path: string): readonly string[];
   /** Writes a file, creating its parent folders. Returns the reason if that fails. */

@@ -101,7 +101,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "@lezer",
     "comlink",
   ],
-  "apps/cli": [...layers, "commander", "node:"],
+  "apps/cli": [...layers, "commander", "zod", "node:"],
   // Written like a user's protocols: they import the package by its name.
   protocols: ["lockstep"],
 };

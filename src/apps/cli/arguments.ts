@@ -6,6 +6,7 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { symmetries } from "../../checker/checker/index.ts";
+import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
 import { type CheckRequest, type TraceRequest, tableFormats, validateDiskOptions } from "./check/requests.ts";
@@ -14,12 +15,20 @@ import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
 import { addReportOptions } from "./invocation/reports.ts";
-import { atLeast, collect, memoryOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
+import { atLeast, collect, memoryOption, queueOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
 type Parsed =
   | { readonly kind: "work"; readonly work: Work; readonly paths: readonly string[] }
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "error"; readonly diagnostic: Diagnostic; readonly json: boolean };
+
+/** The options whose work stays on one machine. */
+const localFlags = ["replay", "scenario", "dot", "watch"];
+
+const notInQueue = (flag: string): Diagnostic => ({
+  rule: "usage",
+  message: `\`--${flag}\` runs only on this machine and cannot be combined with \`--queue\``,
+});
 
 function parseTraceOption(text: string): TraceRequest {
   if (text === "changes") return { full: false };
@@ -123,6 +132,7 @@ function parseWith(
       "time between checkpoints (default: so that they take at most a tenth of the time)",
       atLeast(0, false),
     )
+    .addOption(queueOption("configurations, family members and random walks"))
     .option(
       "--exact",
       "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",
@@ -207,7 +217,9 @@ function parseWith(
         return replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context);
       });
       if (options.dot) work = async (context) => (await import("./check/dot.ts")).writeDot(request, given, context);
-      if (!options.watch) return;
+      const local = request.queue === undefined ? undefined : localFlags.find((flag) => given.includes(flag));
+      if (local) work = (context) => concludeWithErrors(request, context, [notInQueue(local)], exitCodes.usage);
+      if (local || !options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
       const named = paths.concat(request.replay ?? []);
       work = async (context) => (await import("./check/watch.ts")).checkOnSave(once, named, context);

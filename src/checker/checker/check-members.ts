@@ -11,13 +11,14 @@ import type { Supervisor } from "./supervisor.ts";
 
 /**
  * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of
- * another.
+ * another. `check` runs the search of a member.
  */
 export async function* checkMembers(
   family: Family,
   request: JobRequest,
   watch: Supervisor,
   mayRetrace: boolean,
+  check = checkJob,
 ): AsyncGenerator<Phase<JobResult>> {
   const expectsViolation = family.configuration.outcomes.every(({ kind }) => kind === "violates");
   const retraces = mayRetrace && expectsViolation && request.compares && !request.continue;
@@ -33,7 +34,7 @@ export async function* checkMembers(
     const errors = job && request.engine === "compiled" ? unsupportedFeaturesOfJobs([job]) : diagnostics;
     if (!job || errors.length > 0) return { diagnostics: errors };
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const result = await checkJob(job, { ...request, maxTime }, watch.part(position));
+    const result = await check(job, { ...request, maxTime }, watch.part(position));
     known?.keep(result.verdict, result.machine);
     return { value: result, diagnostics };
   }

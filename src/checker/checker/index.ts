@@ -19,8 +19,6 @@ export {
   selectJobs,
   uniqueDiagnostics,
 } from "./selection.ts";
-export type { Simulation } from "./simulate.ts";
-export { limitOf, stoppedDiagnostic } from "./stopped.ts";
 export {
   type DiskUse,
   isResumable,
@@ -28,4 +26,6 @@ export {
   type SearchIdentity,
   type StorageFolder,
 } from "./storage-folder.ts";
+export { type RemoteWalks, type Simulation, takeWalkBlocks, type WalkEnvironment } from "./simulate.ts";
+export { LimitReached, limitOf, stoppedDiagnostic } from "./stopped.ts";
 export { Supervisor } from "./supervisor.ts";

@@ -3,10 +3,11 @@
  * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
  */
 
+import type { Model } from "../../language/ir/index.ts";
 import { type Finding, minimize, type Traced, type Verdict } from "../counterexample/index.ts";
-import { assembleProbe, withSufficientCapacity } from "../engine/index.ts";
-import { randomWalks, type SimulationResult, type WalkStatistics } from "../explore/index.ts";
-import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import { assembleProbe, type Layout, layOut, withSufficientCapacity } from "../engine/index.ts";
+import { randomWalks, type SimulationResult, type WalkReport, type WalkSource, type WalkStatistics, walkBlocks } from "../explore/index.ts";
+import { asSearchable, createMachine, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
@@ -35,6 +36,23 @@ export interface Simulation extends WalkStatistics {
   };
 }
 
+/** The walks to take, and the capacities of the layout that they must use. */
+interface WalkPlan {
+  readonly model: Model;
+  readonly slots: Layout["slots"];
+  readonly walks: number;
+  readonly depth: number;
+  /** The limits and the progress line of the simulation. */
+  readonly watch: Supervisor;
+}
+
+/** Has the walks taken elsewhere, by `takeWalkBlocks`. */
+export type RemoteWalks = (plan: WalkPlan) => WalkSource;
+
+export interface WalkEnvironment extends CheckerEnvironment {
+  readonly remoteWalks?: RemoteWalks;
+}
+
 const defaults = { walks: 10_000, depth: 100, seed: 1 };
 /** The maximum number of states to visit when searching for a shorter trace. */
 const maxShorteningStates = 2_000_000;
@@ -42,7 +60,7 @@ const maxShorteningStates = 2_000_000;
 export async function simulateModel(
   machine: Machine,
   request: SimulationRequest,
-  environment: CheckerEnvironment,
+  environment: WalkEnvironment,
 ): Promise<{ readonly verdict: Verdict; readonly simulation: Simulation }> {
   const { walks, depth, seed } = { ...defaults, ...defined(request) };
   const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment);
@@ -91,38 +109,55 @@ type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly ki
 async function takeWalks(
   machine: Machine,
   request: SimulationRequest & typeof defaults,
-  environment: CheckerEnvironment,
+  environment: WalkEnvironment,
 ): Promise<Done> {
   const { model } = machine;
-  const { computer } = environment;
   const watch = new Supervisor(environment, request);
   watch.enter("random walks");
   try {
     return await withSufficientCapacity(model, (layout) => {
-      const simulated = {
-        probe: assembleProbe(layout, [...model.properties.keys()]),
-        encode: (state: State) => layout.encode(toPlain(layout, state)),
-      };
+      const { walks, depth } = request;
       const options = {
-        walks: request.walks,
-        depth: request.depth,
-        seed: request.seed,
-        deadlock: request.deadlock,
-        maxTime: request.maxTime,
-        workers: request.workers ?? computer?.cores ?? 1,
-        startWorker: computer?.startWorker,
-        sleep: computer?.sleep,
-        now: () => environment.now(),
+        ...walkOptions(request, environment),
         cancellable: watch.cancellable,
+        source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
       };
-      return randomWalks<State, Step, Label, Failure>(asSearchable(machine), simulated, options, async (seen) => {
+      return randomWalks<State, Step, Label, Failure>(asSearchable(machine), walkable(layout), options, async (seen) => {
         watch.show(seen);
-        return (await watch.pause()) ? "stop" : "continue";
+        await watch.pause();
+        return watch.limit ?? "continue";
       });
     });
   } finally {
     watch.end();
   }
+}
+
+const walkable = (layout: Layout) => ({
+  probe: assembleProbe(layout, [...layout.model.properties.keys()]),
+  encode: (state: State) => layout.encode(toPlain(layout, state)),
+});
+
+const walkOptions = (request: SimulationRequest & typeof defaults, environment: CheckerEnvironment) => ({
+  walks: request.walks,
+  depth: request.depth,
+  seed: request.seed,
+  deadlock: request.deadlock,
+  workers: request.workers ?? environment.computer?.cores ?? 1,
+  startWorker: environment.computer?.startWorker,
+  sleep: environment.computer?.sleep,
+  now: () => environment.now(),
+});
+
+/** Takes the walks in `[from, to)` for a simulation that runs elsewhere. Returns the reports of each block. */
+export function takeWalkBlocks(
+  model: Model,
+  request: SimulationRequest,
+  { from, to, slots }: { readonly from: number; readonly to: number; readonly slots: Layout["slots"] },
+  environment: CheckerEnvironment,
+): Promise<readonly (readonly WalkReport[])[]> {
+  const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, environment);
+  return walkBlocks(asSearchable(createMachine(model)), walkable(layOut(model, { slots })), options, from);
 }
 
 /**

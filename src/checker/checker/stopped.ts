@@ -11,9 +11,19 @@ const texts = {
 
 type Limit = keyof typeof texts;
 
+/** A limit that was reached in another process. */
+export class LimitReached extends Error {
+  readonly limit: Limit;
+
+  constructor(limit: Limit) {
+    super(texts[limit]);
+    this.limit = limit;
+  }
+}
+
 /** Returns the limit that an exception stands for, or undefined if it is an internal error. */
 export function limitOf(error: unknown): Limit | undefined {
-  if (error instanceof Cancelled) return error.limit;
+  if (error instanceof Cancelled || error instanceof LimitReached) return error.limit;
   return isOutOfMemoryError(error) ? "memory" : undefined;
 }
 

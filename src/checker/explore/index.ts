@@ -70,5 +70,9 @@ export {
   type WalkableModel,
   type WalkCounts,
   type WalkStatistics,
+  walkBlocks,
+  walksPerBlock,
 } from "./simulation/simulate.ts";
+export type { WalkSource } from "./simulation/walk-runner.ts";
+export type { WalkReport } from "./simulation/walker.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";

@@ -93,8 +93,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
     theories.push(...(selected.value?.theories ?? []));
   }
   if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
-    if (request.disk !== undefined) {
-      const message = "`--disk` applies to models, not to theories";
+    if (request.disk !== undefined || request.queue !== undefined) {
+      const message = `\`${request.disk === undefined ? "--queue" : "--disk"}\` applies to models, not to theories`;
       return concludeWithErrors(request, context, [{ rule: "usage", message }]);
     }
     const code = await checkTheories(theories, library, request, context);
@@ -117,18 +117,27 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   watch.end();
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
-  const checkEach = async (asked: CheckRequest, within: CommandContext) => {
+  const checkEach = async (asked: CheckRequest, within: CommandContext, check = checkJob) => {
     for (const job of jobs) {
       const first = results.checks.length;
       if (verdicts.includes(exitCodes.interrupted)) results.checks.push(unchecked(job, "interrupted"));
       else {
-        await checkOne(job, asked, within, results);
+        await checkOne(job, asked, within, results, check);
         verdicts.push(conclusionOf(results.checks.slice(first)).exit);
       }
     }
   };
   let resume: string | undefined;
-  if (request.disk === undefined || jobs.length === 0) await checkEach(request, context);
+  if (request.queue !== undefined && jobs.length > 0) {
+    const { checkInQueue } = await import("./queued.ts");
+    const work = (check: typeof checkJob) => checkEach(request, context, check);
+    const failure = await checkInQueue(request.queue, jobs, library, request, context.host, work);
+    if (failure) {
+      context.printDiagnostics([failure]);
+      errors.push(failure);
+      results.checks.push(...jobs.slice(verdicts.length).map((job) => unchecked(job, "queue")));
+    }
+  } else if (request.disk === undefined || jobs.length === 0) await checkEach(request, context);
   else {
     const { checkOnDisk } = await import("./disk.ts");
     const outcome = await checkOnDisk(request.disk, jobs, request, context, results, checkEach);
@@ -141,7 +150,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   const warned = reportWarnings(unreported, request, context);
   results.saveCoverage();
   errors.push(...results.errors);
-  if (!request.json && (jobs.length > 1 || deep > 0) && !request.quiet) printSummary(verdicts, faulty, deep, context);
+  const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
+  if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, faulty, deep, context);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
     errors,
@@ -189,11 +199,12 @@ async function checkOne(
   request: CheckRequest,
   context: CommandContext,
   results: Results,
+  check: typeof checkJob,
 ): Promise<void> {
-  if (!isJob(job)) return checkFamily(job, request, context, results);
+  if (!isJob(job)) return checkFamily(job, request, context, results, check);
   try {
     const world = withProgressLine(context.host, job.name, hidesProgress(request, context.host));
-    const result = await checkJob(job, jobRequest(request), world);
+    const result = await check(job, jobRequest(request), world);
     results.add(result, checksOfResult(result, request));
   } catch (error) {
     const limit = limitOf(error);
@@ -205,13 +216,13 @@ async function checkOne(
   }
 }
 
-const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | "memory" | "interrupted"): Checked => ({
+const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | "memory" | "interrupted" | "queue"): Checked => ({
   suite: name,
   name: "all properties",
   file: path,
   place: configuration.span,
   verdict: "undecided",
-  reason: limitTexts[limit],
+  reason: limit === "queue" ? "the queue did not deliver its result" : limitTexts[limit],
   cause: limit === "interrupted" ? "interrupt" : undefined,
 });
 

@@ -3,7 +3,7 @@
  * does not match is printed in full, and all members appear in a summary. `--max-time` applies to the whole family; the
  * other limits apply to each member.
  */
-import { checkMembers, type Family, type JobRequest, limitOf, Supervisor } from "../../../checker/checker/index.ts";
+import { type checkJob, checkMembers, type Family, limitOf, Supervisor } from "../../../checker/checker/index.ts";
 import {
   allHold,
   checksOfResult,
@@ -16,7 +16,7 @@ import {
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
-import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
+import { type CheckRequest, hidesProgress, memberRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 
 export async function checkFamily(
@@ -24,11 +24,11 @@ export async function checkFamily(
   request: CheckRequest,
   context: CommandContext,
   results: Results,
+  check: typeof checkJob,
 ): Promise<void> {
   const { host, paint, print, width } = context;
   const world = withProgressLine(host, family.name, hidesProgress(request, host));
-  // The expected verdict does not apply when `--only` selects other properties.
-  const asked: JobRequest = { ...jobRequest(request), compares: request.only.length === 0 };
+  const asked = memberRequest(request);
   const showsEach = asked.profile || asked.coverage || request.asRun;
   const summary = new FamilySummary(family);
   const watch = new Supervisor(world, request);
@@ -39,7 +39,7 @@ export async function checkFamily(
   const first = results.checks.length;
   let code: ExitCode = exitCodes.holds;
   try {
-    for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace)) {
+    for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace, check)) {
       if (!result) {
         watch.clear();
         context.printDiagnostics(diagnostics);

@@ -37,12 +37,20 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   readonly quiet: boolean;
   /** Treat warnings as failures. */
   readonly strict: boolean;
+  /** The URL of the job queue. It may contain a password, so it is never printed. */
+  readonly queue?: string;
 }
 
 export const jobRequest = (request: CheckRequest): JobRequest => ({
   ...request,
   coverage: request.coverage !== undefined,
   compares: request.all,
+});
+
+/** The request for the members of a family. Their expected verdict does not apply when `--only` selects other properties. */
+export const memberRequest = (request: CheckRequest): JobRequest => ({
+  ...jobRequest(request),
+  compares: request.only.length === 0,
 });
 
 export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): boolean =>

@@ -45,6 +45,10 @@ function parseMemorySize(text: string): number {
   return Math.floor(bytes);
 }
 
+/** The `--queue` option. `work` names what becomes jobs. */
+export const queueOption = (work: string): Option =>
+  new Option("--queue <url>", `run ${work} as jobs on the workers of this Redis server, e.g. redis://host:6379`);
+
 /** The `--memory` option of the exhaustive searches. Its value is in bytes. */
 export const memoryOption = (): Option =>
   new Option(

@@ -1,6 +1,7 @@
 /** The jobs of `check`, and their results: one configuration, one member of a family, or a range of random walks. */
 import * as z from "zod/v4";
 import { symmetries } from "../../../checker/checker/index.ts";
+import { notices } from "../../../checker/engine/index.ts";
 import { modelBundleSchema } from "./model-bundle.ts";
 import { objectGraphSchema } from "./object-graph.ts";
 
@@ -67,8 +68,6 @@ const wordsSchema = z.codec(z.string(), z.instanceof(Uint32Array<ArrayBufferLike
   decode: (text) => new Uint32Array(new Uint8Array(Buffer.from(text, "base64")).buffer),
   encode: ({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength).toString("base64"),
 });
-
-const notices = ["violated", "failed property", "failed action", "failed constraint", "deadlock"] as const;
 
 /** For each block of walks, up to the first with a failure: the reports of the threads. */
 export const walksResultSchema = z.array(

@@ -14,6 +14,7 @@ import {
   LimitReached,
   type RemoteWalks,
   Supervisor,
+  type WalkEnvironment,
 } from "../../../checker/checker/index.ts";
 import { Cancelled, type WalkReport, walksPerBlock } from "../../../checker/explore/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
@@ -55,13 +56,13 @@ export class QueuedChecks {
     session: QueueSession,
     planned: readonly PlannedCheck[],
     library: Library,
-    options: Pick<z.input<typeof modelBatchSchema>, "kind"> & { readonly selection: object; readonly request: JobRequest },
+    options: { readonly selection: Omit<ModelBatch["selection"], "only" | "set" | "fault">; readonly request: JobRequest },
   ) {
     this.#session = session;
     this.#library = library;
     this.#planned = planned;
     const paths = planned.map(({ check }) => check.path);
-    this.#shared = modelBatchSchema.parse({ ...options, bundle: bundleModels(paths, library) });
+    this.#shared = modelBatchSchema.parse({ ...options, kind: "models", bundle: bundleModels(paths, library) });
     this.#jobs = planned.flatMap((of) => {
       if (isJob(of.check)) return options.request.simulate ? [] : [{ of }];
       return of.check.members.map((_, member) => ({ of, member }));
@@ -72,8 +73,10 @@ export class QueuedChecks {
 
   /** Like `checkJob`. Jobs must be asked for in the planned order, and those that are passed over are cancelled. */
   readonly check = async (job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> => {
-    if (request.simulate && job.member.length === 0)
-      return checkJob(job, request, { ...environment, remoteWalks: this.#walksOf(job) });
+    if (request.simulate && job.member.length === 0) {
+      const remote: WalkEnvironment = { ...environment, remoteWalks: this.#walksOf(job) };
+      return checkJob(job, request, remote);
+    }
     const batch = this.#batch!;
     while (!this.#isNext(job)) batch.skip(String(this.#passed++));
     // The worker enforces the time limit of a configuration. That of a family covers all its members, so it is kept here.
@@ -116,7 +119,7 @@ export class QueuedChecks {
             if (!(error instanceof Cancelled)) throw error;
           }
           // The caller learns of a limit through this call.
-          if (watch.limit || blocks.length <= 1) await shouldStop();
+          if (watch.limit) await shouldStop();
           return blocks.shift() ?? [];
         },
         terminate: async () => batch?.close(),

@@ -1,33 +1,39 @@
 /** A command's connection to the queue, from its first job until its keys are deleted. */
+import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { connectToQueue } from "../../../node/queue/connect.ts";
-import type { JobQueue } from "../../../node/queue/job-queue.ts";
+import { QueueError } from "../../../node/queue/job-queue.ts";
 import { type BatchPlan, OrderedBatch } from "./ordered-batch.ts";
 
-export class QueueSession {
-  readonly #queue: JobQueue;
-  readonly #unsubscribe: () => void;
-  #isInterrupted = false;
+export interface QueueSession {
+  submit(plan: BatchPlan): OrderedBatch;
+}
 
-  /** Rejects with a `QueueError` if the queue cannot be used. The caller must call `close`. */
-  static async open(url: string, host: Host): Promise<QueueSession> {
-    return new QueueSession(await (host.connectToQueue?.(url) ?? connectToQueue(url, host)), host);
+/** Connects, runs `work`, and cancels the jobs that it leaves. Returns a diagnostic if the queue fails. */
+export async function withQueue<T>(
+  url: string,
+  host: Host,
+  work: (session: QueueSession) => Promise<T>,
+): Promise<{ readonly value: T } | { readonly diagnostic: Diagnostic }> {
+  try {
+    return { value: await connected(url, host, work) };
+  } catch (error) {
+    if (!(error instanceof QueueError)) throw error;
+    return { diagnostic: error.diagnostic };
   }
+}
 
-  private constructor(queue: JobQueue, host: Host) {
-    this.#queue = queue;
-    // Without a handler, Ctrl-C between two jobs would end the process and leave the other jobs running.
-    this.#unsubscribe = host.onInterrupt(() => {
-      this.#isInterrupted = true;
-    });
-  }
-
-  submit(plan: BatchPlan): OrderedBatch {
-    return new OrderedBatch(this.#queue, plan, () => this.#isInterrupted);
-  }
-
-  async close(): Promise<void> {
-    await this.#queue.close();
-    this.#unsubscribe();
+async function connected<T>(url: string, host: Host, work: (session: QueueSession) => Promise<T>): Promise<T> {
+  const queue = await (host.connectToQueue?.(url) ?? connectToQueue(url, host));
+  // Without a handler, Ctrl-C between two jobs would end the process and leave the other jobs running.
+  let isInterrupted = false;
+  const unsubscribe = host.onInterrupt(() => {
+    isInterrupted = true;
+  });
+  try {
+    return await work({ submit: (plan) => new OrderedBatch(queue, plan, () => isInterrupted) });
+  } finally {
+    await queue.close();
+    unsubscribe();
   }
 }

@@ -15,7 +15,7 @@ import type { Edge, Searchable } from "../search/searchable.ts";
 import type { Cancellable } from "../search/time-slices.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { SeenStates } from "./seen.ts";
-import { WalkRunner } from "./walk-runner.ts";
+import { WalkRunner, type WalkSource } from "./walk-runner.ts";
 import type { WalkAssignment, WalkFailure, WalkReport, WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
@@ -28,11 +28,11 @@ export interface SimulationOptions {
   readonly startWorker?: StartWorkerFor<WalkTask>;
   /** Resolves after the given delay. */
   readonly sleep?: (milliseconds: number) => Promise<void>;
-  /** The time limit in seconds. */
-  readonly maxTime?: number;
   readonly now: () => number;
   /** Lets the host cancel a walk that runs on the current thread. */
   readonly cancellable?: Cancellable;
+  /** Supplies the reports of the walks, if they are taken elsewhere. */
+  readonly source?: WalkSource;
 }
 
 /** Running totals over all walks so far. */
@@ -49,7 +49,8 @@ export interface WalkStatistics extends WalkCounts {
   readonly taken: readonly number[];
 }
 
-export type WalkProgress = (counts: WalkCounts) => Promise<"continue" | "stop">;
+/** Resolves to the limit that ends the walks, if one is reached. */
+export type WalkProgress = (counts: WalkCounts) => Promise<"continue" | "time" | "interrupted">;
 
 export type SimulationResult<State, Step, Label, Failure> =
   | {
@@ -61,7 +62,7 @@ export type SimulationResult<State, Step, Label, Failure> =
     }
   | CapacityOverflow;
 
-const walksPerBlock = 256;
+export const walksPerBlock = 256;
 
 /** The model to walk: its probe, and the function that packs an interpreter state for it. */
 export interface WalkableModel<State> {
@@ -69,13 +70,12 @@ export interface WalkableModel<State> {
   readonly encode: Engine<State>["encode"];
 }
 
-export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
+/** Checks the initial states, and packs those that walks can start in. */
+function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { probe, encode }: WalkableModel<State>,
   options: SimulationOptions,
-  progress?: WalkProgress,
-): Promise<SimulationResult<State, Step, Label, Failure>> {
-  const started = options.now();
+) {
   const findings = new Findings(machine, undefined);
   const { states, failures } = machine.initial();
   for (const failure of failures) findings.fail(failure, 1, undefined);
@@ -99,7 +99,43 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     deadlock: options.deadlock,
     stop: new SharedArrayBuffer(4),
   };
-  const runner = new WalkRunner(assignment, options);
+  return { findings, starts, assignment };
+}
+
+/** Takes the walks from number `first` on, and returns the reports of each block up to the first that ends a simulation. */
+export async function walkBlocks<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  model: WalkableModel<State>,
+  options: SimulationOptions,
+  first: number,
+): Promise<readonly (readonly WalkReport[])[]> {
+  const prepared = prepareWalks(machine, model, options);
+  assert("assignment" in prepared, "the initial states fit the layout");
+  const runner = new WalkRunner(prepared.assignment, options);
+  const blocks: (readonly WalkReport[])[] = [];
+  try {
+    for (let from = first; from < options.walks; from += walksPerBlock) {
+      const reports = await runner.run(from, Math.min(options.walks, from + walksPerBlock), async () => false);
+      blocks.push(reports);
+      if (reports.some(({ failures, crowded }) => failures.length > 0 || crowded !== undefined)) break;
+    }
+  } finally {
+    await runner.terminate();
+  }
+  return blocks;
+}
+
+export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  { probe, encode }: WalkableModel<State>,
+  options: SimulationOptions,
+  progress?: WalkProgress,
+): Promise<SimulationResult<State, Step, Label, Failure>> {
+  const started = options.now();
+  const prepared = prepareWalks(machine, { probe, encode }, options);
+  if (!("assignment" in prepared)) return prepared;
+  const { findings, starts, assignment } = prepared;
+  const runner = options.source ?? new WalkRunner(assignment, options);
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
   let limit: Limit | undefined = "walks";
   let walkFailure: WalkFailure | undefined;
@@ -108,8 +144,8 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     for (let from = 0; from < last && walkFailure === undefined; from += walksPerBlock) {
       let stopped: Limit | undefined;
       const shouldStop = async () => {
-        if (options.maxTime !== undefined && options.now() - started >= options.maxTime * 1000) stopped = "time";
-        if ((await progress?.(total.counts)) === "stop") stopped = "interrupted";
+        const answer = (await progress?.(total.counts)) ?? "continue";
+        if (answer !== "continue") stopped = answer;
         return stopped !== undefined;
       };
       const reports = await runner.run(from, Math.min(last, from + walksPerBlock), shouldStop);

@@ -20,7 +20,13 @@ export interface WalkRunnerOptions {
 const walksPerPoll = 8;
 const pollMilliseconds = 100;
 
-export class WalkRunner {
+export interface WalkSource {
+  /** Runs the walks with numbers in `[from, to)`, polling `shouldStop` periodically. */
+  run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]>;
+  terminate(): Promise<void>;
+}
+
+export class WalkRunner implements WalkSource {
   readonly #options: WalkRunnerOptions;
   /** A flag in shared memory that asks the workers to stop. */
   readonly #stop: Int32Array;
@@ -36,7 +42,6 @@ export class WalkRunner {
         : new WorkerPool(workers, () => startWorker<WalkRequest, WalkReport>({ kind: "walks", assignment }));
   }
 
-  /** Runs the walks with numbers in `[from, to)`, polling `shouldStop` periodically. */
   async run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]> {
     if (this.#executor instanceof Walker) return this.#runHere(this.#executor, from, to, shouldStop);
     const { workers, sleep } = this.#options;

@@ -1,0 +1,27 @@
+/** `check --queue`: submits the configurations and families of a command as jobs. Loaded only if the option is given. */
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { type checkJob, type Family, isJob, type Job } from "../../../checker/checker/index.ts";
+import type { SpecLibrary } from "../../../node/files.ts";
+import type { Host } from "../../../node/host.ts";
+import { QueuedChecks } from "../jobs/queued-checks.ts";
+import { withQueue } from "../jobs/session.ts";
+import { type CheckRequest, jobRequest, memberRequest } from "./requests.ts";
+
+/** Calls `work` with a replacement for `checkJob` that waits for the workers. Returns the error if the queue fails. */
+export async function checkInQueue(
+  url: string,
+  checks: readonly (Job | Family)[],
+  library: SpecLibrary,
+  request: CheckRequest,
+  host: Host,
+  work: (check: typeof checkJob) => Promise<void>,
+): Promise<Diagnostic | undefined> {
+  const planned = checks.map((check, at) => ({
+    check,
+    position: at - checks.findIndex(({ path }) => path === check.path),
+    compares: (isJob(check) ? jobRequest(request) : memberRequest(request)).compares,
+  }));
+  const options = { selection: request, request: jobRequest(request) };
+  const outcome = await withQueue(url, host, (session) => work(new QueuedChecks(session, planned, library, options).check));
+  return "diagnostic" in outcome ? outcome.diagnostic : undefined;
+}

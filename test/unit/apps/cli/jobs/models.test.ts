@@ -1,0 +1,173 @@
+/** Tests that `check --queue` reports exactly what a local run does, for configurations, families and random walks. */
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { includesSlow, isSampled } from "../../../../sample.ts";
+import { createFakeHost, type FakeSettings } from "../fake-host.ts";
+import { FakeQueue, observe } from "./fake-queue.ts";
+
+const specsIn = (folder: string, prefix = "") =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".spec"))
+    .map((name) => [`${prefix}${folder}/${name}`, readFileSync(`${folder}/${name}`, "utf8")] as const);
+
+const files = new Map<string, string>([
+  ...specsIn("models"),
+  ...specsIn("spec"),
+  ...specsIn("spec", "package/"),
+  ["package/dist/page/standalone.js", "// script"],
+  ["package/dist/page/standalone.css", "/* style */"],
+  [
+    "own/counter.spec",
+    `model Counter
+param Last = 3
+param Limit = 3
+state n: 0..Last = 0
+state seen: Set<0..Last> = {}
+state last: Map<Bool, Option<0..Last>> = { b: None for b in Bool }
+action up when n < Limit { n += 1  seen := seen ∪ {n}  last[n > 1] := Some(n) }
+action never when n > 9 { n := 0 }
+terminal when n = Last
+invariant Small: n < 5
+run twice { up  up  expect n = 2 }
+run wrong { up  expect n = 2 }
+check default {} expect holds
+check large { Last = 6, Limit = 6 } expect violates Small
+check stuck { Limit = 2 } expect holds
+check overflow { Limit = 4 } expect holds
+check stale { Last = 4, Limit = 2 } expect violates Small
+check sizes for Last in 1..7 { Limit = Last } expect holds
+`,
+  ],
+  [
+    "own/deep/variant.spec",
+    `use "../counter"
+model Cycle from Counter {
+  action reset when n = Last { n := 0 }
+  fair weak up, reset
+  property Settles: ◇ □ n = Last
+  possible Returns: □ ◇ n = 0
+}
+`,
+  ],
+  [
+    "own/tables.spec",
+    `model Tables
+type Table = Map<0..2, 0..2>
+param next: Table = { p: 0 for p in 0..2 }
+state here: 0..2 = 0
+action go { here := next[here] }
+invariant Away: here ≠ 2
+check all for next in Table { } expect violates Away
+`,
+  ],
+  [
+    "own/rare.spec",
+    `model Rare
+param Bad = 9
+state n: 0..9 = 0
+action guess when n < 9 { pick k in 0..2  n := if k = 0 then n + 1 else 0 }
+terminal when True
+invariant Far: n ≠ Bad
+`,
+  ],
+]);
+
+const hostWith = (settings?: FakeSettings) => createFakeHost(new Map(files), settings);
+const reports = "--junit r.xml --sarif r.sarif --trace-out t.itf.json --html r.html";
+
+async function expectSame(command: string, queue = new FakeQueue()) {
+  const args = command.split(" ");
+  const local = await observe(args, hostWith());
+  expect(await observe(args, hostWith(), queue)).toEqual(local);
+  expect(queue.jobs.length).toBeGreaterThan(0);
+  expect(queue.isClosed).toBe(true);
+  return local;
+}
+
+describe("a queued check equals a local one", () => {
+  it.each([
+    [`own --all ${reports}`, 1],
+    ["own/counter.spec own/deep --all --json", 1],
+    [`own/deep/variant.spec --continue --trace full ${reports}`, 13],
+    ["own/counter.spec --config overflow --coverage c.lcov --profile", 75],
+    ["own/counter.spec --config stale", 11],
+    ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
+    ["own/counter.spec --config sizes --max-states 3", 3],
+    ["own/tables.spec --only Away --json", 12],
+    [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
+    ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],
+    ["own/counter.spec --all --simulate --walks 5", 1],
+  ])("for %s", async (command, exit) => {
+    expect((await expectSame(command)).exit).toBe(exit);
+  });
+
+  const bundled = [...files.keys()].filter((path) => path.startsWith("models/"));
+  it.each(bundled.filter((path, at) => includesSlow || (path.includes("known-bugs") && isSampled(at, 8))))(
+    "for %s",
+    (path) => expectSame(`${path} --all --max-states 20000 ${reports}`),
+    600_000,
+  );
+});
+
+describe("the jobs of a check", () => {
+  it("carry the files that a model uses, and no option that names a file", async () => {
+    const queue = new FakeQueue();
+    await expectSame(`own/deep/variant.spec ${reports}`, queue);
+    const text = JSON.stringify([queue.shared, queue.jobs]);
+    expect(text).toContain("model Counter");
+    expect(text).not.toMatch(/r\.xml|t\.itf|redis|model Rare/);
+  });
+
+  it("end with the first block of walks that finds a violation", async () => {
+    const queue = new FakeQueue();
+    await expectSame("own/rare.spec --simulate --walks 1000000000 --set Bad=3", queue);
+    expect(queue.jobs.length).toBe(3);
+  });
+});
+
+describe("a queued check does not pass", () => {
+  const both = ["own/rare.spec", "own/deep/variant.spec", "--set", "Bad=10"];
+  const family = ["own/counter.spec", "--config", "sizes"];
+
+  it.each([
+    [{ index: 3, failure: "the process crashed" }, "failed on a worker: the process crashed"],
+    [{ index: 3, result: {} }, "returned an invalid result"],
+    [{ index: 3, result: { hasAllProperties: false, graph: { nodes: [], value: null } } }, "returned an invalid result"],
+  ])("if a job ends with %j", async (bad, message) => {
+    const queue = new FakeQueue({ tamper: (outcome) => (outcome.index === 3 ? bad : outcome) });
+    const { exit, errors } = await observe(family, hostWith(), queue);
+    expect(errors).toContain(`the job for Counter (sizes), Last=4 ${message}`);
+    expect(exit).toBe(151);
+    expect(queue.isClosed).toBe(true);
+  });
+
+  it.each([[both], [family], [["own/rare.spec", "--simulate", "--walks", "5"]]])("after Ctrl-C in %j", async (args) => {
+    const queue = new FakeQueue({ tamper: () => undefined });
+    expect((await observe(args, hostWith({ interruptAfter: 2 }), queue)).exit).toBe(130);
+    expect(queue.isClosed).toBe(true);
+  });
+
+  it.each([[family], [["own/rare.spec", "--simulate", "--walks", "5"]]])("at the time limit of %j", async (args) => {
+    const queue = new FakeQueue({ tamper: () => undefined });
+    const { exit, output } = await observe([...args, "--max-time", "2"], hostWith({ tick: 200 }), queue);
+    expect(output).toContain("time limit");
+    expect(exit).toBe(3);
+  });
+
+  it.each(["--dot", "--watch", "--scenario twice", "--replay t.json", "--disk d"])("with %s", async (option) => {
+    const { exit, errors } = await observe(["own/counter.spec", ...option.split(" ")], hostWith(), new FakeQueue());
+    expect(errors).toContain(`\`${option.split(" ")[0]}\` runs only on this machine`);
+    expect(exit).toBe(151);
+  });
+
+  it("for theories alone", async () => {
+    const { exit, errors } = await observe(["spec"], hostWith(), new FakeQueue());
+    expect(errors).toContain("nothing to distribute");
+    expect(exit).toBe(151);
+  });
+});
+
+it("local random walks end as inconclusive at the time limit", async () => {
+  const args = ["own/rare.spec", "--simulate", "--set", "Bad=10", "--max-time", "2"];
+  expect((await observe(args, hostWith({ tick: 100 }))).exit).toBe(3);
+});
