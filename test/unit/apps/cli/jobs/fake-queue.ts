@@ -2,6 +2,9 @@
  * A job queue in this process, for comparing queued runs with local ones. Everything passes through JSON text, and the
  * outcomes arrive out of order and twice.
  */
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { createExecutor } from "../../../../../src/apps/cli/jobs/execute.ts";
 import { main } from "../../../../../src/apps/cli/main.ts";
 import type { Host } from "../../../../../src/node/host.ts";
@@ -80,6 +83,14 @@ export class FakeQueue implements JobQueue {
   async close(): Promise<void> {
     this.isClosed = true;
   }
+}
+
+/** Creates a temporary package folder whose HTML report consists of its data alone. */
+export function packageWithPage(): string {
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-jobs-"));
+  mkdirSync(join(folder, "dist/page"), { recursive: true });
+  writeFileSync(join(folder, "dist/page/standalone.html"), '<script id="data"></script>');
+  return folder;
 }
 
 /** Everything that a user can observe of a command. */

@@ -1,9 +1,13 @@
 /** Tests that `check --queue` reports exactly what a local run does, for configurations, families and random walks. */
-import { readdirSync, readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { afterAll, describe, expect, it } from "vitest";
+import { displayPath } from "../../../../../src/node/display-paths.ts";
 import { includesSlow, isSampled } from "../../../../sample.ts";
 import { createFakeHost, type FakeSettings } from "../fake-host.ts";
-import { FakeQueue, observe } from "./fake-queue.ts";
+import { FakeQueue, observe, packageWithPage } from "./fake-queue.ts";
+
+const packageFolder = packageWithPage();
+afterAll(() => rmSync(packageFolder, { recursive: true }));
 
 const specsIn = (folder: string, prefix = "") =>
   readdirSync(folder, { recursive: true, encoding: "utf8" })
@@ -13,9 +17,7 @@ const specsIn = (folder: string, prefix = "") =>
 const files = new Map<string, string>([
   ...specsIn("models"),
   ...specsIn("spec"),
-  ...specsIn("spec", "package/"),
-  ["package/dist/page/standalone.js", "// script"],
-  ["package/dist/page/standalone.css", "/* style */"],
+  ...specsIn("spec", `${displayPath(packageFolder)}/`),
   [
     "own/counter.spec",
     `model Counter
@@ -72,7 +74,7 @@ invariant Far: n ≠ Bad
   ],
 ]);
 
-const hostWith = (settings?: FakeSettings) => createFakeHost(new Map(files), settings);
+const hostWith = (settings?: FakeSettings) => ({ ...createFakeHost(new Map(files), settings), packageFolder });
 const reports = "--junit r.xml --sarif r.sarif --trace-out t.itf.json --html r.html";
 
 async function expectSame(command: string, queue = new FakeQueue()) {
