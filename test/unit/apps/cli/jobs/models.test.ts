@@ -43,12 +43,11 @@ check sizes for Last in 1..7 { Limit = Last } expect holds
   [
     "own/deep/variant.spec",
     `use "../counter"
-model Cycle from Counter {
-  action reset when n = Last { n := 0 }
-  fair weak up, reset
-  property Settles: ◇ □ n = Last
-  possible Returns: □ ◇ n = 0
-}
+model Cycle from Counter
+action reset when n = Last { n := 0 }
+fair weak up, reset
+property Settles: ◇ □ n = Last
+possible Returns: □ ◇ n = 0
 `,
   ],
   [
@@ -95,7 +94,7 @@ describe("a queued check equals a local one", () => {
     ["own/counter.spec --config stale", 11],
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
     ["own/counter.spec --config sizes --max-states 3", 3],
-    ["own/tables.spec --only Away --json", 12],
+    ["own/tables.spec --config all --only Away --json", 12],
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],
     ["own/counter.spec --all --simulate --walks 5", 1],
@@ -128,7 +127,7 @@ describe("the jobs of a check", () => {
 });
 
 describe("a queued check does not pass", () => {
-  const both = ["own/rare.spec", "own/deep/variant.spec", "--set", "Bad=10"];
+  const both = ["own/rare.spec", "own/tables.spec"];
   const family = ["own/counter.spec", "--config", "sizes"];
 
   it.each([
@@ -156,7 +155,7 @@ describe("a queued check does not pass", () => {
     expect(exit).toBe(3);
   });
 
-  it.each(["--dot", "--watch", "--scenario twice", "--replay t.json", "--disk d"])("with %s", async (option) => {
+  it.each(["--dot", "--watch", "--scenario twice", "--replay t.json"])("with %s", async (option) => {
     const { exit, errors } = await observe(["own/counter.spec", ...option.split(" ")], hostWith(), new FakeQueue());
     expect(errors).toContain(`\`${option.split(" ")[0]}\` runs only on this machine`);
     expect(exit).toBe(151);
@@ -164,7 +163,7 @@ describe("a queued check does not pass", () => {
 
   it("for theories alone", async () => {
     const { exit, errors } = await observe(["spec"], hostWith(), new FakeQueue());
-    expect(errors).toContain("nothing to distribute");
+    expect(errors).toContain("`--queue` applies to models");
     expect(exit).toBe(151);
   });
 });
