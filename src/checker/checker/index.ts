@@ -19,6 +19,8 @@ export {
   selectJobs,
   uniqueDiagnostics,
 } from "./selection.ts";
+export { type RemoteWalks, type Simulation, takeWalkBlocks, type WalkEnvironment } from "./simulate.ts";
+export { LimitReached, limitOf, stoppedDiagnostic } from "./stopped.ts";
 export {
   type DiskUse,
   isResumable,
@@ -26,6 +28,4 @@ export {
   type SearchIdentity,
   type StorageFolder,
 } from "./storage-folder.ts";
-export { type RemoteWalks, type Simulation, takeWalkBlocks, type WalkEnvironment } from "./simulate.ts";
-export { LimitReached, limitOf, stoppedDiagnostic } from "./stopped.ts";
 export { Supervisor } from "./supervisor.ts";

@@ -6,8 +6,23 @@
 import type { Model } from "../../language/ir/index.ts";
 import { type Finding, minimize, type Traced, type Verdict } from "../counterexample/index.ts";
 import { assembleProbe, type Layout, layOut, withSufficientCapacity } from "../engine/index.ts";
-import { randomWalks, type SimulationResult, type WalkReport, type WalkSource, type WalkStatistics, walkBlocks } from "../explore/index.ts";
-import { asSearchable, createMachine, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import {
+  randomWalks,
+  type SimulationResult,
+  type WalkReport,
+  type WalkSource,
+  type WalkStatistics,
+  walkBlocks,
+} from "../explore/index.ts";
+import {
+  asSearchable,
+  createMachine,
+  type Failure,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../interpreter/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
@@ -122,11 +137,16 @@ async function takeWalks(
         cancellable: watch.cancellable,
         source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
       };
-      return randomWalks<State, Step, Label, Failure>(asSearchable(machine), walkable(layout), options, async (seen) => {
-        watch.show(seen);
-        await watch.pause();
-        return watch.limit ?? "continue";
-      });
+      return randomWalks<State, Step, Label, Failure>(
+        asSearchable(machine),
+        walkable(layout),
+        options,
+        async (seen) => {
+          watch.show(seen);
+          await watch.pause();
+          return watch.limit ?? "continue";
+        },
+      );
     });
   } finally {
     watch.end();

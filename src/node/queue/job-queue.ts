@@ -33,6 +33,8 @@ export type JobOutcome =
  * remaining jobs. Throws a `QueueError` if the queue is lost, or if no worker can run the jobs.
  */
 export interface Batch extends AsyncIterable<JobOutcome> {
+  /** Cancels the job at position `index`, whether it is running, waiting or not yet read. */
+  cancel(index: number): void;
   /** Cancels the jobs after position `index`, including those that are running. -1 cancels all, and ends the loop. */
   cancelAfter(index: number): void;
 }
@@ -53,6 +55,8 @@ export class QueueError extends Error {
     this.diagnostic = diagnostic;
   }
 }
+
+export const queueError = (message: string): QueueError => new QueueError({ rule: "queue", message });
 
 export interface JobContext {
   /** The absolute paths of the folders from which the worker may load code. */

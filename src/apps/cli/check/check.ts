@@ -216,7 +216,10 @@ async function checkOne(
   }
 }
 
-const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | "memory" | "interrupted" | "queue"): Checked => ({
+const unchecked = (
+  { name, path, configuration }: Job | Family,
+  limit: "time" | "memory" | "interrupted" | "queue",
+): Checked => ({
   suite: name,
   name: "all properties",
   file: path,

@@ -70,7 +70,7 @@ function nodeOf(value: unknown): readonly [string, readonly unknown[]] {
   throw new Error(`a result cannot contain a ${Object(value).constructor?.name ?? typeof value}`);
 }
 
-function valueOf(kind: string, parts: readonly unknown[], root: object, machine: Machine | undefined): unknown {
+function valueOfNode(kind: string, parts: readonly unknown[], root: object, machine: Machine | undefined): unknown {
   const [first, second, ...rest] = parts;
   switch (kind) {
     case "path":
@@ -132,6 +132,6 @@ export function decodeGraph({ nodes, value }: ObjectGraph, root: object = {}, ma
     if (!(item[0] in values)) throw new Error(`there is no node ${item[0]}`);
     return values[item[0]];
   };
-  for (const [kind, parts] of nodes) values.push(valueOf(kind, parts.map(valueOfItem), root, machine));
+  for (const [kind, parts] of nodes) values.push(valueOfNode(kind, parts.map(valueOfItem), root, machine));
   return valueOfItem(value);
 }

@@ -135,7 +135,8 @@ export class OrderedBatch {
 
   #progressText(awaited: number | undefined): string {
     const { workers = 0, finished = 0, running = [] } = this.#progress ?? {};
-    const done = this.#size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(this.#size, "job")}`;
+    const done =
+      this.#size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(this.#size, "job")}`;
     const where = workers === 0 ? "waiting for a worker" : `${running.length} running on ${plural(workers, "worker")}`;
     const own = running.find(({ index }) => index === awaited)?.progress;
     return [`${done} done`, where, ...(typeof own === "string" ? [own] : [])].join(", ");

@@ -56,7 +56,10 @@ export class QueuedChecks {
     session: QueueSession,
     planned: readonly PlannedCheck[],
     library: Library,
-    options: { readonly selection: Omit<ModelBatch["selection"], "only" | "set" | "fault">; readonly request: JobRequest },
+    options: {
+      readonly selection: Omit<ModelBatch["selection"], "only" | "set" | "fault">;
+      readonly request: JobRequest;
+    },
   ) {
     this.#session = session;
     this.#library = library;

@@ -56,7 +56,8 @@ export class ModelJobRunner {
     if (this.#selected?.path !== path) {
       const { selection } = this.#batch;
       const settings = parseSettings(selection.set, selection.fault).value;
-      const selected = settings && selectJobs(path, this.#library, { ...selection, settings, skips: true, families: true });
+      const selected =
+        settings && selectJobs(path, this.#library, { ...selection, settings, skips: true, families: true });
       this.#selected = { path, checks: selected?.value?.checks ?? [] };
     }
     const found = this.#selected.checks[check];

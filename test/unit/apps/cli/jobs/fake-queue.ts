@@ -52,7 +52,8 @@ export class FakeQueue implements JobQueue {
     const run = async (job: unknown, index: number): Promise<JobOutcome> => {
       this.jobs.push(job);
       const answer = await execute(shared, job, context).catch((error: Error) => ({ failure: error.message }));
-      if ("refused" in answer) throw new QueueError({ rule: "queue", message: `the worker refused: ${answer.refused}` });
+      if ("refused" in answer)
+        throw new QueueError({ rule: "queue", message: `the worker refused: ${answer.refused}` });
       return throughJson({ index, ...answer });
     };
     async function* outcomes(): AsyncGenerator<JobOutcome> {

@@ -133,7 +133,10 @@ describe("a queued check does not pass", () => {
   it.each([
     [{ index: 3, failure: "the process crashed" }, "failed on a worker: the process crashed"],
     [{ index: 3, result: {} }, "returned an invalid result"],
-    [{ index: 3, result: { hasAllProperties: false, graph: { nodes: [], value: null } } }, "returned an invalid result"],
+    [
+      { index: 3, result: { hasAllProperties: false, graph: { nodes: [], value: null } } },
+      "returned an invalid result",
+    ],
   ])("if a job ends with %j", async (bad, message) => {
     const queue = new FakeQueue({ tamper: (outcome) => (outcome.index === 3 ? bad : outcome) });
     const { exit, errors } = await observe(family, hostWith(), queue);
