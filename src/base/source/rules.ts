@@ -126,6 +126,11 @@ export const rules = {
     explanation:
       "`--disk FOLDER` keeps its files in `FOLDER/lockstep-search`, and only one command can use them at a time. `--resume` needs the same model files, configuration, parameters, properties, symmetry and seed; limits, memory and workers may change. An unfinished or damaged search is never replaced: to start again, delete that subfolder.\n\n    check big.spec --disk states/\n    check big.spec --disk states/ --resume",
   },
+  queue: {
+    title: "The job queue cannot be used",
+    explanation:
+      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.",
+  },
   "not-text": {
     title: "The file is not text",
     explanation: "The file contains a zero byte, so it appears to be binary. Specifications must be UTF-8 text.",

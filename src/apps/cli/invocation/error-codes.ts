@@ -11,6 +11,7 @@ export function exitCodeOfError(diagnostic: Diagnostic): ExitCode {
       return diagnostic.span ? exitCodes.input : exitCodes.usage;
     case "usage":
     case "checkpoint":
+    case "queue":
     case "unreadable-file":
     case "no-specs":
     case "unknown-configuration":

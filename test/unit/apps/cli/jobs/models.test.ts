@@ -87,8 +87,8 @@ async function expectSame(command: string, queue = new FakeQueue()) {
 
 describe("a queued check equals a local one", () => {
   it.each([
-    [`own --all ${reports}`, 1],
-    ["own/counter.spec own/deep --all --json", 1],
+    [`own --all ${reports}`, 12],
+    ["own/counter.spec own/deep --all --json", 13],
     [`own/deep/variant.spec --continue --trace full ${reports}`, 13],
     ["own/counter.spec --config overflow --coverage c.lcov --profile", 75],
     ["own/counter.spec --config stale", 11],
