@@ -26,7 +26,7 @@ import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { checksProperty, type Job } from "./selection.ts";
 import { type Simulation, simulateModel } from "./simulate.ts";
-import type { DiskUse } from "./storage-folder.ts";
+import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
 import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
 
@@ -193,7 +193,7 @@ async function searchExhaustively(
   let verdict: Verdict;
   let disk: DiskUse;
   try {
-    verdict = await checkModel(machine, { ...request, storage }, environment);
+    verdict = await checkModel(machine, { ...request, storage }, withDiskProgress(environment, storage));
   } finally {
     disk = storage.close();
   }

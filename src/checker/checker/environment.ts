@@ -30,7 +30,17 @@ export interface ProgressDisplay {
 }
 
 /** The progress of a search or of random walks. */
-export type ProgressStatistics = Pick<SearchStatistics, "states" | "transitions" | "depth" | "queue"> | WalkCounts;
+export type ProgressStatistics =
+  | (Pick<SearchStatistics, "states" | "transitions" | "depth" | "queue"> & { readonly disk?: DiskProgress })
+  | WalkCounts;
+
+/** The progress of a disk-backed search. */
+export interface DiskProgress {
+  /** The current size of its files. */
+  readonly bytes: number;
+  /** The number of states that earlier runs found. */
+  readonly resumedFrom?: number;
+}
 
 /** The computing resources available to a search. */
 interface Computer {

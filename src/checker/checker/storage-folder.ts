@@ -2,6 +2,7 @@
 import type { Source } from "../../base/source/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import type { Limit, SearchStorage } from "../explore/index.ts";
+import type { CheckerEnvironment, DiskProgress } from "./environment.ts";
 
 export interface StorageFolder {
   /** Opens the storage of a search, with its last checkpoint if it has one. */
@@ -38,7 +39,26 @@ export interface DiskUse {
 }
 
 export interface JobStorage extends SearchStorage {
+  readonly progress: DiskProgress;
   close(): DiskUse;
+}
+
+/** Returns an environment whose progress display also shows the use of `storage`. */
+export function withDiskProgress(environment: CheckerEnvironment, storage: JobStorage): CheckerEnvironment {
+  const { showProgress } = environment;
+  if (!showProgress) return environment;
+  return {
+    ...environment,
+    showProgress(phase) {
+      const display = showProgress(phase);
+      if (phase !== "searching") return display;
+      return {
+        show: (progress) =>
+          display.show(typeof progress === "string" ? progress : { ...progress, disk: storage.progress }),
+        clear: () => display.clear(),
+      };
+    },
+  };
 }
 
 /** Whether `limit` stopped a search that can be resumed. The other limits do not depend on resources. */

@@ -80,6 +80,10 @@ export class FileStorage implements JobStorage {
     return this.#checkpoint?.search;
   }
 
+  get progress(): JobStorage["progress"] {
+    return { bytes: this.#bytes, resumedFrom: this.#resumedFrom };
+  }
+
   append(name: string, bytes: Uint8Array): void {
     this.#attempt("write to", () => {
       const file = this.#files.get(name) ?? this.#create(name);

@@ -4,7 +4,7 @@
  */
 import type { ProgressDisplay, ProgressStatistics } from "../../checker/checker/index.ts";
 import { printable } from "./text/escape.ts";
-import { count, duration, plural } from "./text/numbers.ts";
+import { byteSize, count, duration, plural } from "./text/numbers.ts";
 import type { Output } from "./text/output.ts";
 import { eraseLine } from "./text/paint.ts";
 import { crop } from "./text/width.ts";
@@ -40,7 +40,10 @@ function progressText(statistics: ProgressStatistics | string, seconds: number):
   if (typeof statistics === "string") return statistics;
   if ("walks" in statistics)
     return `${plural(statistics.walks, "walk")}, ${plural(statistics.steps, "step")}, ${count(statistics.states)} distinct states`;
-  const rate = seconds > 0 ? Math.round(statistics.states / seconds) : 0;
+  const { disk } = statistics;
+  const found = Math.max(0, statistics.states - (disk?.resumedFrom ?? 0));
+  const rate = seconds > 0 ? Math.round(found / seconds) : 0;
+  const onDisk = disk ? `${byteSize(disk.bytes)} on disk, ` : "";
   // The most important numbers come first, because a narrow terminal truncates the line.
-  return `${plural(statistics.states, "state")}, ${count(rate)}/s, depth ${statistics.depth}, ${count(statistics.queue)} in the queue, ${plural(statistics.transitions, "transition")}`;
+  return `${plural(statistics.states, "state")}, ${count(rate)}/s, depth ${statistics.depth}, ${onDisk}${count(statistics.queue)} in the queue, ${plural(statistics.transitions, "transition")}`;
 }
