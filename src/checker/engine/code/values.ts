@@ -111,18 +111,28 @@ export function clearCells(to: Address, cells: number): Code {
   return code;
 }
 
+/** A long comparison tests this many cells at a time. It can then end early, and its operands fit in registers. */
+const cellsPerTest = 16;
+
+/** Compares at least two cells without branching. The last load overlaps the one before it if necessary. */
+function sameFewCells(left: Address, right: Address, cells: number): Code {
+  const [width, { load: read, xor, or }] = cells < 8 ? ([2, i64] as const) : ([4, v128] as const);
+  const difference = Array.from({ length: Math.ceil(cells / width) }, (_none, at) => {
+    const offset = 4 * Math.min(at * width, cells - width);
+    return xor(read(left.base, left.offset + offset), read(right.base, right.offset + offset));
+  }).reduce((some, one) => or(some, one));
+  return width === 2 ? i64.eqz(difference) : i32.eqz(v128.anyTrue(difference));
+}
+
 /** Generates code that tests two cell ranges for equality. */
 export function sameCells(routine: Routine, left: Address, right: Address, cells: number): Code {
   if (cells === 0) return i32.const(1);
   if (cells === 1) return i32.eq(load(left), load(right));
   if (cells <= maxUnrolledCells) {
-    const parts: Code[] = [];
-    let cell = 0;
-    for (; cell + 1 < cells; cell += 2) {
-      parts.push(i64.xor(i64.load(left.base, left.offset + 4 * cell), i64.load(right.base, right.offset + 4 * cell)));
-    }
-    if (cell < cells) parts.push(i64.extendU(i32.xor(load(offsetBy(left, 4 * cell)), load(offsetBy(right, 4 * cell)))));
-    return i64.eqz(parts.reduce((sum, item) => i64.or(sum, item)));
+    const from = (address: Address, cell: number): Address => offsetBy(address, 4 * cell);
+    if (cells < 2 * cellsPerTest) return sameFewCells(left, right, cells);
+    const rest = sameCells(routine, from(left, cellsPerTest), from(right, cellsPerTest), cells - cellsPerTest);
+    return when(sameFewCells(left, right, cellsPerTest), rest, i32.const(0), "i32");
   }
   const [a, b, end, same] = [routine.local(), routine.local(), routine.local(), routine.local()];
   const again = new Label("compare");
@@ -173,4 +183,17 @@ export function countedLoop(routine: Routine, from: Code, to: Code, body: (index
       ]),
     ),
   ];
+}
+
+/** Runs `body` with the position of each set bit of the local `bits` in the local `position`. Leaves `bits` zero. */
+export function eachBit(bits: number, position: number, body: Code): Code {
+  const again = new Label("next bit");
+  return when(
+    local.get(bits),
+    loop(again, [
+      local.set(position, i32.ctz(local.get(bits))),
+      body,
+      jumpIf(local.tee(bits, i32.and(local.get(bits), i32.sub(local.get(bits), i32.const(1)))), again),
+    ]),
+  );
 }

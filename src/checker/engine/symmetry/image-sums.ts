@@ -1,26 +1,26 @@
 /**
  * Computes the hash sums of one part of a state under every permutation of members. `orbit-fingerprint.ts` combines
- * them to identify an orbit. The sums of a part form a *record*, with two pairs of i64 for each of the n permutations:
+ * them to identify an orbit. The sums of a part form a *record*, with an i32 and a pair of i64 for each of the n
+ * permutations:
  *
- *     | selection pair 0 | ... | selection pair n-1 | fingerprint pair 0 | ... | fingerprint pair n-1 |
- *      <-- 16 bytes -->                             ^ offset 16n
+ *     | selection sum 0 | ... | selection sum n-1 | padding | fingerprint pair 0 | ... | fingerprint pair n-1 |
+ *      <--- 4 bytes --->                                     <--- 16 bytes --->
  *
- * The selection pairs choose one permutation, and that permutation's fingerprint pair gives the fingerprint. The two
+ * The selection sums choose one permutation, and that permutation's fingerprint pair gives the fingerprint. The two
  * use independent keys:
  *
- *     | fingerprint keys: 2 per word, + 2 | selection keys: 2 per word | envelope keys: 4, + 2 per code cell |
+ *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | envelope keys: 3, + 2 per code cell |
  */
 import { assert } from "../../../base/source/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
 import { keyCount, keyOffset } from "../code/keys.ts";
 import { wordsWith } from "../code/packing.ts";
-import { addressCode } from "../code/representation.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
-import { countedLoop } from "../code/values.ts";
+import { countedLoop, load, put } from "../code/values.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
 import { createCache, maxCacheEntries } from "../memo/cache.ts";
-import { type Code, call, i32, i64, local, memory } from "../wasm/instructions.ts";
-import { block, jump, Label } from "../wasm/structure.ts";
+import { type Code, call, global, i32, i64, local, memory, v128 } from "../wasm/instructions.ts";
+import { block, jump, Label, when } from "../wasm/structure.ts";
 import type { Renaming } from "./images.ts";
 import type { Members } from "./members.ts";
 import { renamingsOf } from "./renamings.ts";
@@ -28,13 +28,15 @@ import { renamingsOf } from "./renamings.ts";
 /** The size of the record cache for one part. */
 const maxBytes = 2 ** 22;
 
-/** The size of a pair of sums. */
-export const pairBytes = 16;
+/** The size of a SIMD vector, which holds four selection sums or one fingerprint pair. */
+export const vectorBytes = 16;
 
 export class ImageSums {
   readonly renaming: Renaming;
   /** The number of permutations. */
   readonly count: number;
+  /** The number of vectors that the selection sums occupy. */
+  readonly selectionVectors: number;
   readonly prepared: CompiledModel["tables"];
   /** Two state-sized buffers: one for an image, and a spare. */
   readonly image: number;
@@ -56,6 +58,7 @@ export class ImageSums {
     this.#lists = runtime.frame + lists;
     this.#blank = runtime.frame + blank;
     this.count = renamings.length;
+    this.selectionVectors = Math.ceil(this.count / 4);
     this.renaming = { members, list: runtime.frame + take(members.count) };
     this.image = runtime.frame + take(plan.cellCount);
     this.spare = runtime.frame + take(plan.cellCount);
@@ -66,14 +69,28 @@ export class ImageSums {
   }
 
   get recordBytes(): number {
-    return 2 * pairBytes * this.count;
+    return vectorBytes * (this.selectionVectors + this.count);
   }
 
-  /**
-   * Runs `body` once per permutation, with that permutation loaded into the renaming list. `body` receives the offset
-   * of its selection pair in a record.
-   */
-  each(routine: Routine, body: (offset: Code) => Code): Code {
+  /** Allocates adjacent records, aligned so that no vector straddles two cache lines. Returns their address. */
+  allocate(records: number): number {
+    const { area, runtime } = this.#unit;
+    const address = runtime.frame + area.take(records * this.recordBytes + vectorBytes);
+    return Math.ceil(address / vectorBytes) * vectorBytes;
+  }
+
+  /** Generates `to = from ± changed`, elementwise. The arguments are locals with the addresses of records. */
+  combine(to: number, from: number, sign: "+" | "-", changed: number): Code {
+    const [selection, pair] = sign === "+" ? [v128.add32, v128.add64] : [v128.sub32, v128.sub64];
+    return Array.from({ length: this.recordBytes / vectorBytes }, (_none, at) => {
+      const vectorOf = (record: number): Code => v128.load(local.get(record), at * vectorBytes);
+      const step = at < this.selectionVectors ? selection : pair;
+      return v128.store(local.get(to), step(vectorOf(from), vectorOf(changed)), at * vectorBytes);
+    });
+  }
+
+  /** Runs `body` once per permutation, with its index, and with that permutation loaded into the renaming list. */
+  each(routine: Routine, body: (index: Code) => Code): Code {
     const bytes = 4 * this.renaming.members.count;
     return countedLoop(routine, i32.const(0), i32.const(this.count), (at) => [
       memory.copy(
@@ -81,7 +98,7 @@ export class ImageSums {
         i32.add(i32.mul(at, i32.const(bytes)), i32.const(this.#lists)),
         i32.const(bytes),
       ),
-      body(i32.mul(at, i32.const(pairBytes))),
+      body(at),
     ]);
   }
 
@@ -95,54 +112,73 @@ export class ImageSums {
     );
   }
 
-  /** Generates (pair: i32, keys: i32) → (), which writes both pairs of sums over these cells of the image. */
+  /** Generates (record: i32, keys: i32, permutation: i32) → (), which sums these cells of the image. */
   summing(cells: ReadonlySet<number>): number {
     const known = this.#sums.get(cells);
     if (known !== undefined) return known;
     const { plan, module } = this.#unit;
-    const builder = module.function("sums of an image", ["i32", "i32"]);
+    const builder = module.function("sums of an image", ["i32", "i32", "i32"]);
     const routine = new Routine(this.#unit, builder);
-    const word = routine.local("i64");
-    const sums = [0, 1, 2, 3].map(() => routine.local("i64"));
-    const keysOf = (at: number): readonly number[] => [
-      keyOffset(at, 0) + selectionKeysOffset(plan.wordCount),
-      keyOffset(at, 1) + selectionKeysOffset(plan.wordCount),
-      keyOffset(at, 0),
-      keyOffset(at, 1),
-    ];
+    const [word, selection] = [routine.local(), routine.local()];
+    const pair = [routine.local("i64"), routine.local("i64")] as const;
+    const keys = local.get(1);
+    // Multiplying bytes and not words by the keys makes a tie unlikely even if two images differ only in high bits.
+    const selectionTerm = (at: number, byte: number): Code =>
+      i32.mul(
+        i32.and(i32.shrU(local.get(word), i32.const(8 * byte)), i32.const(0xff)),
+        i32.load(keys, selectionKeysOffset(plan.wordCount) + 16 * at + 4 * byte),
+      );
     routine.finish([
       [...wordsWith(plan, cells, i32.const(this.image))].map(([at, code]) => [
-        local.set(word, i64.extendU(code)),
-        keysOf(at).map((key, sum) =>
-          local.set(sums[sum]!, i64.add(local.get(sums[sum]!), i64.mul(local.get(word), i64.load(local.get(1), key)))),
+        local.set(word, code),
+        [0, 1, 2, 3].map((byte) => local.set(selection, i32.add(local.get(selection), selectionTerm(at, byte)))),
+        pair.map((sum, half) =>
+          local.set(
+            sum,
+            i64.add(local.get(sum), i64.mul(i64.extendU(local.get(word)), i64.load(keys, keyOffset(at, half)))),
+          ),
         ),
       ]),
-      this.store(
-        local.get(0),
-        sums.map((sum) => local.get(sum)),
-      ),
+      this.store(local.get(0), local.get(2), local.get(selection), [local.get(pair[0]), local.get(pair[1])]),
     ]);
     this.#sums.set(cells, builder.index);
     return builder.index;
   }
 
-  /** Stores the selection pair and the fingerprint pair of one permutation. */
-  store(pair: Code, numbers: readonly Code[]): Code {
-    const far = pairBytes * this.count;
-    return numbers.map((number, at) => i64.store(pair, number, (at & 1) * 8 + (at < 2 ? 0 : far)));
+  /** Stores the selection sum and the fingerprint pair of the permutation with this index. */
+  store(record: Code, index: Code, selection: Code, pair: readonly Code[]): Code {
+    const at = (bytes: number): Code => i32.add(record, i32.mul(index, i32.const(bytes)));
+    return [
+      i32.store(at(4), selection),
+      pair.map((sum, half) => i64.store(at(vectorBytes), sum, vectorBytes * this.selectionVectors + 8 * half)),
+    ];
   }
 
   /**
-   * Generates a cached lookup that leaves the address of the record for the key `words`. On a miss it calls the
-   * function `compute` to fill in the record.
+   * Generates a cached lookup that leaves the address of the record for the key `words`. On a miss, `compute` fills in
+   * the record. A cache entry gets its record when it is first used, so that the records in use share few pages.
    */
-  memoized(routine: Routine, words: readonly Code[], compute: number, ...more: readonly Code[]): Code {
-    const size = { bytes: maxBytes, maxEntries: this.#unit.maxMemoEntries ?? maxCacheEntries };
-    const cache = createCache(routine, { words, envelopes: [] }, size, this.recordBytes);
+  memoized(
+    routine: Routine,
+    words: readonly Code[],
+    compute: (record: Code) => Code,
+    maxEntries = maxCacheEntries,
+  ): Code {
+    const { module, maxMemoEntries = maxCacheEntries } = this.#unit;
+    const entries = Math.min(maxEntries, maxMemoEntries, Math.floor(maxBytes / this.recordBytes));
+    const cache = createCache(routine, { words, envelopes: [] }, { bytes: maxBytes, maxEntries: entries }, 4);
     assert(cache, "the cache can hold a minimum number of records");
-    const record = addressCode(cache.value);
+    const unused = module.global("i32", this.allocate(entries));
+    const record = load(cache.value);
     const done = new Label("remembered");
-    return [block(done, [cache.lookUp(jump(done)), cache.enter, call(compute, record, ...more)]), record];
+    const assign = [
+      put(cache.value, global.get(unused)),
+      global.set(unused, i32.add(global.get(unused), i32.const(this.recordBytes))),
+    ];
+    return [
+      block(done, [cache.lookUp(jump(done)), cache.enter, when(i32.eqz(record), assign), compute(record)]),
+      record,
+    ];
   }
 
   /**
@@ -153,10 +189,10 @@ export class ImageSums {
     const routine = new Routine(this.#unit, this.#unit.module.function(`images of ${name}`, ["i32", "i32"]));
     const summing = this.summing(cells);
     routine.finish(
-      this.each(routine, (offset) => [
+      this.each(routine, (index) => [
         this.clear(cells),
         write(routine),
-        call(summing, i32.add(local.get(0), offset), local.get(1)),
+        call(summing, local.get(0), local.get(1), index),
       ]),
       [0x00],
     );
@@ -164,14 +200,14 @@ export class ImageSums {
   }
 }
 
-/** The byte offset of the selection keys, two per word. */
+/** The byte offset of the selection keys, which take as much space per word as the fingerprint keys. */
 const selectionKeysOffset = (wordCount: number): number => 8 * keyCount(wordCount);
 
-/** The byte offsets of the keys that hash an envelope's code: one for each of the four sums, and two per cell. */
+/** The byte offsets of the keys that hash an envelope's code: one for each of the three sums, and two per cell. */
 export function keysOfCodes({ width }: SlotsPlan, wordCount: number) {
   const start = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
-  const cells = start + 4 * 8;
-  return { streams: [0, 1, 2, 3].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
+  const cells = start + 3 * 8;
+  return { streams: [0, 1, 2].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
 }
 
 /** The total number of keys, given the networks with sorted slots. */

@@ -9,75 +9,72 @@
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import { masksOf } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
+import { eachBit } from "../code/values.ts";
 import { cellsOfNetwork } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
-import { defineEnvelopeSums, type StateAddresses } from "./envelope-sums.ts";
-import { ImageSums, orbitKeyCount, pairBytes } from "./image-sums.ts";
+import { compareBitsets } from "./bitset-sums.ts";
+import { compareSlots } from "./envelope-sums.ts";
+import { ImageSums, orbitKeyCount, vectorBytes } from "./image-sums.ts";
 import type { Members } from "./members.ts";
 import { defineMix } from "./mix.ts";
+import { defineNetworkSums, type StateAddresses } from "./network-sums.ts";
 import { type Part, renamedParts } from "./parts.ts";
 
-export function defineOrbitFingerprint(unit: Compilation, members: Members, { past, next }: StateAddresses) {
+export function defineOrbitFingerprint(unit: Compilation, members: Members, states: StateAddresses) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
   const routine = new Routine(unit, module.function("orbit", ["i32"], ["i64"]));
-  const { parts, sorted } = renamedParts(routine, members, sums.spare);
+  const keys = local.get(0);
+  const { parts, sorted, bitsets } = renamedParts(routine, members);
   const mix = sorted.length > 0 ? defineMix(module) : -1;
-  const networks = sorted.map((network) => defineEnvelopeSums(unit, sums, network, { past, next }, mix));
-  const records = [...parts.map((part) => defineRecord(unit, sums, part, next)), ...networks.map(({ index }) => index)];
-
-  const addresses = records.map(() => routine.local());
-  const [vector, value, best, first, second, word] = [
-    routine.local("v128"),
-    ...Array.from({ length: 5 }, () => routine.local("i64")),
-  ] as [number, number, number, number, number, number];
-  const [at, isLess, tail] = [routine.local(), routine.local(), routine.local()];
-  const sumOf = (pair: (record: number) => Code): Code =>
-    addresses.map(pair).reduce((sum, one) => v128.add64(sum, one));
-  const halves = (pair: number): readonly [Code, Code] => [
-    v128.half64(local.get(pair), 0),
-    v128.half64(local.get(pair), 1),
+  const networks = [
+    ...sorted.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareSlots(both, sums, one, mix))),
+    ...bitsets.map((one) => defineNetworkSums(unit, sums, one, states, (both) => compareBitsets(both, sums, one))),
   ];
-  const choose = Array.from({ length: sums.count }, (_none, renaming) => {
-    const offset = renaming * pairBytes;
-    return [
-      local.set(
-        vector,
-        sumOf((record) => v128.load(local.get(record), offset)),
-      ),
-      local.set(value, halvesOf(...halves(vector))),
-      renaming === 0
-        ? local.set(best, local.get(value))
-        : [
-            local.set(isLess, i64.ltU(local.get(value), local.get(best))),
-            local.set(best, select(local.get(value), local.get(best), local.get(isLess))),
-            local.set(at, select(i32.const(offset), local.get(at), local.get(isLess))),
-          ],
-    ];
-  });
+  const tail = routine.local();
+  const wordOf = ([index, mask]: readonly [number, number]): Code =>
+    i32.and(i32.load(local.get(tail), 4 * index), i32.const(mask));
+  const recordOf = (part: Part): Code => {
+    const images = sums.define(part.name, part.destination, (into) =>
+      part.write(into, sums.renaming, states.next, sums.image),
+    );
+    return sums.memoized(routine, [...masksOf(plan, part.cells)].map(wordOf), (record) => call(images, record, keys));
+  };
+  const lookUps = [...networks.map(({ record }) => record(keys)), ...parts.map(recordOf)];
+  const records = lookUps.map(() => routine.local());
+
   // Bits that no permutation changes contribute equally to every image.
   const moving = new Set([
     ...parts.flatMap(({ cells }) => [...cells]),
-    ...sorted.flatMap((network) => cellsOfNetwork(plan, network)),
+    ...[...sorted, ...bitsets].flatMap((network) => cellsOfNetwork(plan, network)),
   ]);
   const fixedBits = masksOf(plan, new Set(plan.bits.map(({ cell }) => cell).filter((cell) => !moving.has(cell))));
-  const key = (index: number, sum: number): Code => i64.load(local.get(0), keyOffset(index, sum));
+  const [word, value, best] = [routine.local("i64"), routine.local("i64"), routine.local("i64")];
+  const fixed = [routine.local("i64"), routine.local("i64")] as const;
+  const pair = routine.local("v128");
+  const key = (index: number, half: number): Code => i64.load(keys, keyOffset(index, half));
+  const total = (half: 0 | 1): Code => i64.add(local.get(fixed[half]), v128.half64(local.get(pair), half));
   routine.finish([
-    records.map((record, index) => local.set(addresses[index]!, call(record, local.get(0)))),
-    choose,
-    local.set(
-      vector,
-      sumOf((record) => v128.load(i32.add(local.get(record), local.get(at)), pairBytes * sums.count)),
-    ),
-    [first, second].map((sum, half) => local.set(sum, i64.add(halves(vector)[half]!, key(plan.wordCount, half)))),
     local.set(tail, global.get(runtime.tail)),
-    [...fixedBits].map(([index, mask]) => [
-      local.set(word, i64.extendU(i32.and(i32.load(local.get(tail), 4 * index), i32.const(mask)))),
-      [first, second].map((sum, half) =>
-        local.set(sum, i64.add(local.get(sum), i64.mul(local.get(word), key(index, half)))),
-      ),
+    lookUps.map((lookUp, index) => local.set(records[index]!, lookUp)),
+    fixed.map((sum, half) => local.set(sum, key(plan.wordCount, half))),
+    [...fixedBits].map((bits) => [
+      local.set(word, i64.extendU(wordOf(bits))),
+      fixed.map((sum, half) => local.set(sum, i64.add(local.get(sum), i64.mul(local.get(word), key(bits[0], half))))),
     ]),
-    halvesOf(local.get(first), local.get(second)),
+    local.set(best, i64.const(-1)),
+    // Images that tie are nearly always equal. If they are not, the smallest fingerprint is still the same for the orbit.
+    eachSelected(routine, sums, records, (offset) => [
+      local.set(
+        pair,
+        records
+          .map((record) => v128.load(i32.add(local.get(record), offset), vectorBytes * sums.selectionVectors))
+          .reduce((sum, one) => v128.add64(sum, one)),
+      ),
+      local.set(value, halvesOf(total(0), total(1))),
+      local.set(best, select(local.get(value), local.get(best), i64.ltU(local.get(value), local.get(best)))),
+    ]),
+    local.get(best),
   ]);
   return {
     orbits: { index: routine.builder.index, keyCount: orbitKeyCount(plan.wordCount, sorted) },
@@ -86,16 +83,51 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
   };
 }
 
-/** Generates (keys: i32) → i32, which returns the address of the record for one part of the successor at `tail`. */
-function defineRecord(unit: Compilation, sums: ImageSums, part: Part, state: number): number {
-  const { module, plan, runtime } = unit;
-  const images = sums.define(part.name, part.destination, (routine) =>
-    part.write(routine, sums.renaming, state, sums.image),
-  );
-  const routine = new Routine(unit, module.function(part.name, ["i32"], ["i32"]));
-  const words = [...masksOf(plan, part.cells)].map(([word, mask]) =>
-    i32.and(i32.load(global.get(runtime.tail), 4 * word), i32.const(mask)),
-  );
-  routine.finish(sums.memoized(routine, words, images, local.get(0)));
-  return routine.builder.index;
+/**
+ * Adds the selection sums of the records, four permutations at a time, and runs `body` for each permutation with the
+ * smallest total. `body` receives the offset of that permutation among the fingerprint pairs.
+ */
+function eachSelected(
+  routine: Routine,
+  sums: ImageSums,
+  records: readonly number[],
+  body: (offset: Code) => Code,
+): Code {
+  const totals = sums.allocate(1);
+  const [vector, least] = [routine.local("v128"), routine.local("v128")];
+  const [selected, position] = [routine.local(), routine.local()];
+  const permuted = (index: number, lanes: readonly number[]): Code =>
+    v128.shuffle32(local.get(index), local.get(index), lanes);
+  const add = Array.from({ length: sums.selectionVectors }, (_none, at) => {
+    const loads = records.map((record) => v128.load(local.get(record), at * vectorBytes));
+    // Padding lanes repeat the vector's first lane, so that they do not affect the minimum.
+    const lanes = [0, 1, 2, 3].map((lane) => (4 * at + lane < sums.count ? lane : 0));
+    return [
+      local.set(
+        vector,
+        loads.reduce((sum, one) => v128.add32(sum, one)),
+      ),
+      lanes[3] === 3 ? [] : local.set(vector, permuted(vector, lanes)),
+      v128.store(i32.const(0), local.get(vector), totals + at * vectorBytes),
+      local.set(least, at === 0 ? local.get(vector) : v128.minU32(local.get(least), local.get(vector))),
+    ];
+  });
+  const spread = [
+    [2, 3, 0, 1],
+    [1, 0, 3, 2],
+  ].map((lanes) => local.set(least, v128.minU32(local.get(least), permuted(least, lanes))));
+  // Each mask covers up to 32 permutations.
+  const visit = Array.from({ length: Math.ceil(sums.count / 32) }, (_none, group) => {
+    const count = Math.min(32, sums.count - 32 * group);
+    const isLeast = Array.from({ length: Math.ceil(count / 4) }, (_too, at) => {
+      const total = v128.load(i32.const(0), totals + (8 * group + at) * vectorBytes);
+      return i32.shl(v128.bitmask32(v128.equal32(total, local.get(least))), i32.const(4 * at));
+    }).reduce((all, lanes) => i32.or(all, lanes));
+    const offset = i32.mul(i32.add(local.get(position), i32.const(32 * group)), i32.const(vectorBytes));
+    return [
+      local.set(selected, i32.and(isLeast, i32.const(2 ** count - 1))),
+      eachBit(selected, position, body(offset)),
+    ];
+  });
+  return [add, spread, visit];
 }

@@ -1,11 +1,16 @@
 /**
  * Splits a state into parts whose images can be computed independently: the global variables, each member's variables,
- * a network, or one cell of a bitset network. The image of the state is the union of the parts' images, which never
- * share a bit.
+ * or a network. The image of the state is the union of the parts' images, which never share a bit.
  */
 import type { Routine } from "../code/routine.ts";
-import { clearCells, copyCells } from "../code/values.ts";
-import { cellsOfNetwork, cellsOfVariable, type NetworkPlan, type Plan, type SlotsPlan } from "../layout/plan.ts";
+import {
+  type BitsPlan,
+  cellsOfNetwork,
+  cellsOfVariable,
+  type NetworkPlan,
+  type Plan,
+  type SlotsPlan,
+} from "../layout/plan.ts";
 import { type Code, i32 } from "../wasm/instructions.ts";
 import { globalsOf, isRenamed, type Renaming, renamedOf, writeGlobals, writeMember, writeNetwork } from "./images.ts";
 import type { Members } from "./members.ts";
@@ -23,10 +28,12 @@ export interface Parts {
   readonly parts: readonly Part[];
   /** The networks with sorted slots, in which an envelope's position depends on all the others. */
   readonly sorted: readonly SlotsPlan[];
+  /** The networks with one bit per envelope. */
+  readonly bitsets: readonly BitsPlan[];
 }
 
-/** Returns the parts of a state that a renaming can change. `spare` is the address of a state-sized buffer. */
-export function renamedParts(routine: Routine, members: Members, spare: number): Parts {
+/** Returns the parts of a state that a renaming can change. */
+export function renamedParts(routine: Routine, members: Members): Parts {
   const { plan, model } = routine.unit;
   const parts: Part[] = [];
   const globals = new Set(globalsOf(routine, members).flatMap((variable) => cellsOfVariable(plan, variable, 0)));
@@ -47,33 +54,19 @@ export function renamedParts(routine: Routine, members: Members, spare: number):
       });
   }
   const networks = plan.networks.filter((network) => isRenamed(members, network));
-  const sorted = networks.filter((network) => network.kind === "slots" && network.network.discipline !== "fifo");
-  for (const network of networks) if (!sorted.includes(network)) parts.push(...networkParts(plan, network, spare));
+  const sorted = networks
+    .filter((network): network is SlotsPlan => network.kind === "slots" && network.network.discipline !== "fifo")
+    .filter(({ slots }) => slots > 1);
+  const bitsets = networks.filter((network) => network.kind === "bits");
+  const byEnvelope = new Set<NetworkPlan>([...sorted, ...bitsets]);
+  for (const network of networks) if (!byEnvelope.has(network)) parts.push(networkPart(plan, network));
   const hasBits = ({ cells }: Part): boolean => plan.bits.some(({ cell, bits }) => bits > 0 && cells.has(cell));
-  return { parts: parts.filter(hasBits), sorted: sorted as readonly SlotsPlan[] };
+  return { parts: parts.filter(hasBits), sorted, bitsets };
 }
 
-/**
- * Splits a network into parts. Each cell of a bitset network is a separate part, because its envelopes' images do not
- * depend on other envelopes.
- */
-function networkParts(plan: Plan, network: NetworkPlan, spare: number): readonly Part[] {
-  const name = `network ${network.network.id}`;
-  const all = cellsOfNetwork(plan, network);
-  const destination = new Set(all);
-  if (network.kind !== "bits") {
-    const write: Part["write"] = (routine, renaming, from, to) =>
-      writeNetwork(routine, renaming, network, i32.const(from), i32.const(to));
-    return [{ name, cells: destination, destination, write }];
-  }
-  return all.map((cell) => ({
-    name: `${name} ${cell - network.cell}`,
-    cells: new Set([cell]),
-    destination,
-    write: (routine, renaming, from, to) => [
-      clearCells({ base: i32.const(0), offset: spare + 4 * network.cell }, all.length),
-      copyCells({ base: i32.const(0), offset: spare + 4 * cell }, { base: i32.const(0), offset: from + 4 * cell }, 1),
-      writeNetwork(routine, renaming, network, i32.const(spare), i32.const(to)),
-    ],
-  }));
+function networkPart(plan: Plan, network: NetworkPlan): Part {
+  const cells = new Set(cellsOfNetwork(plan, network));
+  const write: Part["write"] = (routine, renaming, from, to) =>
+    writeNetwork(routine, renaming, network, i32.const(from), i32.const(to));
+  return { name: `network ${network.network.id}`, cells, destination: cells, write };
 }

@@ -11,8 +11,8 @@ import type { CompiledModel, CompileOptions, Representatives } from "../code/com
 import type { Compilation } from "../code/routine.ts";
 import { call, global, i32 } from "../wasm/instructions.ts";
 import { type Tables, tablesOf } from "./columns.ts";
-import type { StateAddresses } from "./envelope-sums.ts";
 import { Members } from "./members.ts";
+import type { StateAddresses } from "./network-sums.ts";
 import { defineOrbitFingerprint } from "./orbit-fingerprint.ts";
 import { RenamingList } from "./renaming-list.ts";
 import { renamingCount } from "./renamings.ts";

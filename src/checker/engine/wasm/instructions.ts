@@ -165,10 +165,30 @@ export const v128 = {
   or: (a: Code, b: Code): Code => [a, b, 0xfd, 0x50],
   xor: (a: Code, b: Code): Code => [a, b, 0xfd, 0x51],
   and: (a: Code, b: Code): Code => [a, b, 0xfd, 0x4e],
+  /** `a & ~b` */
+  andNot: (a: Code, b: Code): Code => [a, b, 0xfd, 0x4f],
   /** `i32x4.splat` */
   splat32: (a: Code): Code => [a, 0xfd, 0x11],
   /** `i32x4.eq`: all ones in each lane that is equal, otherwise zeros. */
   equal32: (a: Code, b: Code): Code => [a, b, 0xfd, 0x37],
+  /** `i32x4.add`, `i32x4.sub`, `i32x4.mul`, `i32x4.min_u` and `i32x4.shr_u` */
+  add32: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xae)],
+  sub32: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xb1)],
+  mul32: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xb5)],
+  minU32: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xb7)],
+  shrU32: (a: Code, bits: Code): Code => [a, bits, 0xfd, unsigned(0xad)],
+  /** `i32x4.bitmask`: the top bit of each lane, as an i32. */
+  bitmask32: (a: Code): Code => [a, 0xfd, unsigned(0xa4)],
+  /** `i8x16.shuffle` of whole 32-bit lanes: 0 to 3 select from `a`, and 4 to 7 from `b`. */
+  shuffle32: (a: Code, b: Code, lanes: readonly number[]): Code => [
+    a,
+    b,
+    0xfd,
+    0x0d,
+    lanes.map((lane) => [4 * lane, 4 * lane + 1, 4 * lane + 2, 4 * lane + 3]),
+  ],
+  /** `v128.load32_splat` */
+  loadSplat32: (address: Code, offset = 0): Code => [address, 0xfd, 0x09, 2, unsigned(offset)],
   anyTrue: (a: Code): Code => [a, 0xfd, 0x53],
   /** `i64x2.splat` */
   splat64: (a: Code): Code => [a, 0xfd, 0x12],
