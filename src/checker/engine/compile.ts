@@ -2,13 +2,13 @@
  * Compiles a model to WebAssembly functions: one per action and property, plus the entry points that the search calls.
  * The interpreter defines their semantics. This file only determines which functions exist.
  */
-import { type Action, coverageMarksOf, type Expr, type Property } from "../../language/ir/index.ts";
-import { checkImplications, setMark } from "./actions/coverage-marks.ts";
+import { type Action, coverageMarksOf, type Expr } from "../../language/ir/index.ts";
+import { setMark } from "./actions/coverage-marks.ts";
 import { callActions } from "./actions/dispatch.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
 import { runInstance } from "./actions/run.ts";
-import type { Compile, CompiledModel, CompileOptions, ImageBuffer, Runtime } from "./code/compiled-model.ts";
+import type { Compile, CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
 import { packWords, unpackWords, wordsOf } from "./code/packing.ts";
 import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routine.ts";
@@ -18,11 +18,11 @@ import { evaluateForm } from "./expressions/forms.ts";
 import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
 import type { Plan } from "./layout/plan.ts";
-import { memoize, statesOfStep } from "./memo/properties.ts";
-import { refinementFunction } from "./refinement.ts";
+import { ReceiverIndex } from "./network/receivers.ts";
+import { compileProperties } from "./properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
 import { convertInto } from "./values/conversion.ts";
-import { type Code, call, global, i32, i64, local, ret, select } from "./wasm/instructions.ts";
+import { type Code, call, global, i32, i64, local, ret } from "./wasm/instructions.ts";
 import type { ModuleBuilder } from "./wasm/module.ts";
 import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
 
@@ -43,17 +43,14 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   };
   const unpack = module.function("unpack", ["i32"]);
   const expand = module.function("expand");
-  const check = module.function("check", ["i32"]);
-  const checkStep = module.function("check step");
   const inside = model.constraints.length > 0 ? module.function("inside", ["i32"], ["i32"]) : undefined;
 
   const unpacking = new Routine(unit, unpack);
   const { past, next } = statesOf(unit, slots);
-  // The flags of per-state caches, which must be cleared when a new state is unpacked.
-  const cacheFlags: number[] = [];
+  const receivers = new ReceiverIndex(unit);
 
   const tables: LabelTables = new Map();
-  const actions = model.actions.map((action) => actionFunction(unit, slots, action, tables));
+  const actions = model.actions.map((action) => actionFunction(unit, slots, action, tables, receivers));
   const expanding = new Routine(unit, expand);
   expanding.finish([
     global.set(slots.live, i32.const(0)),
@@ -61,52 +58,17 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
       expanding,
       actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
       past,
+      receivers,
     ),
     when(i32.eqz(global.get(slots.live)), deadlock(expanding, slots)),
   ]);
 
-  const wanted = [...model.properties.entries()].filter(([position]) => isWanted(options, position));
-  const stepProperties = wanted.filter(([, property]) => isStepProperty(property));
-  const stateProperties = wanted.filter((item) => !stepProperties.includes(item));
-  const checking = new Routine(unit, check);
-  const images = new Map<number, ImageBuffer>();
-  const refinement = (property: Property, position: number): number => {
-    const compiled = refinementFunction(unit, layout, { past, next }, property, position);
-    images.set(position, compiled.place);
-    cacheFlags.push(compiled.known);
-    return compiled.index;
-  };
-  const properties = new Map([
-    ...stateProperties.map(
-      ([position, property]) => [position, stateProperty(unit, slots, property, position)] as const,
-    ),
-    ...stepProperties.map(([position, property]) => {
-      const isRefinement = property.kind === "refinement";
-      const index = isRefinement ? refinement(property, position) : stepProperty(unit, slots, property, position);
-      return [position, index] as const;
-    }),
-  ]);
-  checking.finish([
-    stateProperties.map(([position]) => call(properties.get(position) ?? -1, local.get(0))),
-    checkImplications(unit, implicationsOf(unit, stateProperties), () => stateRoutine(unit, "implications"), [
-      local.get(0),
-    ]),
-  ]);
-  const stepping = new Routine(unit, checkStep);
-  const wordsAt = (pointer: number) => ({ base: global.get(pointer), offset: 0 });
-  stepping.finish([
-    // A step that changes nothing is stuttering, which every step property allows.
-    when(
-      i32.eqz(sameCells(stepping, wordsAt(runtime.tail), wordsAt(runtime.parent), layout.wordCount)),
-      stepProperties.map(([position]) => call(properties.get(position) ?? -1)),
-    ),
-    checkImplications(
-      unit,
-      implicationsOf(unit, stepProperties),
-      () => stepRoutine(unit, slots, "step implications"),
-      [],
-    ),
-  ]);
+  const { cacheFlags: propertyFlags, ...properties } = compileProperties(
+    unit,
+    layout,
+    { past, next },
+    options.properties,
+  );
   if (inside) constraints(new Routine(unit, inside));
   const atoms = options.atoms && atomsFunction(unit, layout, options.atoms, options.refinements ?? []);
   const mapped = options.reportsRenaming ? atomsFunction(unit, layout, [], options.refinements ?? []) : undefined;
@@ -115,9 +77,12 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const states = { past: runtime.frame + slots.cur, next: runtime.frame + slots.next };
   const symmetry = sorts.length > 0 ? defineOrbits(unit, options, states) : undefined;
   const second = options.wide && symmetry?.orbits ? defineOrbits(unit, options, states) : undefined;
+  // The flags of per-state caches, which must be cleared when a new state is unpacked.
+  const cacheFlags = [...propertyFlags];
   cacheFlags.push(...(symmetry?.known ?? []), ...(second?.known ?? []));
   unpacking.finish([
     unpackWords(unpacking, plan, local.get(0), past, next),
+    receivers.build(unpacking, past),
     cacheFlags.map((known) => global.set(known, i32.const(0))),
   ]);
   for (let generate = unit.waiting.shift(); generate; generate = unit.waiting.shift()) generate();
@@ -129,11 +94,8 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     nextOffset: slots.next,
     unpack: unpack.index,
     expand: expand.index,
-    check: check.index,
-    checkStep: checkStep.index,
+    ...properties,
     inside: inside?.index,
-    hasStateProperties: stateProperties.length > 0,
-    hasStepProperties: stepProperties.length > 0,
     cut: unit.cut,
     marks: unit.marks && { offset: unit.marks.offset, count: unit.marks.marks.count },
     touched: actions.map(({ touched }) => touched),
@@ -142,23 +104,12 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     mapped,
     observe,
     tables: [...tables.values(), ...(symmetry?.tables ?? []), ...(second?.tables ?? [])],
-    properties,
-    images,
     representatives: symmetry?.representatives,
     orbits: symmetry?.orbits,
     secondOrbits: second?.orbits,
     orderShows: unit.orderShows,
   };
 };
-
-/** Whether a property constrains steps rather than states. */
-export const isStepProperty = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
-
-const isWanted = ({ properties }: CompileOptions, position: number): boolean =>
-  properties === undefined || properties.includes(position);
-
-const implicationsOf = ({ marks }: Compilation, properties: readonly (readonly [number, Property])[]) =>
-  (marks?.marks.implications ?? []).filter(({ property }) => properties.some(([position]) => position === property));
 
 function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, options: CompileOptions): Compilation {
   const area = new Area();
@@ -209,6 +160,7 @@ function actionFunction(
   slots: StateSlots,
   action: Action,
   tables: LabelTables,
+  receivers: ReceiverIndex,
 ): { readonly index: number; readonly touched: readonly number[] } {
   const { runtime, plan } = unit;
   const builder = unit.module.function(`action ${action.id} ${action.name}`);
@@ -232,6 +184,7 @@ function actionFunction(
   ];
   const failed = (instance: Instance): Code => [call(runtime.fail, number), markLive(instance)];
   const code = eachInstance(action, scope, {
+    receivers,
     cut,
     failed,
     ready: (instance, inner) => {
@@ -286,58 +239,6 @@ function deadlock(routine: Routine, slots: StateSlots): Code {
   ];
 }
 
-/** Generates a function (cells) → () that checks an invariant or a `reachable` property. */
-function stateProperty(unit: Compilation, slots: StateSlots, property: Property, position: number): number {
-  const { runtime } = unit;
-  const { routine, scope } = stateRoutine(unit, `property ${position} ${property.name}`);
-  const { past } = statesOf(unit, slots);
-  const { builder } = routine;
-  const words = routine.local();
-  const memoized = (code: () => Code): Code => [
-    local.set(words, select(global.get(runtime.parent), global.get(runtime.tail), i32.eq(local.get(0), past))),
-    memoize(routine, [{ cells: scope.state, words: local.get(words) }], unit.maxMemoEntries, () =>
-      routine.trying(code, [call(runtime.failed, i32.const(position)), ret()]),
-    ),
-  ];
-  if (property.kind === "invariant") {
-    const violated = [call(runtime.violated, i32.const(position)), ret()];
-    routine.finish(memoized(() => when(i32.eqz(holds(property.formula, scope)), violated)));
-    return builder.index;
-  }
-  const known = unit.module.global("i32");
-  const reached = [global.set(known, i32.const(1)), call(runtime.reached, i32.const(position)), ret()];
-  routine.finish(
-    when(
-      i32.eqz(global.get(known)),
-      memoized(() => when(holds(property.formula, scope), reached)),
-    ),
-  );
-  return builder.index;
-}
-
-/**
- * Generates a function () → () that checks a step invariant on the step from `cur` to `next`. It means □[P]_vars, so a
- * stuttering step satisfies it.
- */
-function stepProperty(unit: Compilation, slots: StateSlots, property: Property, position: number): number {
-  const { runtime, plan } = unit;
-  const { routine, scope } = stepRoutine(unit, slots, `property ${position} ${property.name}`);
-  const { past, state: next } = scope;
-  // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
-  const ifChanged = (callback: number): Code => [
-    when(i32.eqz(isSame(routine, plan, next, past)), call(callback, i32.const(position))),
-    ret(),
-  ];
-  const code = memoize(routine, statesOfStep(runtime, scope), unit.maxMemoEntries, () =>
-    routine.trying(
-      () => when(i32.eqz(holds(property.formula, scope)), ifChanged(runtime.violated)),
-      ifChanged(runtime.failed),
-    ),
-  );
-  routine.finish(code);
-  return routine.builder.index;
-}
-
 function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
   const routine = new Routine(unit, unit.module.function("observe", ["i32"], ["i32"]));
   const state = local.get(0);
@@ -346,24 +247,6 @@ function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
   const result = routine.temporary(cells);
   routine.finish([convertInto(routine, result, value, value.type), i32.const(0)], ret(i32.const(1)));
   return { index: routine.builder.index, address: result.offset, cells };
-}
-
-/** Starts a function that takes the address of a state's cells. */
-function stateRoutine(unit: Compilation, name: string): { readonly routine: Routine; readonly scope: Scope } {
-  const routine = new Routine(unit, unit.module.function(name, ["i32"]));
-  const state = local.get(0);
-  return { routine, scope: { routine, state, past: state, changes: false, names: new Map() } };
-}
-
-/** Starts a function over the step from `cur` to `next`. */
-function stepRoutine(
-  unit: Compilation,
-  slots: StateSlots,
-  name: string,
-): { readonly routine: Routine; readonly scope: Scope } {
-  const routine = new Routine(unit, unit.module.function(name));
-  const { past, next } = statesOf(unit, slots);
-  return { routine, scope: { routine, state: next, past, changes: false, names: new Map() } };
 }
 
 /** Generates a function (cells) → 1 if the constraints hold, 0 if they do not, or 2 if evaluation fails. */

@@ -10,8 +10,9 @@
 import { assert } from "../../base/source/index.ts";
 import type { StepClasses, StepLabel } from "../../language/ir/index.ts";
 import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
-import { compile, isStepProperty } from "./compile.ts";
+import { compile } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
+import { isStepProperty } from "./properties.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 import { pageBytes } from "./wasm/platform.ts";
 

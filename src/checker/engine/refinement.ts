@@ -13,9 +13,9 @@ import { type Address, addressCode, offsetBy } from "./code/representation.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
 import { copyCells, sameCells } from "./code/values.ts";
 import { type Layout, layOutAbstraction } from "./layout/layout.ts";
-import { memoize, statesOfStep } from "./memo/properties.ts";
+import { memoize, notPassed, type PropertyFunction, statesOfStep } from "./memo/properties.ts";
 import { convertInto } from "./values/conversion.ts";
-import { type Code, call, global, i32, local, ret } from "./wasm/instructions.ts";
+import { type Code, call, global, i32, local } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
 /** The size limit of the pair cache in bytes, and the bounds on its number of entries. */
@@ -23,14 +23,13 @@ const tableBytes = 2 ** 22;
 const maxPairs = 2 ** 18;
 const minPairs = 16;
 
-interface CompiledRefinement {
-  readonly index: number;
+interface CompiledRefinement extends PropertyFunction {
   readonly place: ImageBuffer;
   /** An i32 global, set once the image of the state being expanded has been computed. */
   readonly known: number;
 }
 
-/** Generates a function () → () that checks the step from `past` to `next`. */
+/** Generates a function that checks the step from `past` to `next`. */
 export function refinementFunction(
   unit: Compilation,
   concrete: Layout,
@@ -41,7 +40,7 @@ export function refinementFunction(
   const { runtime, module } = unit;
   assert(property.abstraction, "a refinement has an abstract model");
   const layout = layOutAbstraction(concrete, property.abstraction);
-  const routine = new Routine(unit, module.function(`property ${position} ${property.name}`));
+  const routine = new Routine(unit, module.function(`property ${position} ${property.name}`, [], ["i32"]));
   const { wordCount } = layout;
   const pairs = pairsFor(wordCount);
   const { write: image } = imageWriter(routine, concrete, property);
@@ -64,15 +63,14 @@ export function refinementFunction(
       when(i32.eqz(sameCells(routine, slot, before, 2 * wordCount)), [
         runtime.everyImage ? [] : copyCells(slot, before, 2 * wordCount),
         call(runtime.image, i32.const(position)),
-        ret(),
+        notPassed,
       ]),
     ]),
   ];
-  const code = memoize(routine, statesOfStep(runtime, { past, state: next }), unit.maxMemoEntries, () =>
-    routine.trying(compared, [call(runtime.failed, i32.const(position)), ret()]),
+  const compiled = memoize(routine, statesOfStep(runtime, { past, state: next }), () =>
+    routine.trying(compared, [call(runtime.failed, i32.const(position)), notPassed]),
   );
-  routine.finish(code);
-  return { index: routine.builder.index, place, known };
+  return { ...compiled, place, known };
 }
 
 /** Returns a generator of code that writes a state's image to an address, and the image's size in words. */

@@ -25,7 +25,7 @@ export const plantedBlindly = [
     name: "FIFO messages from one sender to different receivers share a queue",
     edits: [
       [
-        "src/checker/engine/actions/instances.ts",
+        "src/checker/engine/network/envelopes.ts",
         "    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));\n    const other =",
         "    const shift = i32.const(Math.max(plan.from.shift, plan.to.shift));\n    const other =",
       ],
@@ -164,8 +164,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/engine/code/reads.ts",
-        "shapes.space(message.from) * shapes.space(message.to)",
-        "shapes.space(message.to)",
+        "bit < first + count;",
+        "bit < first + count / this.#plan.shapes.space(message.from);",
       ],
     ],
   },

@@ -52,13 +52,7 @@ export const plantedLast = [
   },
   {
     name: "a property that uses `enabled` is memoized by the variables that it names",
-    edits: [
-      [
-        "src/checker/engine/memo/properties.ts",
-        "  if ([...reads.values()].some(({ everything }) => everything)) return code;\n",
-        "",
-      ],
-    ],
+    edits: [["src/checker/engine/memo/properties.ts", " || recorded.some(({ everything }) => everything)", ""]],
   },
   {
     name: "an initial state outside the constraints is not checked",

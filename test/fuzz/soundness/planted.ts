@@ -45,11 +45,11 @@ export const planted: readonly Planted[] = [
         "const isOfStep = false;",
       ],
       [
-        "src/checker/engine/compile.ts",
-        "when(i32.eqz(isSame(routine, plan, next, past)), call(callback, i32.const(position))),",
-        "call(callback, i32.const(position + 0 * Number(isSame(routine, plan, next, past) === undefined))),",
+        "src/checker/engine/properties.ts",
+        "when(i32.eqz(isStuttering), call(callback, i32.const(position))),",
+        "call(callback, i32.const(position)),",
       ],
-      ["src/checker/engine/compile.ts", "i32.eqz(sameCells(stepping,", "i32.or(i32.const(1), sameCells(stepping,"],
+      ["src/checker/engine/properties.ts", "[before, after], isStuttering,", "[before, after], i32.const(0),"],
     ],
   },
   {

@@ -2,15 +2,16 @@
  * Dispatches actions by program counter. Steps of tasks, and actions whose guard begins with a test such as
  * `phase = Idle` or `pc = 7`, can run only when a variable has one particular value. Of hundreds of such actions,
  * typically one or two are enabled in a state. The generated code first builds a bitmap of the values that occur, and
- * skips the actions for all other values.
+ * skips the actions for all other values. It also skips the handlers of messages that no process can receive.
  */
 import { type Action, canFail, type Expr, type Variable } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
 import { isWide } from "../layout/shapes.ts";
+import type { ReceiverIndex } from "../network/receivers.ts";
 import { type Code, call, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
-import { planGuards } from "./instances.ts";
+import { needsEnvelope, planGuards } from "./instances.ts";
 
 /** A requirement that a variable has a particular value. */
 interface RequiredValue {
@@ -29,7 +30,12 @@ const minDispatchActions = 12;
 const maxDispatchValues = 2 ** 16;
 
 /** Generates calls, in order, to all actions that may be enabled in `state`. */
-export function callActions(routine: Routine, actions: readonly CompiledAction[], state: Code): Code {
+export function callActions(
+  routine: Routine,
+  actions: readonly CompiledAction[],
+  state: Code,
+  receivers: ReceiverIndex,
+): Code {
   const requiredValues = new Map(actions.map(({ action }) => [action, requiredValueOf(action)]));
   const bitmaps = new Map<Variable, ValueBitmap>();
   for (const required of requiredValues.values()) {
@@ -46,16 +52,19 @@ export function callActions(routine: Routine, actions: readonly CompiledAction[]
   for (const { action, index } of actions) {
     const required = requiredValues.get(action);
     const bitmap = required && bitmaps.get(required.variable);
+    const { receives } = action;
+    const hasEnvelope = receives && needsEnvelope(action, routine.unit.model) && receivers.mayReceive(receives.message);
+    const invoke = hasEnvelope ? when(hasEnvelope, call(index)) : call(index);
     if (!bitmap) {
       end();
-      code.push(call(index));
+      code.push(invoke);
       continue;
     }
     const { word, bit } = bitmap.bitOf(required.value);
     if (run?.bitmap !== bitmap || run.word !== word) end();
     run ??= { bitmap, word, mask: 0, calls: [] };
     run.mask |= 1 << bit;
-    run.calls.push(when(i32.and(bitmap.word(word), i32.const(1 << bit)), call(index)));
+    run.calls.push(when(i32.and(bitmap.word(word), i32.const(1 << bit)), invoke));
   }
   end();
   const all = [...bitmaps.values()];

@@ -12,6 +12,7 @@ import {
   type Expr,
   type Forgery,
   type Message,
+  type Model,
   mentions,
 } from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
@@ -20,26 +21,29 @@ import type { Scope } from "../code/routine.ts";
 import { cellOf, countedLoop, fromLocal, hold, keep, scalar, stored } from "../code/values.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
 import { eachForger, isByzantine, mayForge } from "../expressions/sent.ts";
-import { contentType, type NetworkPlan, type SlotsPlan } from "../layout/plan.ts";
+import { type BitsPlan, bitsOfMessage, contentType, type SlotsPlan } from "../layout/plan.ts";
+import { eachSetBit } from "../network/bits.ts";
 import {
-  bitAt,
   bitOf,
   canForgeAll,
   channelAt,
   contentCount,
   contentFromOrdinal,
   decode,
+  differsFromPrevious,
   eachContent,
   eachSlot,
   eachSlotWith,
   endOrdinal,
   fieldOfCode,
+  isDeliverable,
   maskOfFields,
   planOf,
   tagBits,
-  testBit,
 } from "../network/envelopes.ts";
+import type { ReceiverIndex } from "../network/receivers.ts";
 import { eachOf } from "../values/enumeration.ts";
+import { unrank } from "../values/ordinals.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { shouldUnroll } from "./sizes.ts";
@@ -47,7 +51,7 @@ import { shouldUnroll } from "./sizes.ts";
 /** The position of an instance's envelope in its network. */
 export type Origin =
   | { readonly kind: "slot"; readonly plan: SlotsPlan; readonly position: Code; readonly at: Address }
-  | { readonly kind: "bit"; readonly plan: Extract<NetworkPlan, { kind: "bits" }>; readonly index: Code }
+  | { readonly kind: "bit"; readonly plan: BitsPlan; readonly index: Code; readonly message: Message }
   | { readonly kind: "channel"; readonly message: Message; readonly from: Code; readonly to: Code };
 
 export interface Instance {
@@ -56,6 +60,8 @@ export interface Instance {
 }
 
 interface Visitor {
+  /** The index of the state whose instances are visited, if there is one. */
+  readonly receivers?: ReceiverIndex;
   /** Code for a branch that a bound cuts off before it starts. */
   readonly cut: (instance: Instance, scope: Scope) => Code;
   /** Code for a failure while evaluating whether the instance is enabled. */
@@ -133,12 +139,25 @@ export function planGuards(
   const first = conjuncts.findIndex((formula) => mentions(formula, own));
   const leading = first < 0 ? conjuncts.length : first;
   const behind = conjuncts.slice(leading);
-  const failing = isInfallible && !hiddenLate.some(canFail) ? behind.findIndex(canFail) : 0;
-  const movable = behind.slice(0, failing < 0 ? behind.length : failing).filter((formula) => !mentions(formula, own));
+  const movable = isInfallible && !hiddenLate.some(canFail) ? hoistable(behind, own) : [];
   return {
     early: [...hidden.filter((formula) => !mentions(formula, own)), ...conjuncts.slice(0, leading), ...movable],
     late: [...hiddenLate, ...behind.filter((formula) => !movable.includes(formula))],
   };
+}
+
+/** Returns the conjuncts that can be tested before `names` are bound, without hiding or causing a failure. */
+function hoistable(conjuncts: readonly Expr[], names: ReadonlySet<number>): readonly Expr[] {
+  const failing = conjuncts.findIndex(canFail);
+  return conjuncts.slice(0, failing < 0 ? undefined : failing).filter((formula) => !mentions(formula, names));
+}
+
+/** Whether the action is a handler that neither takes a step nor fails unless an envelope is in the network. */
+export function needsEnvelope(action: Action, { byzantine, attacker }: Model): boolean {
+  const { receives, parameters } = action;
+  if (!receives || byzantine?.forges.includes(receives.message) || attacker?.forgeries.has(receives.message.id))
+    return false;
+  return !planGuards(action).early.some(canFail) && !parameters.some(({ domain }) => canFail(domain));
 }
 
 function checkInstance(
@@ -180,12 +199,14 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
   assert(receives && scope.self, "a handler belongs to a process");
   const { message, sender, content } = receives;
   const { self } = scope;
-  const deliver = (from: Value, received: Value, instance: Instance): Code => {
+  const deliver = (from: Value, received: Value, instance: Instance, required = late): Code => {
     scope.names.set(sender.id, from);
     scope.names.set(content.id, received);
-    return checkInstance(action, late, instance, scope, visitor);
+    return checkInstance(action, required, instance, scope, visitor);
   };
-  const inFlight = eachEnvelopeTo(message, self, scope, deliver);
+  const envelopes = eachEnvelopeTo(message, self, scope, deliver);
+  const mayReceive = visitor.receivers?.mayReceive(message, self);
+  const inFlight = mayReceive ? when(mayReceive, envelopes) : envelopes;
   const forgery = routine.unit.model.attacker?.forgeries.get(message.id);
   if (forgery) {
     const forged = () =>
@@ -196,9 +217,16 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
   }
   if (!mayForge(message, scope)) return inFlight;
   const me = scalar({ kind: "process", kinds: [...message.to.kinds] }, self, true);
-  const forged = eachForger(message, scope, (from) =>
-    eachContent(routine, message, (received) => deliver(from, received, { forged: true })),
-  );
+  const ofSender = canForgeAll(routine, message) ? hoistable(late, new Set([content.id])) : [];
+  const ofContent = late.filter((formula) => !ofSender.includes(formula));
+  const forged = eachForger(message, scope, (from) => {
+    scope.names.set(sender.id, from);
+    const refused = new Label("refused sender");
+    return block(refused, [
+      ofSender.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), refused)),
+      eachContent(routine, message, (received) => deliver(from, received, { forged: true }, ofContent)),
+    ]);
+  });
   const byzantine = isByzantine(me, scope);
   const failing = routine.trying(() => forged, visitor.failed({ forged: false }));
   return [inFlight, byzantine ? when(i32.eqz(byzantine), failing) : failing];
@@ -263,49 +291,29 @@ function eachEnvelopeTo(
       }),
     ];
   }
+  const { shapes } = routine.unit;
+  const contents = contentCount(routine, message);
+  // One run of bits for each sender.
+  const runs = { count: shapes.space(message.from), length: contents, stride: shapes.space(message.to) * contents };
+  const [first, index, rest] = [routine.local(), routine.local(), routine.local()];
   return [
     to.before,
-    eachOf(routine, message.from, (from) => {
-      const sender = endOrdinal(routine, message.from, cellOf(from));
-      const index = routine.local();
-      const rest = routine.local();
-      const inner = (ordinal: Code): Code => {
-        const content = contentFromOrdinal(routine, message, rest);
-        const { at, bit } = bitAt(routine, scope, plan, local.get(index));
-        const own = deliver(from, content.value, {
+    local.set(first, bitOf(routine, plan, message, i32.const(0), cellOf(to.value), i32.const(0))),
+    eachSetBit(scope, plan, local.get(first), runs, (offset) => {
+      const from = hold(routine, unrank(routine, message.from, i32.divU(offset, i32.const(runs.stride))));
+      const content = contentFromOrdinal(routine, message, rest);
+      return [
+        local.set(index, i32.add(local.get(first), offset)),
+        local.set(rest, i32.remU(offset, i32.const(runs.stride))),
+        from.before,
+        content.before,
+        deliver(from.value, content.value, {
           forged: false,
-          origin: { kind: "bit", plan, index: local.get(index) },
-        });
-        return [
-          local.set(index, bitOf(routine, plan, message, sender, cellOf(to.value), ordinal)),
-          when(testBit(at, bit), [local.set(rest, ordinal), content.before, own]),
-        ];
-      };
-      const contents = contentCount(routine, message);
-      return contents === 1 ? inner(i32.const(0)) : countedLoop(routine, i32.const(0), i32.const(contents), inner);
+          origin: { kind: "bit", plan, index: local.get(index), message },
+        }),
+      ];
     }),
   ];
-}
-
-/** Whether a slot is deliverable: the first of its equal envelopes or, on a FIFO network, the head of its channel. */
-function isDeliverable(plan: SlotsPlan, at: Address, position: Code): Code {
-  const { discipline } = plan.network;
-  if (discipline === "set") return i32.const(1);
-  const before = i32.load(i32.sub(at.base, i32.const(4 * plan.width)), at.offset);
-  if (discipline === "fifo") {
-    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));
-    const other = i32.shrU(i32.xor(i32.load(at.base, at.offset), before), shift);
-    return i32.or(i32.eqz(position), i32.ne(other, i32.const(0)));
-  }
-  return i32.or(i32.eqz(position), differsFromPrevious(plan, at));
-}
-
-/** Whether a slot's code differs from the previous slot's. */
-function differsFromPrevious(plan: SlotsPlan, at: Address): Code {
-  const base = i32.sub(at.base, i32.const(4 * plan.width));
-  return Array.from({ length: plan.width }, (_none, cell) =>
-    i32.ne(i32.load(at.base, at.offset + 4 * cell), i32.load(base, at.offset + 4 * cell)),
-  ).reduce((sum, differs) => i32.or(sum, differs));
 }
 
 /** Visits each distinct envelope that can be lost or duplicated. */
@@ -329,13 +337,10 @@ function eachFaultTarget(action: Action, late: readonly Expr[], scope: Scope, vi
     }
     if (plan.kind === "bits") {
       return messages.map((message) => {
-        const first = plan.first.get(message) ?? 0;
-        const { shapes } = routine.unit;
-        const bits = shapes.space(message.from) * shapes.space(message.to) * contentCount(routine, message);
-        return countedLoop(routine, i32.const(first), i32.const(first + bits), (index) => {
-          const { at, bit } = bitAt(routine, scope, plan, index);
-          return when(testBit(at, bit), visit({ kind: "bit", plan, index }));
-        });
+        const { first, count } = bitsOfMessage(routine.unit.plan, plan, message);
+        return eachSetBit(scope, plan, i32.const(first), { count: 1, length: count, stride: count }, (offset) =>
+          visit({ kind: "bit", plan, index: i32.add(i32.const(first), offset), message }),
+        );
       });
     }
     return messages.map((message) =>

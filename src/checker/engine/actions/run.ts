@@ -1,7 +1,7 @@
 /** Generates the execution of an enabled instance: every branch through its body, and the handling of each outcome. */
 import type { Action } from "../../../language/ir/index.ts";
 import type { Scope } from "../code/routine.ts";
-import { touchNetwork } from "../code/touched.ts";
+import { touchMessage, touchNetwork } from "../code/touched.ts";
 import { clearCells } from "../code/values.ts";
 import { contentType } from "../layout/plan.ts";
 import { duplicateSlot, hasCapacity, takeFromSlot } from "../network/changes.ts";
@@ -67,7 +67,8 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
   const network = networkOf(origin, scope);
   const duplicates = action.kind === "duplication";
   if (network.discipline === "set" && action.kind !== "loss") return [];
-  touchNetwork(routine, network);
+  if (origin.kind === "slot") touchNetwork(routine, network);
+  else touchMessage(routine, origin.message);
   switch (origin.kind) {
     case "slot": {
       if (!duplicates) return takeFromSlot(scope, origin.plan, origin.position);

@@ -5,7 +5,7 @@ import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
-import { touchNetwork } from "../code/touched.ts";
+import { touchMessage, touchNetwork } from "../code/touched.ts";
 import { cellOf, hold, keep, scalar, stored } from "../code/values.ts";
 import { isByzantine } from "../expressions/sent.ts";
 import { contentType } from "../layout/plan.ts";
@@ -31,7 +31,7 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const { message } = statement;
   const { network } = planOf(routine, message);
-  touchNetwork(routine, network);
+  touchMessage(routine, message);
   const content = contentOf(message, statement.fields, scope);
   const from = hold(routine, evaluate(statement.from, scope));
   const to = keep(routine, evaluate(statement.to, scope));

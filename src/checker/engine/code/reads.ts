@@ -4,7 +4,14 @@
  * (`sent.ts`) and `enabled` (`enabled.ts`).
  */
 import type { Message, Variable } from "../../../language/ir/index.ts";
-import { cellsOfNetwork, cellsOfVariable, type NetworkPlan, type Plan, type SlotsPlan } from "../layout/plan.ts";
+import {
+  bitsOfMessage,
+  cellsOfNetwork,
+  cellsOfVariable,
+  type NetworkPlan,
+  type Plan,
+  type SlotsPlan,
+} from "../layout/plan.ts";
 
 export class ReadSet {
   readonly #plan: Plan;
@@ -31,11 +38,8 @@ export class ReadSet {
       this.#inSlots.set(network, known.add(message));
     } else if (network.kind === "channels") this.#addCells(cellsOfNetwork(this.#plan, network));
     else {
-      const { shapes } = this.#plan;
-      const first = network.first.get(message) ?? 0;
-      const channels = shapes.space(message.from) * shapes.space(message.to);
-      const end = first + channels * shapes.product(message.fields.map(({ type }) => type));
-      for (let bit = first; bit < end; bit++) this.#addBits(network.cell + (bit >>> 5), 1 << (bit & 31));
+      const { first, count } = bitsOfMessage(this.#plan, network, message);
+      for (let bit = first; bit < first + count; bit++) this.#addBits(network.cell + (bit >>> 5), 1 << (bit & 31));
     }
   }
 

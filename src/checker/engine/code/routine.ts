@@ -80,8 +80,9 @@ export class Area {
     this.#next += (bytes + 7) & ~7;
     return at;
   }
+  /** Includes 8 spare bytes, because a window on a bitset may reach beyond its last cell (see `network/bits.ts`). */
   get bytes(): number {
-    return (this.#next + 15) & ~15;
+    return (this.#next + 8 + 15) & ~15;
   }
 }
 

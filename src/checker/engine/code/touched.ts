@@ -5,8 +5,8 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import type { Network, Variable } from "../../../language/ir/index.ts";
-import { cellsOfNetwork, cellsOfVariable, type Plan } from "../layout/plan.ts";
+import type { Message, Network, Variable } from "../../../language/ir/index.ts";
+import { bitsOfMessage, cellsOfNetwork, cellsOfVariable, type Plan } from "../layout/plan.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import type { Value } from "./representation.ts";
 import type { Routine, Scope, Touched } from "./routine.ts";
@@ -26,6 +26,17 @@ export function touchNetwork({ touched, unit }: Routine, network: Network): void
   const plan = unit.plan.networks[network.id];
   assert(plan, "every network has a layout");
   for (const cell of cellsOfNetwork(unit.plan, plan)) touched.cells.add(cell);
+}
+
+/** Records a change to the envelopes of one message. In a bitset, the other messages' cells stay as they are. */
+export function touchMessage(routine: Routine, message: Message): void {
+  const { touched, unit } = routine;
+  const plan = unit.plan.networks[message.network];
+  assert(plan, "every network has a layout");
+  if (plan.kind === "bits") {
+    const { first, count } = bitsOfMessage(unit.plan, plan, message);
+    for (let cell = first >>> 5; 32 * cell < first + count; cell++) touched.cells.add(plan.cell + cell);
+  } else touchNetwork(routine, plan.network);
 }
 
 function addMember(plan: Plan, cells: Set<number>, variable: Variable, member: number): void {

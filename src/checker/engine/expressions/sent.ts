@@ -3,19 +3,10 @@ import type { Expr, Message } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
-import { cellOf, countedLoop, hold, part, scalar, stored } from "../code/values.ts";
-import { contentType } from "../layout/plan.ts";
-import {
-  bitAt,
-  bitOf,
-  channelAt,
-  decode,
-  eachSlotWith,
-  endOrdinal,
-  fieldOfCode,
-  planOf,
-  testBit,
-} from "../network/envelopes.ts";
+import { cellOf, hold, part, scalar, stored } from "../code/values.ts";
+import { type BitsPlan, contentType } from "../layout/plan.ts";
+import { someBitIsSet } from "../network/bits.ts";
+import { channelAt, decode, eachSlotWith, endOrdinal, fieldOfCode, planOf } from "../network/envelopes.ts";
 import { canMatch, knownBits, someSlotMatches } from "../network/matching.ts";
 import { convert, fits } from "../values/conversion.ts";
 import { eachOf } from "../values/enumeration.ts";
@@ -53,6 +44,15 @@ export function eachForger(message: Message, scope: Scope, body: (from: Value) =
   });
 }
 
+/** Runs `then` if a Byzantine process may forge the message: `from`, which must be held, or by default any. */
+function whenForgeable(message: Message, from: Value | undefined, scope: Scope, then: Code): Code {
+  if (!from) return eachForger(message, scope, () => then);
+  const isForger = mayForge(message, scope) && isByzantine(from, scope);
+  if (!isForger) return [];
+  const isSender = fits(scope.routine, from, message.from);
+  return when(isSender ? i32.and(isSender, isForger) : isForger, then);
+}
+
 export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Code {
   const { routine } = scope;
   const { message } = expr;
@@ -70,9 +70,7 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
     return test ? [test] : [];
   });
   const wellTyped = tests.reduceRight<Code>((rest, test) => when(test, rest, i32.const(0), "i32"), i32.const(1));
-  const claimed = expr.inFlight
-    ? []
-    : eachForger(message, scope, (member) => (from ? when(i32.eq(cellOf(member), cellOf(from.value)), yes) : yes));
+  const claimed = expr.inFlight ? [] : whenForgeable(message, from?.value, scope, yes);
   const wanted: Pattern = {
     message,
     // The conversion is safe, because the search runs only if every field fits its type.
@@ -105,6 +103,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
   const { message, fields, from, to, yes } = wanted;
   const plan = planOf(routine, message);
   routine.readsOf(scope.state)?.addMessage(message, plan);
+  if (plan.kind === "bits") return searchBits(wanted, plan, scope);
   const type = contentType(message);
   const matches = (content: Value): Code =>
     message.fields.reduceRight<Code>((rest, field, at) => {
@@ -151,37 +150,40 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
         endOrdinal(routine, message.to, cellOf(receiver)),
       ];
       const [a, b] = [ends[0] ?? [], ends[1] ?? []];
-      if (plan.kind === "channels") {
-        const { before, at } = channelAt(routine, scope.state, message, a, b);
-        const inside = offsetBy(at, 4);
-        const content: Value = routine.unit.shapes.isScalar(type)
-          ? scalar(type, i32.load(inside.base, inside.offset), true)
-          : stored(type, inside);
-        return [before, when(i32.load(at.base, at.offset), when(matches(content), yes))];
-      }
-      return eachOrdinal(wanted, scope, 0, i32.const(0), (ordinal) => {
-        const index = routine.local();
-        const { at, bit } = bitAt(routine, scope, plan, local.get(index));
-        return [local.set(index, bitOf(routine, plan, message, a, b, ordinal)), when(testBit(at, bit), yes)];
-      });
+      const { before, at } = channelAt(routine, scope.state, message, a, b);
+      const inside = offsetBy(at, 4);
+      const content: Value = routine.unit.shapes.isScalar(type)
+        ? scalar(type, i32.load(inside.base, inside.offset), true)
+        : stored(type, inside);
+      return [before, when(i32.load(at.base, at.offset), when(matches(content), yes))];
     }),
   );
 }
 
-/** Runs `body` with the ordinal of every content that matches the given fields. */
-function eachOrdinal(wanted: Pattern, scope: Scope, at: number, ordinal: Code, body: (ordinal: Code) => Code): Code {
+/**
+ * An envelope's bit index is a mixed-radix number: sender, receiver, fields. The given digits add up to the first
+ * candidate, and the other candidates are at constant offsets from it.
+ */
+function searchBits({ message, fields, from, to, yes }: Pattern, plan: BitsPlan, scope: Scope): Code {
   const { routine } = scope;
-  const field = wanted.message.fields[at];
-  if (!field) return body(ordinal);
-  const size = routine.unit.shapes.space(field.type);
-  const value = wanted.fields[at];
-  const next = (digit: Code): Code => {
-    const sum = routine.local();
-    return [
-      local.set(sum, i32.add(i32.mul(ordinal, i32.const(size)), digit)),
-      eachOrdinal(wanted, scope, at + 1, local.get(sum), body),
-    ];
-  };
-  if (value) return next(rank(routine, value));
-  return countedLoop(routine, i32.const(0), i32.const(size), next);
+  const digits = [
+    { type: message.from, value: from && { ...from, type: message.from } },
+    { type: message.to, value: to && { ...to, type: message.to } },
+    ...message.fields.map(({ type }, at) => ({ type, value: fields[at] })),
+  ];
+  let first = i32.const(plan.first.get(message) ?? 0);
+  let offsets = [0];
+  let weight = 1;
+  for (const { type, value } of digits.reverse()) {
+    const size = routine.unit.shapes.space(type);
+    if (!value)
+      offsets = offsets.flatMap((offset) => Array.from({ length: size }, (_none, at) => offset + at * weight));
+    else if (size > 1) first = i32.add(first, i32.mul(rank(routine, value), i32.const(weight)));
+    weight *= size;
+  }
+  const tests = [from && fits(routine, from, message.from), to && fits(routine, to, message.to)];
+  return tests.reduce<Code>(
+    (code, test) => (test ? when(test, code) : code),
+    when(someBitIsSet(scope, plan, first, offsets), yes),
+  );
 }

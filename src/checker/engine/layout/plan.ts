@@ -186,6 +186,19 @@ export function cellsOfNetwork({ shapes }: Plan, network: NetworkPlan): readonly
   }
 }
 
+/** Returns the range of bits that a message's envelopes have in a bitset. */
+export function bitsOfMessage(
+  { shapes }: Plan,
+  network: BitsPlan,
+  message: Message,
+): { readonly first: number; readonly count: number } {
+  const contents = shapes.product(message.fields.map(({ type }) => type));
+  return {
+    first: network.first.get(message) ?? 0,
+    count: shapes.space(message.from) * shapes.space(message.to) * contents,
+  };
+}
+
 const cellsFrom = (first: number, count: number): readonly number[] =>
   Array.from({ length: count }, (_none, cell) => first + cell);
 

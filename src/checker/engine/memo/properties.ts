@@ -7,13 +7,13 @@ import type { Runtime } from "../code/compiled-model.ts";
 import { ReadSet } from "../code/reads.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import { type Code, global, i32, ret } from "../wasm/instructions.ts";
-import { createCache } from "./cache.ts";
+import { createCache, type MemoCache } from "./cache.ts";
 
 /** The cache size for each property. Larger tables do not stay in the CPU caches. */
 const maxBytes = 2 ** 18;
 
 /** A state that a property reads: the addresses of its cells and of its packed words. */
-interface StateRef {
+export interface StateRef {
   readonly cells: Code;
   readonly words: Code;
 }
@@ -22,39 +22,59 @@ interface StateRef {
 export const statesOfStep = (
   { parent, tail }: Runtime,
   { past, state }: Pick<Scope, "past" | "state">,
-): readonly StateRef[] => [
+): readonly [StateRef, StateRef] => [
   { cells: past, words: global.get(parent) },
   { cells: state, words: global.get(tail) },
 ];
 
+/** A property's function, which returns 1 if the property passed and 0 otherwise. */
+export interface PropertyFunction {
+  readonly index: number;
+  /** What it reads of each of its states. Undefined if it may read anything, or if memoization is off. */
+  readonly reads: readonly ReadSet[] | undefined;
+}
+
+/** Returns from a property's function without a pass. */
+export const notPassed: Code = ret(i32.const(0));
+export const passed: Code = ret(i32.const(1));
+
 /**
- * Wraps a property's code in a cache. The code must return from the function whenever it reports something.
- * `maxEntries` is the cache size, or undefined for no cache.
+ * Completes a property's function: `prologue`, then `body` behind a cache. The body must end with `notPassed` whenever
+ * it reports something.
  */
 export function memoize(
   routine: Routine,
   states: readonly StateRef[],
-  maxEntries: number | undefined,
   body: () => Code,
-): Code {
-  if (maxEntries === undefined) return body();
-  const reads = new Map(states.map(({ cells }) => [cells, new ReadSet(routine.unit.plan)]));
-  routine.reads = reads;
+  prologue: Code = [],
+): PropertyFunction {
+  const { plan, maxMemoEntries: maxEntries } = routine.unit;
+  const recorded = states.map(() => new ReadSet(plan));
+  if (maxEntries !== undefined) routine.reads = new Map(states.map(({ cells }, at) => [cells, recorded[at]!]));
   const code = body();
   routine.reads = undefined;
-  if ([...reads.values()].some(({ everything }) => everything)) return code;
-  const read = states.map((state) => ({ ...state, reads: reads.get(state.cells)! }));
-  const cache = createCache(
-    routine,
-    {
-      words: read.flatMap(({ words, reads: { words: masks } }) =>
-        [...masks].map(([word, mask]) => i32.and(i32.load(words, 4 * word), i32.const(mask))),
-      ),
-      envelopes: read.flatMap(({ cells, reads: { inSlots } }) =>
-        [...inSlots].map(([plan, messages]) => ({ state: cells, plan, messages })),
-      ),
-    },
-    { bytes: maxBytes, maxEntries },
-  );
-  return cache ? [cache.lookUp(ret()), code, cache.enter] : code;
+  const reads = maxEntries === undefined || recorded.some(({ everything }) => everything) ? undefined : recorded;
+  const cache = reads && cacheFor(routine, states, reads);
+  routine.finish([prologue, cache?.lookUp(passed) ?? [], code, cache?.enter ?? [], passed]);
+  return { index: routine.builder.index, reads };
+}
+
+/** Allocates a cache whose key is what `reads` selects of each state. */
+export function cacheFor(
+  routine: Routine,
+  states: readonly StateRef[],
+  reads: readonly ReadSet[],
+  valueBytes = 0,
+): MemoCache | undefined {
+  const { maxMemoEntries: maxEntries } = routine.unit;
+  if (maxEntries === undefined) return undefined;
+  const key = {
+    words: states.flatMap(({ words }, at) =>
+      [...reads[at]!.words].map(([word, mask]) => i32.and(i32.load(words, 4 * word), i32.const(mask))),
+    ),
+    envelopes: states.flatMap(({ cells }, at) =>
+      [...reads[at]!.inSlots].map(([plan, messages]) => ({ state: cells, plan, messages })),
+    ),
+  };
+  return createCache(routine, key, { bytes: maxBytes, maxEntries }, valueBytes);
 }

@@ -4,7 +4,7 @@
 import { assert } from "../../../base/source/index.ts";
 import { type Address, addressCode, offsetBy } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
-import { clearCells, put, sameCells, write } from "../code/values.ts";
+import { clearCells, copyCells, load, put, sameCells, write } from "../code/values.ts";
 import { contentType, type SlotsPlan } from "../layout/plan.ts";
 import { type Code, call, i32, local, memory, select } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
@@ -190,11 +190,12 @@ function insertOneCell({ routine, state }: Scope, plan: SlotsPlan, cell: number)
 }
 
 /**
- * Finds the insertion point (on a FIFO network, the end of the channel), shifts the later slots, and writes the code.
+ * Finds the insertion point (on a FIFO network, the end of the channel), writes the code, and shifts the later codes.
  */
 function insertByShifting({ routine, state }: Scope, plan: SlotsPlan, cells: readonly number[]): Code {
   const base = routine.local();
-  const [search, found] = [new Label("search"), new Label("found")];
+  const [search, found, shift] = [new Label("search"), new Label("found"), new Label("shift")];
+  const [carried, displaced] = [cells.map(() => routine.local()), routine.local()];
   const at: Address = { base: local.get(base), offset: 4 * plan.cell };
   const end = i32.add(state, i32.const(4 * plan.width * (plan.slots - 1)));
   return [
@@ -208,8 +209,16 @@ function insertByShifting({ routine, state }: Scope, plan: SlotsPlan, cells: rea
         jump(search),
       ]),
     ),
-    memory.copy(addressCode(offsetBy(at, 4 * plan.width)), addressCode(at), i32.sub(end, local.get(base))),
-    cells.map((cell, index) => put(offsetBy(at, 4 * index), local.get(cell))),
+    carried.map((cell, index) => local.set(cell, local.get(cells[index] ?? 0))),
+    loop(shift, [
+      carried.map((cell, index) => [
+        local.set(displaced, load(offsetBy(at, 4 * index))),
+        put(offsetBy(at, 4 * index), local.get(cell)),
+        local.set(cell, local.get(displaced)),
+      ]),
+      local.set(base, i32.add(local.get(base), i32.const(4 * plan.width))),
+      jumpIf(i32.and(i32.ne(local.get(carried[0] ?? 0), i32.const(plan.empty)), i32.leU(local.get(base), end)), shift),
+    ]),
   ];
 }
 
@@ -268,19 +277,19 @@ export function takeFromSlot({ routine, state }: Scope, plan: SlotsPlan, positio
   if (plan.slots === 1) return clear;
   const again = new Label("slots");
   const stop = new Label("moved");
-  const move =
-    plan.width === 1
-      ? block(
-          stop,
-          loop(again, [
-            jumpIf(i32.geU(local.get(base), end), stop),
-            put(at, i32.load(at.base, at.offset + 4)),
-            local.set(base, i32.add(local.get(base), i32.const(4))),
-            jump(again),
-          ]),
-        )
-      : memory.copy(addressCode(at), addressCode(offsetBy(at, width)), i32.sub(end, local.get(base)));
-  return [local.set(base, i32.add(state, i32.mul(position, i32.const(width)))), move, clear];
+  return [
+    local.set(base, i32.add(state, i32.mul(position, i32.const(width)))),
+    block(
+      stop,
+      loop(again, [
+        when(i32.geU(local.get(base), end), [clear, jump(stop)]),
+        copyCells(at, offsetBy(at, width), plan.width),
+        jumpIf(i32.eq(load(at), i32.const(plan.empty)), stop),
+        local.set(base, i32.add(local.get(base), i32.const(width))),
+        jump(again),
+      ]),
+    ),
+  ];
 }
 
 /** Removes every envelope from `from` to `to`. Both must be repeatable. */

@@ -303,3 +303,24 @@ export function channelAt(
     at: { base: local.get(base), offset: 4 * (plan.first.get(message) ?? 0) },
   };
 }
+
+/** Whether a slot is deliverable: the first of its equal envelopes or, on a FIFO network, the head of its channel. */
+export function isDeliverable(plan: SlotsPlan, at: Address, position: Code): Code {
+  const { discipline } = plan.network;
+  if (discipline === "set") return i32.const(1);
+  const before = i32.load(i32.sub(at.base, i32.const(4 * plan.width)), at.offset);
+  if (discipline === "fifo") {
+    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));
+    const other = i32.shrU(i32.xor(i32.load(at.base, at.offset), before), shift);
+    return i32.or(i32.eqz(position), i32.ne(other, i32.const(0)));
+  }
+  return i32.or(i32.eqz(position), differsFromPrevious(plan, at));
+}
+
+/** Whether a slot's code differs from the previous slot's. */
+export function differsFromPrevious(plan: SlotsPlan, at: Address): Code {
+  const base = i32.sub(at.base, i32.const(4 * plan.width));
+  return Array.from({ length: plan.width }, (_none, cell) =>
+    i32.ne(i32.load(at.base, at.offset + 4 * cell), i32.load(base, at.offset + 4 * cell)),
+  ).reduce((sum, differs) => i32.or(sum, differs));
+}

@@ -50,6 +50,31 @@ describe("memoized properties", () => {
   });
 });
 
+/** Step properties that fail or are violated by steps that change nothing they read, in some states only. */
+const neutral = (copies: number): string => `model M
+  state x: 0..2 = 0
+  state y: 0..2 = 0
+  state other: 0..3 = 0
+  action changeX(k in 0..2) { x := k }
+  action changeY(k in 0..2) { y := k }
+  action changeOther(k in 0..3) { other := k }
+  step invariant OnlyOld: old(y) != 2
+  step invariant Mixed: x >= old(y)
+  step invariant Fails: 2 div (x + old(x) - 2) > -9
+  ${Array.from({ length: copies }, (_none, at) => `step invariant Leaves${at}: old(x) = ${at % 3} => x != old(x)`).join("\n")}
+  invariant Sum: x + y < 4
+  invariant Ratio: 2 div y > 0
+  terminal when True`;
+
+describe("properties that are memoized together", () => {
+  // A group has at most 32 step properties.
+  it.each([1, 29, 31])("with %i more step properties", (copies) => {
+    const compiled = modelOfText(neutral(copies));
+    for (const size of sizes)
+      expect([size, compare(compiled, 36, undefined, size).difference]).toEqual([size, undefined]);
+  });
+});
+
 /**
  * `few` is always 2, but its type is large, so the compiler considers definitions that loop over it worth memoizing.
  */

@@ -8,11 +8,12 @@
 import { type Product, productOf } from "../automata/product.ts";
 import { trueFormula } from "../formulas/formula.ts";
 import type { BitSet } from "../graph/bit-set.ts";
-import type { StateGraph } from "../graph/graph.ts";
+import { outside, type StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { stepsFrom } from "../graph/steps-from.ts";
+import { acyclicStates } from "./acyclic.ts";
 import type { FairCondition } from "./fairness-checker.ts";
-import { findRegion, isEmptyWithin } from "./region.ts";
+import { findRegionWithin, isEmptyWithin } from "./region.ts";
 
 /**
  * The core is used only if it is at most this fraction of the graph. Otherwise traversing it twice may cost more than
@@ -50,14 +51,33 @@ export class FairCore {
   }
 
   async #find(stop: Pause): Promise<BitSet | "large" | undefined> {
+    const graph = this.#graph;
+    const acyclic = await acyclicStates(graph, stop);
+    const core = acyclic && (await this.#amongCyclic(acyclic.complement(graph.size + 1), stop));
+    if (!acyclic || !core || core === "large") return core;
+    addRestingStates(graph, acyclic, core);
+    return core.size > graph.size * maxCoreFraction ? "large" : core;
+  }
+
+  /** Returns the part of the core among the states that can reach a cycle. */
+  async #amongCyclic(states: BitSet, stop: Pause): Promise<BitSet | "large" | undefined> {
+    if (states.size === 0) return states;
     const product = await productOf(this.#graph, { rest: trueFormula, recurring: [], pairs: [] }, stop);
     if (!product || product === "large") return product;
-    const region = await findRegion(product, this.#conditions, stop, "loosely");
-    if (!region) return undefined;
-    let count = 0;
-    region.good.each(() => {
-      count += 1;
-    });
-    return count > this.#graph.size * maxCoreFraction ? "large" : region.good;
+    return (await findRegionWithin(states, product, this.#conditions, stop))?.good;
+  }
+}
+
+/** A behaviour can stay in an acyclic state only by stuttering, which is fair if no fair step leaves the state. */
+function addRestingStates(graph: StateGraph, acyclic: BitSet, core: BitSet): void {
+  const { offsets, size } = graph;
+  const isFair = Uint8Array.from(graph.labels, ({ fair }) => (fair.length > 0 ? 1 : 0));
+  states: for (let state = 1; state <= size; state++) {
+    if (!acyclic.has(state)) continue;
+    for (let step = offsets[state] as number, end = offsets[state + 1] as number; step < end; step++) {
+      const target = graph.target(step);
+      if (target !== state && target !== outside && isFair[graph.label(step)] === 1) continue states;
+    }
+    core.add(state);
   }
 }

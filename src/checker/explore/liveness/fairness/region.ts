@@ -29,10 +29,20 @@ export async function findRegion(
   product: Product,
   conditions: readonly FairCondition[],
   stop: Pause,
-  strictness: Strictness = "strictly",
 ): Promise<Region | undefined> {
-  const finder = new RegionFinder(product, conditions, stop, strictness);
+  const finder = new RegionFinder(product, conditions, stop, "strictly");
   return (await finder.run()) ? finder.region : undefined;
+}
+
+/** Computes the region under loose fairness within `states`, reachable or not. Returns undefined if stopped. */
+export async function findRegionWithin(
+  states: BitSet,
+  product: Product,
+  conditions: readonly FairCondition[],
+  stop: Pause,
+): Promise<Region | undefined> {
+  const finder = new RegionFinder(product, conditions, stop, "loosely");
+  return (await finder.runWithin(states)) ? finder.region : undefined;
 }
 
 /**
@@ -45,8 +55,7 @@ export async function isEmptyWithin(
   conditions: readonly FairCondition[],
   stop: Pause,
 ): Promise<boolean | undefined> {
-  const finder = new RegionFinder(product, conditions, stop, "loosely");
-  return (await finder.runWithin(states)) ? finder.region.isEmpty : undefined;
+  return (await findRegionWithin(states, product, conditions, stop))?.isEmpty;
 }
 
 interface Exit {

@@ -11,6 +11,21 @@ export class BitSet {
     return this.#words;
   }
 
+  /** Counts the members. */
+  get size(): number {
+    let count = 0;
+    for (let at = 0; at < this.#words.length; at++)
+      for (let word = this.#words[at] as number; word !== 0; word &= word - 1) count += 1;
+    return count;
+  }
+
+  /** Returns the numbers below `end` that are not members. */
+  complement(end: number): BitSet {
+    const others = new BitSet(this.#words.map((word) => ~word));
+    for (let number = end; number < 32 * this.#words.length; number++) others.remove(number);
+    return others;
+  }
+
   has(number: number): boolean {
     return ((this.#words[number >>> 5] as number) & (1 << (number & 31))) !== 0;
   }

@@ -212,6 +212,8 @@ export function stateGraphOf(shape: GraphStructure, atoms: Uint32Array, atomWord
   return new StateGraph(shape, internValuations(atoms, atomWords, shape.size));
 }
 
+const recentBits = 12;
+
 /** Interns the rows of atom bits, using the narrowest index type that fits. */
 function internValuations(
   atoms: Uint32Array,
@@ -222,9 +224,18 @@ function internValuations(
   const rows = new RowInterner(words);
   let valuation: StateGraph["valuation"] = new Uint8Array(size + 1);
   let indexLimit = 2 ** 8;
+  // A direct-mapped cache of one-word rows, which are the common case, and their numbers.
+  const recentRows = new Uint32Array(2 ** recentBits);
+  const recentNumbers = new Int32Array(2 ** recentBits).fill(-1);
   for (let state = 1; state <= size; state++) {
-    const isSameAsPrevious = words === 1 && state > 1 && atoms[state] === atoms[state - 1];
-    const number: number = isSameAsPrevious ? (valuation[state - 1] as number) : rows.numberOf(atoms, state * words);
+    const row = atoms[state * words] as number;
+    const at = Math.imul(row, 0x9e3779b1) >>> (32 - recentBits);
+    let number = recentNumbers[at] as number;
+    if (words > 1 || number < 0 || recentRows[at] !== row) {
+      number = rows.numberOf(atoms, state * words);
+      recentRows[at] = row;
+      recentNumbers[at] = number;
+    }
     if (number === indexLimit) {
       valuation = indexLimit === 2 ** 8 ? new Uint16Array(valuation) : new Uint32Array(valuation);
       indexLimit *= indexLimit;

@@ -1,0 +1,161 @@
+/** Generates a function for each property, and the two functions that check all properties of a state or a step. */
+import type { Property } from "../../language/ir/index.ts";
+import { checkImplications } from "./actions/coverage-marks.ts";
+import type { CompiledModel, ImageBuffer } from "./code/compiled-model.ts";
+import { holds } from "./code/evaluate.ts";
+import { type Compilation, Routine, type Scope } from "./code/routine.ts";
+import { sameCells } from "./code/values.ts";
+import type { Layout } from "./layout/layout.ts";
+import { checkState, checkStep } from "./memo/groups.ts";
+import { memoize, notPassed, type PropertyFunction, passed, type StateRef, statesOfStep } from "./memo/properties.ts";
+import { refinementFunction } from "./refinement.ts";
+import { type Code, call, global, i32, local, select, type ValueType } from "./wasm/instructions.ts";
+import { when } from "./wasm/structure.ts";
+
+/** The addresses of the state being expanded and of its working copy. */
+interface States {
+  readonly past: Code;
+  readonly next: Code;
+}
+
+/** A property and its index in the model. */
+type Numbered = readonly [position: number, property: Property];
+
+export interface CompiledProperties
+  extends Pick<
+    CompiledModel,
+    "check" | "checkStep" | "hasStateProperties" | "hasStepProperties" | "properties" | "images"
+  > {
+  /** Globals that must be cleared when a new state is unpacked. */
+  readonly cacheFlags: readonly number[];
+}
+
+/** Whether a property constrains steps rather than states. */
+export const isStepProperty = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
+
+/** `wanted` holds the indices of the properties to check (default: all). */
+export function compileProperties(
+  unit: Compilation,
+  layout: Layout,
+  states: States,
+  wanted: readonly number[] | undefined,
+): CompiledProperties {
+  const { runtime, model, module } = unit;
+  const all = [...model.properties.entries()].filter(([position]) => wanted?.includes(position) ?? true);
+  const ofStates = all.filter(([, property]) => !isStepProperty(property));
+  const ofSteps = all.filter(([, property]) => isStepProperty(property));
+  const images = new Map<number, ImageBuffer>();
+  const neutralSteps = module.global("i32");
+  const cacheFlags = [neutralSteps];
+  const stateFunctions = ofStates.map((numbered) => stateProperty(unit, states, numbered));
+  const stepFunctions = ofSteps.map(([position, property]) => {
+    if (property.kind !== "refinement") return stepProperty(unit, states, [position, property]);
+    const compiled = refinementFunction(unit, layout, states, property, position);
+    images.set(position, compiled.place);
+    cacheFlags.push(compiled.known);
+    return compiled;
+  });
+
+  const checking = stateRoutine(unit, "check");
+  const { state, findWords } = stateOf(checking, states);
+  checking.routine.finish([
+    findWords,
+    checkState(checking.routine, stateFunctions, state),
+    checkImplications(unit, implicationsOf(unit, ofStates), () => stateRoutine(unit, "implications"), [state.cells]),
+  ]);
+
+  const stepping = stepRoutine(unit, states, "check step");
+  const [before, after] = statesOfStep(runtime, stepping.scope);
+  const wordsOf = ({ words }: StateRef) => ({ base: words, offset: 0 });
+  // A step that changes nothing is stuttering, which every step property allows.
+  const isStuttering = sameCells(stepping.routine, wordsOf(after), wordsOf(before), layout.wordCount);
+  stepping.routine.finish([
+    checkStep(stepping.routine, stepFunctions, [before, after], isStuttering, neutralSteps),
+    checkImplications(unit, implicationsOf(unit, ofSteps), () => stepRoutine(unit, states, "step implications"), []),
+  ]);
+
+  const functions = [...stateFunctions, ...stepFunctions];
+  return {
+    check: checking.routine.builder.index,
+    checkStep: stepping.routine.builder.index,
+    hasStateProperties: ofStates.length > 0,
+    hasStepProperties: ofSteps.length > 0,
+    properties: new Map([...ofStates, ...ofSteps].map(([position], at) => [position, functions[at]!.index])),
+    images,
+    cacheFlags,
+  };
+}
+
+const implicationsOf = ({ marks }: Compilation, properties: readonly Numbered[]) =>
+  (marks?.marks.implications ?? []).filter(({ property }) => properties.some(([position]) => position === property));
+
+/** Generates a function of a state's cells that checks an invariant or a `reachable` property. */
+function stateProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
+  const { runtime } = unit;
+  const started = stateRoutine(unit, `property ${position} ${property.name}`, ["i32"]);
+  const { routine, scope } = started;
+  const { state, findWords } = stateOf(started, states);
+  const report = (callback: number): Code => [call(callback, i32.const(position)), notPassed];
+  const memoized = (code: () => Code, prologue: Code = []): PropertyFunction =>
+    memoize(routine, [state], () => routine.trying(code, report(runtime.failed)), [prologue, findWords]);
+  if (property.kind === "invariant")
+    return memoized(() => when(i32.eqz(holds(property.formula, scope)), report(runtime.violated)));
+  const known = unit.module.global("i32");
+  const reached = [global.set(known, i32.const(1)), report(runtime.reached)];
+  return memoized(() => when(holds(property.formula, scope), reached), when(global.get(known), passed));
+}
+
+/**
+ * Generates a function that checks a step invariant on the step from `cur` to `next`. It means □[P]_vars, so a
+ * stuttering step satisfies it.
+ */
+function stepProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
+  const { runtime, plan } = unit;
+  const { routine, scope } = stepRoutine(unit, states, `property ${position} ${property.name}`, ["i32"]);
+  const cellsAt = (base: Code) => ({ base, offset: 0 });
+  const isStuttering = sameCells(routine, cellsAt(states.next), cellsAt(states.past), plan.cellCount);
+  // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
+  const ifChanged = (callback: number): Code => [
+    when(i32.eqz(isStuttering), call(callback, i32.const(position))),
+    notPassed,
+  ];
+  return memoize(routine, statesOfStep(runtime, scope), () =>
+    routine.trying(
+      () => when(i32.eqz(holds(property.formula, scope)), ifChanged(runtime.violated)),
+      ifChanged(runtime.failed),
+    ),
+  );
+}
+
+interface StartedRoutine {
+  readonly routine: Routine;
+  readonly scope: Scope;
+}
+
+/** Returns the state that a function of a state's cells was called for. Its words are valid after `findWords`. */
+function stateOf({ routine, scope }: StartedRoutine, { past }: States): { state: StateRef; findWords: Code } {
+  const { parent, tail } = routine.unit.runtime;
+  const words = routine.local();
+  return {
+    state: { cells: scope.state, words: local.get(words) },
+    findWords: local.set(words, select(global.get(parent), global.get(tail), i32.eq(scope.state, past))),
+  };
+}
+
+/** Starts a function that takes the address of a state's cells. */
+function stateRoutine(unit: Compilation, name: string, results: readonly ValueType[] = []): StartedRoutine {
+  const routine = new Routine(unit, unit.module.function(name, ["i32"], results));
+  const state = local.get(0);
+  return { routine, scope: { routine, state, past: state, changes: false, names: new Map() } };
+}
+
+/** Starts a function over the step from `cur` to `next`. */
+function stepRoutine(
+  unit: Compilation,
+  { past, next }: States,
+  name: string,
+  results: readonly ValueType[] = [],
+): StartedRoutine {
+  const routine = new Routine(unit, unit.module.function(name, [], results));
+  return { routine, scope: { routine, state: next, past, changes: false, names: new Map() } };
+}
