@@ -95,6 +95,28 @@ const require = __createRequire(import.meta.url);`,
   return Object.keys(result.metafile.inputs);
 }
 
+/**
+ * Bundles a plain check a second time, as one script whose bytecode can be cached (decision 0056). Whatever is imported on demand is
+ * left out, so it must be needed only by subcommands, or by options that `src/apps/cli/fast-start.ts` does not list.
+ */
+async function buildPlainCheck() {
+  const leaveOut = ({ kind }) => (kind === "dynamic-import" ? { external: true } : undefined);
+  const { outputFiles } = await build({
+    ...common,
+    entryPoints: ["src/apps/cli/plain-check.ts"],
+    format: "cjs",
+    platform: "node",
+    target: "node20.19",
+    define: { "import.meta.url": "__url" },
+    banner: { js: '(function (module, require, __url) {\n"use strict";' },
+    footer: { js: "})" },
+    plugins: [{ name: "leave out other commands", setup: ({ onResolve }) => onResolve({ filter: /./ }, leaveOut) }],
+  });
+  // ASCII needs no decoding, and half the memory. esbuild escapes everything but comments and regular expressions.
+  const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  files.set("plain-check.js", outputFiles[0].text.replace(/[\u0080-\uffff]/g, escaped));
+}
+
 /** Bundles the web UI, minified because browsers download it. Returns the paths of the input files. */
 async function buildForBrowser() {
   const options = { ...common, outdir: `${outdir}/page`, target: "es2022", minify: true };
@@ -202,7 +224,7 @@ function writeOutput() {
       rmSync(join(outdir, name), { recursive: true, force: true });
 }
 
-const inputs = await Promise.all([buildForNode(), buildForBrowser()]);
+const [, ...inputs] = await Promise.all([buildPlainCheck(), buildForNode(), buildForBrowser()]);
 addEntryPoints();
 addLicences(inputs.flat());
 writeOutput();

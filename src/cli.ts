@@ -1,7 +1,14 @@
 /**
- * The entry point of the command line; the logic is in `apps/cli/main.ts`. That module is imported dynamically so that
- * it becomes a separate chunk, which a process that runs this file many times loads only once.
+ * The entry point of the command line; the logic is in `apps/cli/main.ts`. Modules are imported dynamically, so that a plain check
+ * does not load the whole program, and a process that runs this file many times loads each only once.
  */
-const [{ mainOfProcess }, { createHost }] = await Promise.all([import("./apps/cli/main.ts"), import("./node/host.ts")]);
+const args = process.argv.slice(2);
+const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 
-await mainOfProcess(process.argv.slice(2), createHost(import.meta.url));
+if (!(await tryPlainCheck(args, import.meta.url))) {
+  const [{ mainOfProcess }, { createHost }] = await Promise.all([
+    import("./apps/cli/main.ts"),
+    import("./node/host.ts"),
+  ]);
+  await mainOfProcess(args, createHost(import.meta.url));
+}

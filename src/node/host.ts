@@ -149,7 +149,8 @@ export function createHost(entry: string): Host {
     errors: output(process.stderr),
     packageFolder,
     ...disk,
-    now: () => performance.now(),
+    // Monotonic like `performance.now()`, whose module takes milliseconds to load.
+    now: () => process.uptime() * 1000,
     onInterrupt(handler) {
       process.on("SIGINT", handler);
       return () => process.off("SIGINT", handler);

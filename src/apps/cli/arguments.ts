@@ -61,8 +61,7 @@ export async function parseArguments(
   };
   const names = [...subcommands.keys()];
   // To start quickly, load only the subcommands that appear in `args`. Help and usage errors need all of them.
-  const isNamed = (name: string) => args.some((arg) => arg === name || arg === subcommandAliases.get(name));
-  const parsed = await parse(names.filter(isNamed));
+  const parsed = await parse(namedSubcommands(args));
   if (parsed.kind === "work") return parsed;
   // Releases 0f38c42 and 7ab3765 did not have these subcommands, so `check compare` checked the path of that name. It still
   // does if that is the only operand, since each subcommand needs one of its own.
@@ -73,6 +72,13 @@ export async function parseArguments(
   }
   return parse(names);
 }
+
+const namedSubcommands = (args: readonly string[]): string[] =>
+  [...subcommands.keys()].filter((name) => args.some((arg) => arg === name || arg === subcommandAliases.get(name)));
+
+/** Whether `parseArguments` accepts `args` without loading any subcommand. */
+export const isPlainCheck = (args: readonly string[]): boolean =>
+  namedSubcommands(args).length === 0 && parseWith([], args, "check", "0", 80).kind === "work";
 
 function parseWith(
   declared: readonly (readonly [name: string, subcommand: Subcommand | undefined])[],

@@ -1,7 +1,8 @@
 /** Tokenizes text without error recovery, for syntax highlighting and for navigating incomplete code. */
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
 import { foreignSymbols } from "./lexer/foreign-symbols.ts";
-import { getLexer, Identifier, Integer, TextToken, tokenTypeFor, UnterminatedText } from "./lexer/tokens.ts";
+import { scan } from "./lexer/scan.ts";
+import { Identifier, Integer, TextToken, tokenTypeFor, UnterminatedText } from "./lexer/tokens.ts";
 
 export interface Lexeme {
   /** `keyword` means that the token is spelled like a keyword; most keywords are also valid names. */
@@ -12,14 +13,14 @@ export interface Lexeme {
 }
 
 export function lexemesOf(text: string): readonly Lexeme[] {
-  const { tokens, groups } = getLexer().tokenize(text);
+  const { tokens, lineComments } = scan(text);
   const lexeme = ({ image, startOffset: start }: IToken, kind: Lexeme["kind"]) => ({
     kind,
     text: image,
     start,
     end: start + image.length,
   });
-  const comments = (groups.comments ?? []).map((token) => lexeme(token, "comment"));
+  const comments = lineComments.map((token) => lexeme(token, "comment"));
   return [...tokens.map((token) => lexeme(token, shapeOf(token))), ...comments].sort((a, b) => a.start - b.start);
 }
 

@@ -159,8 +159,10 @@ export function parse(source: Source): Phase<File> {
   }
   // If bracket recovery had to guess, any name may have been parsed in the wrong scope.
   const isUnbalanced = diagnostics.some(({ rule }) => rule === "unbalanced");
-  const names = tokens.tokens.filter(({ image }) => /^[\p{L}_]/u.test(image));
-  const guessed = () => names.map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
+  const guessed = () =>
+    tokens.tokens
+      .filter(({ image }) => /^[\p{L}_]/u.test(image))
+      .map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
   const skippedNames = isUnbalanced ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
   const optional = { ...(skippedNames && { skippedNames }), ...(deprecations.length > 0 && { deprecations }) };
   return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };

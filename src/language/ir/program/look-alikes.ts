@@ -18,7 +18,12 @@ function* wordsOf({ span: { source } }: File): Iterable<Word> {
   }
 }
 
+/** Whether `file` has, outside comments and strings, anything but ASCII and common symbols. It is much faster than `wordsOf`. */
+const mayHaveNonAsciiName = ({ span: { source } }: File): boolean =>
+  /[^\0-\x7f¬×\u2010-\u205e\u2190-\u2bff]/.test(source.text.replace(/\/\/.*|"(?:[^"\\\n]|\\.)*"/g, ""));
+
 export function reportLookAlikes(reporter: Reporter, files: readonly File[]): void {
+  if (!files.some(mayHaveNonAsciiName)) return;
   const words = new Map<string, Word>();
   for (const file of files) for (const word of wordsOf(file)) if (!words.has(word.text)) words.set(word.text, word);
   // ASCII-only names are never reported.

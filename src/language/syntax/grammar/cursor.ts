@@ -30,6 +30,7 @@ import {
   Word,
 } from "../lexer/tokens.ts";
 import type { Comment, Name, Text } from "../tree/index.ts";
+import { LazyLookahead } from "./lookahead.ts";
 import { errorMessageProvider } from "./syntax-error.ts";
 
 const noSource: Source = { path: "", text: "" };
@@ -50,6 +51,7 @@ export class Cursor extends EmbeddedActionsParser {
   declare protected getHumanReadableRuleStack: () => readonly string[];
   protected source: Source = noSource;
   protected columns = new Columns(noSource);
+  #postponed: (() => unknown) | undefined;
   #docs: readonly Comment[] = [];
   #depths: readonly number[] = [];
   /** Errors that the parser reported without throwing, because it could continue. */
@@ -65,14 +67,28 @@ export class Cursor extends EmbeddedActionsParser {
 
   constructor() {
     super(vocabulary, {
-      // Gates look further ahead where one token is not enough. Two-token lookahead would add 0.1 s of grammar
-      // analysis.
+      // Gates look further ahead where one token is not enough.
       maxLookahead: 1,
+      lookaheadStrategy: new LazyLookahead(),
       recoveryEnabled: false,
       skipValidations: true,
       nodeLocationTracking: "none",
       errorMessageProvider,
     });
+  }
+
+  /**
+   * Overrides Chevrotain's undeclared method that runs each phase of its analysis. One phase turns the parser into a prototype, after
+   * which V8 rebuilds its layout for each of the 90 methods that recording adds and deletes. That phase is postponed to the end.
+   */
+  protected TRACE_INIT<T>(phase: string, run: () => T): T | undefined {
+    if (phase === "toFastProps") {
+      this.#postponed = run;
+      return undefined;
+    }
+    const result = run();
+    if (phase === "performSelfAnalysis") this.#postponed?.();
+    return result;
   }
 
   /** Resets the parser to read `tokens`. */

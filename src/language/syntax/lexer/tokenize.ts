@@ -8,10 +8,10 @@ import { codePoint, type Diagnostic, replace, type Source, spanText } from "../.
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
 import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./foreign-symbols.ts";
+import { scan } from "./scan.ts";
 import {
   BlockComment,
   Comma,
-  getLexer,
   Identifier,
   Integer,
   Less,
@@ -51,7 +51,7 @@ class Tokenizer {
     if (token.tokenType === Identifier) {
       const type = tokenTypeFor(token.image);
       if (type) retype(token, type);
-      const invisible = /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
+      const invisible = /\W/.test(token.image) && /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
       if (invisible)
         this.#report(
           token,
@@ -156,7 +156,8 @@ class Tokenizer {
    * Repairs the TLA+ spelling `[]` of □. It is normally an empty sequence, but an operand cannot directly follow one.
    */
   #repairBox(next: IToken): void {
-    const [open, close] = this.tokens.slice(-2);
+    const open = this.tokens.at(-2);
+    const close = this.tokens.at(-1);
     if (open?.image !== "[" || close?.image !== "]" || close.startOffset !== open.startOffset + 1) return;
     const type = tokenTypeFor("□");
     const touches = next.startOffset === close.startOffset + 1 && /^[\p{L}(¬]/u.test(next.image);
@@ -196,12 +197,12 @@ function makeComment(source: Source, token: IToken): Comment {
 
 /** Returns the tokens and comments of `source`, with all lexical errors reported and repaired. */
 export function tokenize(source: Source): Tokens {
-  const lexed = getLexer().tokenize(source.text);
+  const lexed = scan(source.text);
   const tokenizer = new Tokenizer(source);
   for (const token of lexed.tokens) tokenizer.accept(token);
-  for (const token of lexed.groups.foreign ?? []) tokenizer.accept(token);
-  for (const error of lexed.errors) tokenizer.reportStray(error.offset, error.length);
-  const comments = (lexed.groups.comments ?? []).map((token) => makeComment(source, token));
+  for (const token of lexed.blockComments) tokenizer.accept(token);
+  for (const { offset, length } of lexed.strays) tokenizer.reportStray(offset, length);
+  const comments = lexed.lineComments.map((token) => makeComment(source, token));
   const balanced = balanceBrackets(source, tokenizer.tokens);
   return { ...balanced, comments, diagnostics: [...tokenizer.diagnostics, ...balanced.diagnostics] };
 }

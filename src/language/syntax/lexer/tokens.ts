@@ -1,16 +1,15 @@
 /**
- * Defines the tokens of the language. Chevrotain's lexer recognizes only token shapes (word, symbol, string, comment),
+ * Defines the tokens of the language. `scan.ts` recognizes only token shapes (word, symbol, string, comment),
  * and the tables here map each word and symbol to its token type. Classifying words after lexing lets a word such as
  * `state` be a keyword in one position and a name in another. It also means that startup compiles seven patterns
  * instead of two hundred.
  */
 import { createToken, type IToken, Lexer, type TokenType } from "chevrotain";
 import type { Source, Span } from "../../../base/source/index.ts";
-import { foreignSymbols } from "./foreign-symbols.ts";
 import { level, type Operator, operators } from "./operators.ts";
 
 /**
- * Creates an abstract token type. Categories are assigned directly so that the parser resolves them once; `createToken`
+ * Creates a token type. Categories are assigned directly so that the parser resolves them once; `createToken`
  * would do so for every new member.
  */
 function category(name: string, ...categories: TokenType[]): TokenType {
@@ -234,59 +233,18 @@ export const MinusAssign = declareSymbol("-=");
 
 // Token shapes
 
-const identifier = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*/uy;
-
-/** Chevrotain drops a pattern's `u` flag, so `\p{L}` needs a custom matcher. */
-function matchIdentifier(text: string, offset: number): RegExpExecArray | null {
-  identifier.lastIndex = offset;
-  const match = identifier.exec(text);
-  return match?.index === offset ? match : null;
-}
-
-/**
- * The character codes that can start an identifier. Chevrotain groups codes above 255 into buckets of 255, so one code
- * per bucket is enough.
- */
-function identifierStarts(): number[] {
-  const starts = ["_".charCodeAt(0)];
-  for (let code = 65; code < 256; code++) if (/\p{L}/u.test(String.fromCharCode(code))) starts.push(code);
-  for (let code = 256; code < 0x10000; code += 255) starts.push(code);
-  starts.push(0xffff);
-  return starts;
-}
-
-export const Identifier = createToken({
-  name: "identifier",
-  pattern: matchIdentifier as (text: string, offset: number) => RegExpExecArray | null,
-  categories: [NameToken],
-  line_breaks: false,
-  start_chars_hint: identifierStarts(),
-});
-
-const escaped = (symbol: string) => symbol.replace(/[.*+?^${}()|[\]\\/]/g, "\\$&");
-/** Sorted longest first, so that the longest symbol matches. */
-const symbolPattern = new RegExp(
-  [...symbolTypes.keys(), ...foreignSymbols.keys()]
-    .sort((a, b) => b.length - a.length)
-    .map(escaped)
-    .join("|"),
-);
-
-const SymbolToken = createToken({ name: "a symbol", pattern: symbolPattern });
-export const Integer = createToken({ name: "a number", pattern: /[0-9]+/ });
-export const TextToken = createToken({ name: "a string", pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"/ });
+export const Identifier = createToken({ name: "identifier", pattern: Lexer.NA, categories: [NameToken] });
+export const SymbolToken = category("a symbol");
+export const Integer = category("a number");
+export const TextToken = category("a string");
 /** A string with no closing quote, which extends to the end of the line. */
-export const UnterminatedText = createToken({ name: "an unterminated string", pattern: /"[^\r\n]*/ });
-const LineComment = createToken({ name: "a comment", pattern: /\/\/[^\r\n]*/, group: "comments" });
-export const BlockComment = createToken({
-  name: "a block comment",
-  pattern: /\/\*[\s\S]*?\*\/|\(\*[\s\S]*?\*\)|\\\*[^\r\n]*/,
-  group: "foreign",
-  line_breaks: true,
-});
-const Space = createToken({ name: "space", pattern: /\s+/, group: Lexer.SKIPPED, line_breaks: true });
+export const UnterminatedText = category("an unterminated string");
+export const LineComment = category("a comment");
+export const BlockComment = category("a block comment");
 
-const shapes = [Space, LineComment, BlockComment, Identifier, Integer, TextToken, UnterminatedText, SymbolToken];
+const shapes = [LineComment, BlockComment, Identifier, Integer, TextToken, UnterminatedText, SymbolToken];
+
+export const symbolSpellings: readonly string[] = [...symbolTypes.keys()];
 
 /** All token types, for the parser. */
 export const vocabulary: TokenType[] = [
@@ -304,14 +262,6 @@ export const vocabulary: TokenType[] = [
     ...symbolTypes.values(),
   ]),
 ];
-
-let lexer: Lexer | undefined;
-
-/** The lexer, created on first use so that workers that only receive a compiled model do not pay for it. */
-export function getLexer(): Lexer {
-  lexer ??= new Lexer(shapes, { positionTracking: "onlyOffset", skipValidations: true, ensureOptimizations: false });
-  return lexer;
-}
 
 /** The token type of a keyword or symbol. Undefined for an ordinary name. */
 export function tokenTypeFor(image: string): TokenType | undefined {

@@ -1,7 +1,8 @@
 /** Formats numbers, counted nouns and durations. */
 
-const grouped = new Intl.NumberFormat("en-US");
-export const count = (number: number): string => grouped.format(number);
+/** Formats a number with thousands separators. Integers avoid `Intl`, whose first use takes about 10 ms. */
+export const count = (number: number): string =>
+  Number.isSafeInteger(number) ? String(number).replace(/\B(?=(?:\d{3})+$)/g, ",") : number.toLocaleString("en-US");
 
 export const plural = (number: number, one: string, many = `${one}s`): string =>
   `${count(number)} ${number === 1 ? one : many}`;
