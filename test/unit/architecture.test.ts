@@ -74,7 +74,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "conformance/cluster": ["base/log", "language/ir", "conformance/protocol", "conformance/lockstep", "node:"],
   "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
   "output/view": ["base/source", "language", "checker", "conformance", "output/report"],
-  node: ["base", "language", "checker", "conformance", "output", "jiti", "node:"],
+  node: ["base", "language", "checker", "conformance", "output", "node/queue", "jiti", "node:"],
+  "node/queue": ["base/source", "bullmq", "ioredis", "node:"],
   api: ["base", "language", "checker", "conformance", "output", "node", "node:"],
   "apps/lsp/language": ["base/source", "language", "checker/checker"],
   "apps/lsp": [
@@ -140,6 +141,7 @@ const allowedCycles: readonly { readonly files: readonly [string, string]; reado
 const entryPoints = new Set([
   "cli.ts",
   "apps/cli/child.ts",
+  "apps/cli/job-runner.ts",
   "node/worker.ts",
   "node/service-host.ts",
   "apps/web/start.ts",

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
-import { Worker } from "node:worker_threads";
+import { exitWithParent } from "../../node/exit-with-parent.ts";
 import { stampOf } from "../../node/file-watcher.ts";
 import { withTexts } from "../../node/files.ts";
 import { createHost, type Host } from "../../node/host.ts";
@@ -44,13 +44,7 @@ function withProgressReporting(host: Host): Host {
   return { ...host, errors: { write, isTerminal: true, columns: 120 } };
 }
 
-// Exit if the parent is killed. The watchdog needs its own thread, because the search may never yield to the event
-// loop.
-const watchdog = `setInterval(() => {
-  try { if (process.ppid === ${process.ppid}) return process.kill(process.ppid, 0); } catch {}
-  process.kill(process.pid, "SIGKILL");
-}, 500)`;
-new Worker(watchdog, { eval: true }).unref();
+exitWithParent(process.ppid);
 
 const [order] = (await once(process, "message")) as [ChildRequest];
 let host: Host = { ...createHost(import.meta.url), command: order.command };

@@ -8,13 +8,15 @@ import { unreachable } from "../../base/source/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/checker/index.ts";
 import { packagePathsNote } from "../../node/display-paths.ts";
 import type { Host } from "../../node/host.ts";
+import { movePasswords } from "../../node/queue/address.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 
-export async function main(args: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
-  const context = createContext(given, listener);
+export async function main(typed: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
+  const { args, environment } = movePasswords(typed, given.environment);
+  const context = createContext({ ...given, environment }, listener);
   const { host } = context;
   try {
     const parsed = await parseArguments(

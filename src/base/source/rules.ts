@@ -129,7 +129,7 @@ export const rules = {
   queue: {
     title: "The job queue cannot be used",
     explanation:
-      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.",
+      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.\n\ndocs/queue.md describes workers, passwords and time limits.",
   },
   "not-text": {
     title: "The file is not text",

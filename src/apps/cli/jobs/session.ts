@@ -1,6 +1,7 @@
 /** A command's connection to the queue, from its first job until its keys are deleted. */
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Host } from "../../../node/host.ts";
+import { connectToQueue } from "../../../node/queue/connect.ts";
 import { QueueError } from "../../../node/queue/job-queue.ts";
 import { type BatchPlan, OrderedBatch } from "./ordered-batch.ts";
 
@@ -23,8 +24,7 @@ export async function withQueue<T>(
 }
 
 async function connected<T>(url: string, host: Host, work: (session: QueueSession) => Promise<T>): Promise<T> {
-  const queue = await host.connectToQueue?.(url);
-  if (!queue) throw new QueueError({ rule: "queue", message: "this program cannot connect to a queue" });
+  const queue = await (host.connectToQueue?.(url) ?? connectToQueue(url, host));
   // Without a handler, Ctrl-C between two jobs would end the process and leave the other jobs running.
   let isInterrupted = false;
   const unsubscribe = host.onInterrupt(() => {
