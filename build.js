@@ -59,6 +59,7 @@ async function buildForNode() {
       log: "src/base/log/index.ts",
       worker: "src/node/worker.ts",
       child: "src/apps/cli/child.ts",
+      "job-runner": "src/apps/cli/job-runner.ts",
       "service-host": "src/node/service-host.ts",
       map: "src/conformance/protocol/runtime/persistent-map.ts",
       ...Object.fromEntries(protocols.map((name) => [name, `src/${name}.ts`])),

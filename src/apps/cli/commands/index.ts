@@ -22,6 +22,7 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["cluster", async () => (await import("../cluster/cluster.ts")).cluster],
   ["merge", async () => (await import("../cluster/merge.ts")).merge],
   ["history", async () => (await import("./history.ts")).history],
+  ["worker", async () => (await import("./worker.ts")).worker],
   ["lsp", async () => (await import("./lsp.ts")).lsp],
   ["mcp", async () => (await import("./mcp.ts")).mcp],
 ]);

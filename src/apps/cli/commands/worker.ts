@@ -1,0 +1,73 @@
+/** `worker`: runs the jobs that commands with `--queue` submit. */
+import { join, resolve } from "node:path";
+import { QueueError } from "../../../node/queue/job-queue.ts";
+import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+
+interface WorkerRequest {
+  readonly protocols: readonly string[];
+  readonly concurrency?: number;
+}
+
+const help = `
+Models arrive as data. Code never does: the worker runs the bundled protocols
+and those in --protocols. It refuses jobs from another build of Lockstep, or for
+other contents of a protocol. Ctrl-C returns the running jobs to the queue.
+The packages bullmq and ioredis must be installed.
+
+Environment:
+  LOCKSTEP_QUEUE_PASSWORD  the server's password (or REDIS_PASSWORD)
+  NODE_EXTRA_CA_CERTS      for rediss://, a private certificate authority
+  LOCKSTEP_QUEUE_CERT      for rediss://, a client certificate
+  LOCKSTEP_QUEUE_KEY       the key of that certificate`;
+
+export const worker: Subcommand = {
+  declare(command, call) {
+    command
+      .description("Run the jobs that commands with --queue submit to Redis or Valkey")
+      .argument("<url>", "the queue: redis://[USER@]HOST[:PORT][/DATABASE], or rediss://… for TLS")
+      .option("--protocols <folder>", "also run the protocols in this folder (repeatable)", collect, [])
+      .option(
+        "--concurrency <n>",
+        "number of jobs to run at once; they share the cores and the memory (default: one per CPU core)",
+        atLeast(1, true),
+      )
+      .addHelpText("after", help)
+      .action((url: string, request: WorkerRequest) => call((context) => work(url, request, context)));
+  },
+};
+
+async function work(url: string, request: WorkerRequest, context: CommandContext): Promise<ExitCode> {
+  const { host } = context;
+  const missing = request.protocols.find((folder) => host.kind(folder) !== "folder");
+  if (missing !== undefined) {
+    context.printDiagnostics([{ rule: "usage", message: `\`--protocols\`: there is no folder \`${missing}\`` }]);
+    return exitCodes.usage;
+  }
+  const { runWorker } = await import("../../../node/queue/queue-worker.ts");
+  const cores = host.computer?.cores ?? 1;
+  const slots = request.concurrency ?? cores;
+  const runner = {
+    script: join(host.packageFolder, "dist", "job-runner.js"),
+    environment: host.environment,
+    folders: request.protocols.map((folder) => resolve(folder)),
+    cores: Math.max(1, Math.floor(cores / slots)),
+    memoryShare: 1 / slots,
+  };
+  const stopping = new AbortController();
+  const stop = () => stopping.abort();
+  const removeHandler = host.onInterrupt(stop);
+  process.on("SIGTERM", stop);
+  try {
+    await runWorker(url, host, { slots, runner, signal: stopping.signal, log: context.printLine });
+    return exitCodes.holds;
+  } catch (error) {
+    if (!(error instanceof QueueError)) throw error;
+    context.printDiagnostics([error.diagnostic]);
+    return exitCodes.usage;
+  } finally {
+    removeHandler();
+    process.off("SIGTERM", stop);
+  }
+}
