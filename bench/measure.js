@@ -11,3 +11,5 @@ export function measure(program, args, options = {}) {
   const [user, system, wall] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
   return { stdout, stderr, status, cpu: user + system, wall };
 }
+
+export const median = (numbers) => numbers.toSorted((left, right) => left - right)[Math.floor(numbers.length / 2)];

@@ -4,13 +4,15 @@
 // states.
 //   -- --large            add the models that need minutes and gigabytes
 //   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
+//   -- --checkers         only compare with SPIN and TLC, on three models; add WORDs to select among them
+//   -- --startup [FOLDER]  benchmark small checks, optionally against another build in FOLDER
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
 //   -- --explore          benchmark only `explore`
 //   -- --cluster [FOLDER]  benchmark clusters under load, optionally against another build in FOLDER
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -18,13 +20,15 @@ import { measureCluster } from "./cluster.js";
 import { measureEditor } from "./editor.js";
 import { measureExplore } from "./explore.js";
 import { measureLockstep } from "./lockstep.js";
-import { measure } from "./measure.js";
+import { measure, median } from "./measure.js";
+import { spin, tlc } from "./other-checkers.js";
 import { compareBuilds } from "./real-models.js";
+import { measureStartup } from "./startup.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
   console.log(
-    "usage: npm run bench -- [--large] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [WORD …]",
+    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [WORD …]",
   );
   process.exit();
 }
@@ -37,21 +41,32 @@ const rows = [
   {
     name: "two-phase commit, 8 managers",
     spec: ["two-phase-commit", "Managers=8"],
-    spin: ["two-phase-commit", "-DN=8"],
-    tlc: ["TwoPhaseCommit", "TwoPhaseCommit8.cfg"],
+    spin: { file: "two-phase-commit", defines: ["-DN=8"] },
+    tlc: { module: "TwoPhaseCommit", constants: "Managers = 8", invariant: "Consistent" },
     c: ["two-phase-commit", "-DN=8"],
     timesSpin: 2.5,
   },
   {
     name: "two-phase commit, 9 managers",
     spec: ["two-phase-commit", "Managers=9"],
-    spin: ["two-phase-commit", "-DN=9"],
+    spin: { file: "two-phase-commit", defines: ["-DN=9"], hashBits: 25 },
     c: ["two-phase-commit", "-DN=9"],
     timesC: 1.5,
     bar: 2_500_000,
     speedup: 1.4,
   },
-  { name: "Peterson, 4 processes", spec: ["peterson", "N=4"], spin: ["peterson", "-DN=4"] },
+  {
+    name: "Peterson, 6 processes",
+    spec: ["peterson", "N=6"],
+    spin: { file: "peterson", defines: ["-DN=6"], depth: 1_000_000 },
+    tlc: { module: "Peterson", constants: "N = 6", invariant: "Exclusion" },
+  },
+  {
+    name: "Lamport's mutex, 3 processes",
+    spec: ["lamport-mutex", "MaxClock=7"],
+    spin: { file: "lamport-mutex", defines: ["-DMAX=7"] },
+    tlc: { module: "LamportMutex", constants: "N = 3 MaxClock = 7", invariant: "Exclusion" },
+  },
   { name: "Raft, 3 servers", spec: ["raft"], bar: 1_000_000, speedup: 1.4 },
   {
     name: "two-phase commit, 10 managers",
@@ -85,36 +100,12 @@ function ours({ spec: [file, ...settings] }, ...args) {
   return { ...result, states: found.states, json: found };
 }
 
-function spin({ spin: [file, ...defines] }) {
-  const here = { cwd: folder };
-  execFileSync("spin", ["-a", ...defines, join(root, "bench/spin", `${file}.pml`)], { ...here, stdio: "ignore" });
-  execFileSync("gcc", ["-O2", "-DSAFETY", "-DNOREDUCE", "-o", "pan", "pan.c"], {
-    ...here,
-    stdio: "ignore",
-  });
-  const result = measure("./pan", ["-m20000000", "-w24"], here);
-  return { ...result, states: Number(/(\S+) states, stored/.exec(result.stdout)?.[1]) };
-}
-
 /** Runs a C program written specifically for this one model. */
 function customC({ c: [file, ...defines] }) {
   const program = join(folder, file);
   execFileSync("cc", ["-O3", "-march=native", ...defines, "-o", program, join(root, "bench/c", `${file}.c`)]);
   const result = measure(program, []);
   return { ...result, states: Number(/^(\d+) states/.exec(result.stdout)?.[1]) };
-}
-
-function tlc({ tlc: [module, configuration] }) {
-  for (const name of [`${module}.tla`, configuration]) copyFileSync(join(root, "bench/tla", name), join(folder, name));
-  const args = ["-XX:+UseParallelGC", "-cp", process.env.TLA2TOOLS, "tlc2.TLC", "-workers", "1", "-deadlock"];
-  const result = measure("java", [...args, "-config", configuration, module], { cwd: folder });
-  const states = /(\d+) distinct states found/.exec(
-    result.stdout
-      .split("\n")
-      .filter((line) => line.includes("distinct"))
-      .at(-1),
-  );
-  return { ...result, states: Number(states?.[1]) };
 }
 
 const has = (program) => spawnSync(program, ["-V"], { stdio: "ignore" }).error === undefined;
@@ -150,8 +141,8 @@ function run(row) {
   }
   for (const [label, tool, isInstalled] of [
     ["custom C", customC, row.c && has("cc")],
-    ["SPIN", spin, row.spin && has("spin")],
-    ["TLC", tlc, row.tlc && process.env.TLA2TOOLS],
+    ["SPIN", () => spin(row.spin, folder)(), row.spin && has("spin")],
+    ["TLC", () => tlc(row.tlc, folder)(), row.tlc && process.env.TLA2TOOLS],
   ]) {
     if (!isInstalled) continue;
     const other = tool(row);
@@ -169,6 +160,37 @@ function run(row) {
         ? `Lockstep is ${ratio.toFixed(2)} times as fast${wanted}`
         : "not comparable: different number of states",
     );
+  }
+}
+
+/** Compares one worker with SPIN and TLC. Lockstep and SPIN alternate three times; TLC takes minutes, and runs once. */
+function compareCheckers(selected) {
+  if (!has("spin")) console.log("SPIN is not installed.");
+  if (!process.env.TLA2TOOLS) console.log("To include TLC, set TLA2TOOLS to the path of tla2tools.jar.");
+  const ratios = new Map();
+  for (const row of selected) {
+    console.log(`\n${row.name}`);
+    const tools = [{ label: "Lockstep", run: () => ours(row, "--workers", "1"), runs: [] }];
+    if (has("spin")) tools.push({ label: "SPIN", run: spin(row.spin, folder), runs: [] });
+    if (process.env.TLA2TOOLS) tools.push({ label: "TLC", run: tlc(row.tlc, folder), runs: [] });
+    for (let round = 0; round < 3; round++)
+      for (const { label, run, runs } of tools) if (label !== "TLC" || round === 1) runs.push(run());
+    const [one, ...others] = tools.map(({ label, runs }) => ({
+      ...runs.find(({ cpu }) => cpu === median(runs.map((other) => other.cpu))),
+      label,
+    }));
+    print(one.label, one);
+    for (const other of others) {
+      if (other.states !== one.states) throw new Error(`${other.label} found ${other.states} states`);
+      const ratio = other.cpu / one.cpu;
+      ratios.set(other.label, [...(ratios.get(other.label) ?? []), ratio]);
+      print(other.label, other, `${ratio.toFixed(1)} times the CPU time${other.version ? `; ${other.version}` : ""}`);
+    }
+  }
+  console.log();
+  for (const [label, all] of ratios) {
+    const mean = all.reduce((product, ratio) => product * ratio) ** (1 / all.length);
+    console.log(`${label} takes ${mean.toFixed(1)} times the CPU time of Lockstep (geometric mean)`);
   }
 }
 
@@ -215,18 +237,21 @@ try {
   );
   const isLockstep = process.argv.includes("--lockstep");
   const isCluster = process.argv.includes("--cluster");
-  if (!isLockstep && !isCluster)
+  const isStartup = process.argv.includes("--startup");
+  const isWanted = (name) =>
+    words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
+  if (!isStartup && !isLockstep && !isCluster)
     console.log(
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
   else if (process.argv.includes("--explore")) measureExplore();
+  else if (isStartup) measureStartup(root, words[0], folder);
+  else if (process.argv.includes("--checkers")) compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
   else if (isCluster) measureCluster(root, words);
   else if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
-    const isWanted = (name) =>
-      words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
     if (isWanted("explore")) measureExplore();
     if (isWanted("language server")) await measureEditor(root);

@@ -1,5 +1,5 @@
 /* The model of ../models/two-phase-commit.spec for SPIN: one d_step for each action, and all state in global variables.
-   Each sent message is one bit. Compile with -DN=8. */
+   Each sent message is one bit. Compile with -DN=8 or 9. Consistency is asserted by the steps that could violate it. */
 #ifndef N
 #define N 8
 #endif
@@ -7,11 +7,13 @@ byte vote[N]; byte decision;      /* 0 Working, 1 Prepared, 2 Committed, 3 Abort
 short prepared, ready, commits, aborts;
 #define ALL ((1 << N) - 1)
 #define BIT(i) (1 << (i))
+#define NONE(v) (vote[0] != v && vote[1] != v && vote[2] != v && vote[3] != v && vote[4] != v && vote[5] != v \
+  && vote[6] != v && vote[7] != v && vote[N - 1] != v)
 #define MANAGER(i) \
   :: d_step { vote[i] == 0 -> vote[i] = 1; ready = ready | BIT(i) } \
-  :: d_step { vote[i] == 0 -> vote[i] = 3 } \
-  :: d_step { (commits & BIT(i)) -> vote[i] = 2 } \
-  :: d_step { (aborts & BIT(i)) -> vote[i] = 3 } \
+  :: d_step { vote[i] == 0 -> vote[i] = 3; assert(NONE(2)) } \
+  :: d_step { (commits & BIT(i)) -> vote[i] = 2; assert(NONE(3)) } \
+  :: d_step { (aborts & BIT(i)) -> vote[i] = 3; assert(NONE(2)) } \
   :: d_step { decision == 0 && (ready & BIT(i)) -> prepared = prepared | BIT(i) }
 
 active proctype system() {

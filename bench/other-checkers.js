@@ -1,0 +1,39 @@
+// Runs SPIN and TLC on the benchmark models. Each returns the result of `measure` and the number of distinct states.
+import { execFileSync } from "node:child_process";
+import { copyFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { measure } from "./measure.js";
+
+/**
+ * SPIN's options for speed: safety only, no index checks, and no compression of states. Partial-order reduction is off, so that
+ * it visits the same states.
+ */
+const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOREDUCE", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
+
+/** Compiles the verifier, which is not timed, and returns a function that runs it. `depth` must cover its depth-first search. */
+export function spin({ file, defines, depth = 10_000, hashBits = 24 }, folder) {
+  const here = { cwd: folder, stdio: "ignore" };
+  execFileSync("spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)], here);
+  execFileSync("gcc", [...spinFlags, "-o", "pan", "pan.c"], here);
+  return () => {
+    const result = measure("./pan", [`-m${depth}`, `-w${hashBits}`], { cwd: folder });
+    if (!/errors: 0\b/.test(result.stdout) || result.stdout.includes("depth too small"))
+      throw new Error(`SPIN did not verify ${file}:\n${result.stdout}`);
+    return { ...result, states: Number(/(\S+) states, stored/.exec(result.stdout)?.[1]) };
+  };
+}
+
+/** Returns a function that runs TLC from the jar in `TLA2TOOLS`, with one worker and no checkpoints or deadlock check. */
+export function tlc({ module, constants, invariant }, folder) {
+  copyFileSync(join(import.meta.dirname, "tla", `${module}.tla`), join(folder, `${module}.tla`));
+  writeFileSync(join(folder, `${module}.cfg`), `CONSTANTS ${constants}\nSPECIFICATION Spec\nINVARIANT ${invariant}\n`);
+  const java = ["-XX:+UseParallelGC", "-Xms4g", "-Xmx4g", "-cp", resolve(process.env.TLA2TOOLS), "tlc2.TLC"];
+  return () => {
+    const options = ["-workers", "1", "-deadlock", "-checkpoint", "0", "-cleanup"];
+    const result = measure("java", [...java, ...options, module], { cwd: folder });
+    if (!result.stdout.includes("No error has been found"))
+      throw new Error(`TLC did not verify ${module}:\n${result.stdout}${result.stderr}`);
+    const states = Number(/^\d+ states generated, (\d+) distinct states found/m.exec(result.stdout)?.[1]);
+    return { ...result, states, version: /Version (.*)/.exec(result.stdout)?.[1] };
+  };
+}
