@@ -7,11 +7,16 @@
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
 import { assemble, type CapacityOverflow, type Layout, withSufficientCapacity } from "../engine/index.ts";
 import {
+  type Attempt,
   type CompiledSearchOptions,
   type Outcome,
   type Progress,
   type Resources,
+  type SearchStorage,
+  type StartWorker,
+  savedAttempt,
   searchCompiled,
+  searchOnDisk,
 } from "../explore/index.ts";
 import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
 import { type ImagedGraph, recordingOf, withImages } from "./graph.ts";
@@ -24,6 +29,9 @@ export interface CompiledRequest extends CompiledSearchOptions {
   readonly sorts?: readonly Sort[];
   /** Present if the state graph is needed too. It is recorded during the search as long as it fits in memory. */
   readonly classes?: StepClasses;
+  readonly startWorker?: StartWorker;
+  /** Present for a disk-backed search. */
+  readonly disk?: { readonly storage: SearchStorage; readonly stage: Attempt["stage"] };
 }
 
 interface CompiledResult {
@@ -50,8 +58,8 @@ export async function compileAndSearch(
   progress?: Progress,
 ): Promise<CompiledResult> {
   // The search does not compute which steps are enabled in states just outside the constraints, so such models need a
-  // second pass to build the graph.
-  const isRecorded = !request.exact && !request.sorts && machine.model.constraints.length === 0;
+  // second pass to build the graph. So does a disk-backed search.
+  const isRecorded = !request.exact && !request.sorts && !request.disk && machine.model.constraints.length === 0;
   const classes = isRecorded ? request.classes : undefined;
   let started: number | undefined;
   let isRestarted = false;
@@ -63,7 +71,7 @@ export async function compileAndSearch(
     const maxTime = request.maxTime && Math.max(0, request.maxTime - (now - started) / 1000);
     return attempt(machine, layout, { ...request, maxTime }, recorded, progress);
   };
-  const found = await withSufficientCapacity(machine.model, async (layout): Promise<Found | CapacityOverflow> => {
+  const search = async (layout: Layout): Promise<Found | CapacityOverflow> => {
     const first = await inRemainingTime(layout, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
       return first;
@@ -76,7 +84,11 @@ export async function compileAndSearch(
       return { ...second, outOfMemoryAt };
     // The first attempt got further, so report its results.
     return { ...first, outcome: { ...first.outcome, limit: outcome.limit }, outOfMemoryAt };
-  });
+  };
+  // A resumed search starts with the capacities of its checkpoint.
+  const saved = request.disk && savedAttempt(request.disk.storage);
+  const slots = saved?.slots.map((count) => count ?? undefined);
+  const found = await withSufficientCapacity(machine.model, search, slots);
   return { ...found, isRestarted };
 }
 
@@ -94,6 +106,7 @@ async function attempt(
   const options = {
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
+    wide: request.disk !== undefined,
     properties,
     sorts: request.sorts,
     recording: classes && recordingOf(model, classes),
@@ -103,7 +116,17 @@ async function attempt(
   const encode = (state: State) => layout.encode(toPlain(layout, state));
   const decode = (words: Uint32Array) => fromPlain(layout, machine, layout.decode(words));
   const engine = { assembly, encode, decode };
-  const found = await searchCompiled<State, Step, Label, Failure>(asSearchable(machine), engine, request, progress);
+  const searchable = asSearchable(machine);
+  const { disk } = request;
+  const slots = layout.slots.map((count) => count ?? null);
+  const found = await (disk
+    ? searchOnDisk(
+        searchable,
+        engine,
+        { ...request, storage: disk.storage, attempt: { stage: disk.stage, slots } },
+        progress,
+      )
+    : searchCompiled(searchable, engine, request, progress));
   if (!("outcome" in found)) return found;
   const { graph: built, ...rest } = found;
   if (!built || !assembly.recorded) return rest;

@@ -5,7 +5,7 @@
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
 import { recordMarks, type SymmetryUse, type Verdict } from "../counterexample/index.ts";
-import { Cancelled, type Outcome, type Resources, search } from "../explore/index.ts";
+import { type Attempt, Cancelled, type Outcome, type Resources, savedAttempt, search } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { compileAndSearch } from "./compiled.ts";
 import type { CheckerEnvironment } from "./environment.ts";
@@ -87,7 +87,8 @@ interface SearchResult {
 
 /**
  * Runs the search with the planned symmetry reduction. Unless the user explicitly asked for symmetry, it first tries a
- * limited search without it, which is enough for small models.
+ * limited search without it, which is enough for small models. A resumed search skips the stages before that of
+ * its checkpoint.
  */
 async function runReduced(
   machine: Machine,
@@ -101,7 +102,8 @@ async function runReduced(
     return { ...(await run(machine, request, environment, watch, { classes })), symmetry: renaming?.use };
   }
   const { sorts, use, fewStates } = renaming;
-  if (fewStates > 0) {
+  const resumed = (request.storage && savedAttempt(request.storage)?.stage) ?? "unreduced";
+  if (fewStates > 0 && resumed === "unreduced") {
     const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, environment, watch, {
       classes,
     });
@@ -113,14 +115,23 @@ async function runReduced(
     ...request,
     maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
   });
-  const found = await run(machine, fewStates > 0 ? rest() : request, environment, watch, { sorts });
-  if (found.resources?.orderShows)
+  const found =
+    resumed === "fallback"
+      ? undefined
+      : await run(machine, fewStates > 0 ? rest() : request, environment, watch, { sorts, stage: "reduced" });
+  if (!found || found.resources?.orderShows)
     return {
-      ...(await run(machine, rest(), environment, watch, { classes })),
+      ...(await run(machine, rest(), environment, watch, { classes, stage: "fallback" })),
       symmetry: skippedForOrderDependence,
       isRestarted: true,
     };
   return { ...found, symmetry: { ...use, exact: !found.resources?.approximate } };
+}
+
+interface RunOptions {
+  readonly sorts?: readonly Sort[];
+  readonly classes?: StepClasses;
+  readonly stage?: Attempt["stage"];
 }
 
 async function run(
@@ -128,7 +139,7 @@ async function run(
   request: SearchRequest,
   environment: CheckerEnvironment,
   watch: Supervisor,
-  more: { readonly sorts?: readonly Sort[]; readonly classes?: StepClasses } = {},
+  { stage = "unreduced", ...more }: RunOptions,
 ): Promise<SearchResult> {
   const { computer } = environment;
   const options = {
@@ -159,6 +170,7 @@ async function run(
     spreadFrom: request.spreadFrom,
     startWorker: computer?.startWorker,
     sleep: computer?.sleep,
+    disk: request.storage && { storage: request.storage, stage },
     ...more,
   };
   return compileAndSearch(machine, compiled, progress);

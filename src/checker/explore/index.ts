@@ -4,6 +4,8 @@ export { AbstractSteps } from "./compiled/abstract-steps.ts";
 export type { CompiledOutcome, CompiledSearchOptions, Engine, Resources } from "./compiled/engine.ts";
 export type { ExpandRequest, Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
+export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
+export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
 export {
   type AbstractBehaviour,

@@ -2,11 +2,12 @@
 import { unreachable } from "../../base/source/index.ts";
 import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
 import { createSearchHandler } from "./compiled/search-worker.ts";
+import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";
 import { type CasesTask, createCaseHandler, createGraphHandler, type GraphTask } from "./liveness/index.ts";
 import type { StartWorkerFor } from "./search/worker.ts";
 import { Walker, type WalkRequest, type WalkTask } from "./simulation/walker.ts";
 
-export type Task = SearchTask | GraphTask | CasesTask | WalkTask;
+export type Task = SearchTask | ExpanderTask | GraphTask | CasesTask | WalkTask;
 
 export type StartWorker = StartWorkerFor<Task>;
 
@@ -19,6 +20,10 @@ export function createTaskHandler(task: Task): (request: unknown) => unknown {
     case "search": {
       const handle = createSearchHandler(task.assignment);
       return (request) => handle(request as ExpandRequest);
+    }
+    case "expander": {
+      const expand = createExpanderHandler(task);
+      return (request) => expand(request as ChunkRequest);
     }
     case "graph": {
       const expand = createGraphHandler(task);

@@ -58,9 +58,9 @@ export const plantedLast = [
     name: "an initial state outside the constraints is not checked",
     edits: [
       [
-        "src/checker/explore/compiled/search.ts",
-        "      this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);\n      const inside = this.#machine.inside(state);",
-        '      const inside = this.#machine.inside(state);\n      if ("failure" in inside || inside.value) this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);',
+        "src/checker/explore/compiled/initial-states.ts",
+        "    findings.check(state, undefined, !initialKeys.has(key), 1, arrival);\n    const inside = machine.inside(state);",
+        '    const inside = machine.inside(state);\n    if ("failure" in inside || inside.value) findings.check(state, undefined, !initialKeys.has(key), 1, arrival);',
       ],
     ],
   },

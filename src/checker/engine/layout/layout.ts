@@ -114,8 +114,9 @@ const needed = new WeakMap<Model, Layout["slots"]>();
 export async function withSufficientCapacity<Result extends object>(
   model: Model,
   attempt: (layout: Layout) => Promise<Result | CapacityOverflow>,
+  slots = needed.get(model),
 ): Promise<Exclude<Result, CapacityOverflow>> {
-  let layout = layOut(model, { slots: needed.get(model) });
+  let layout = layOut(model, { slots });
   for (;;) {
     const result = await attempt(layout);
     if (!("crowded" in result)) return result as Exclude<Result, CapacityOverflow>;

@@ -8,7 +8,7 @@ import { InternalError } from "../../../base/source/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
 import type { Findings } from "../search/findings.ts";
 import { type Arrival, type Predecessors, pathOf } from "../search/path.ts";
-import type { Edge, Searchable } from "../search/searchable.ts";
+import type { Edge, PropertyOutline, Searchable } from "../search/searchable.ts";
 import type { Engine } from "./engine.ts";
 import type { Event } from "./instance.ts";
 
@@ -36,6 +36,19 @@ interface LocatedEvent {
    */
   readonly parent: number;
   readonly ordinal: number;
+}
+
+/** Names the problems that events stand for, without confirming them. */
+export function namesOfProblems(
+  { properties }: { readonly properties: readonly PropertyOutline[] },
+  events: readonly LevelEvent[],
+): readonly string[] {
+  const names = events.map(({ event: { notice, id } }) => {
+    if (notice === "deadlock") return "a deadlock";
+    const isOfProperty = notice === "violated" || notice === "failed property";
+    return (isOfProperty ? properties[id]?.name : undefined) ?? "a model error";
+  });
+  return [...new Set(names)];
 }
 
 export function confirmEvents<State, Step extends Edge<State>, Label, Failure>(

@@ -19,6 +19,9 @@ export interface Engine<State> {
   readonly decode?: (words: Uint32Array) => State;
 }
 
+/** The default of `spreadFrom`. */
+export const defaultParallelThreshold = 20_000;
+
 export interface CompiledSearchOptions extends SearchOptions {
   /** The memory budget for the visited table, the frontier and the predecessor log together. */
   readonly memoryBytes: number;

@@ -14,16 +14,18 @@ import type { Limit, SearchStatistics } from "../search/outcome.ts";
 import type { Progress } from "../search/search.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import { Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/time-slices.ts";
-import { confirmEvents, type LevelEvent } from "./confirm-events.ts";
+import { confirmEvents, type LevelEvent, namesOfProblems } from "./confirm-events.ts";
 import { ControlBlock } from "./control-block.ts";
 import {
   type CompiledOutcome,
   type CompiledSearchOptions,
+  defaultParallelThreshold,
   type Engine,
   type Resources,
   withSymmetryReduction,
 } from "./engine.ts";
 import { Explorer } from "./explorer.ts";
+import { checkInitialStates } from "./initial-states.ts";
 import type { Counts, Event } from "./instance.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
@@ -33,7 +35,6 @@ import { RecordedGraph } from "./recorded-graph.ts";
 const millisecondsBetweenPauses = 100;
 const sliceMilliseconds = 20;
 const maxStatesPerSlice = 1024;
-const defaultParallelThreshold = 20_000;
 
 export async function searchCompiled<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
@@ -157,12 +158,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
 
   /** Describes the problems detected so far. Their traces may not be available. */
   get detectedProblems(): readonly string[] {
-    const names = this.#events.map(({ event: { notice, id } }) => {
-      if (notice === "deadlock") return "a deadlock";
-      const isOfProperty = notice === "violated" || notice === "failed property";
-      return (isOfProperty ? this.#machine.properties[id]?.name : undefined) ?? "a model error";
-    });
-    return [...new Set(names)];
+    return namesOfProblems(this.#machine, this.#events);
   }
 
   /**
@@ -216,25 +212,13 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
 
   /** Inserts the initial states, which the interpreter computes and checks. Returns the size of the first level. */
   #start(): number {
-    const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
-    this.#initial = states;
-    const initialKeys = new Set<string>();
     this.#predecessors.startLevel(0);
     this.#explorer.startLevel(0);
-    for (const failure of failures) this.#findings.fail(failure, 1, undefined);
-    for (const [ordinal, state] of states.entries()) {
-      const arrival = { parent: undefined, ordinal };
-      const key = this.#machine.key(state);
-      this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);
-      const inside = this.#machine.inside(state);
-      if ("failure" in inside) this.#findings.fail(inside.failure, 1, arrival);
-      if (!("failure" in inside) && inside.value) {
-        initialKeys.add(key);
-        const words = this.#engine.encode(state);
-        if ("crowded" in words) this.#crowded ??= words.crowded;
-        else this.#explorer.offer(words, ordinal);
-      } else this.#constrained += 1;
-    }
+    const offer = (words: Uint32Array, ordinal: number) => this.#explorer.offer(words, ordinal);
+    const initial = checkInitialStates(this.#machine, this.#engine, this.#findings, this.#options, offer);
+    this.#initial = initial.states;
+    this.#constrained = initial.constrained;
+    this.#crowded = initial.overflow?.crowded;
     this.#explorer.finishLevel();
     return this.#crowded === undefined ? this.#states : 1;
   }

@@ -22,8 +22,11 @@ export interface SearchStorage {
    * exactly these files and lengths.
    */
   commit(value: unknown): void;
-  /** Removes all files and the last commit, because the search starts again. Names may then be reused. */
-  clear(): void;
+  /**
+   * Removes all files and the last commit, because the search starts again. Names may then be reused. `incompatible`
+   * means that the last commit was written by an engine that packs or hashes states differently.
+   */
+  clear(reason?: "incompatible"): void;
 }
 
 /** Thrown by a storage that cannot read or write, such as a full disk. The last commit stays valid. */
