@@ -1,9 +1,8 @@
-/** Generates the code that packs cells into words and unpacks them again. */
+/** Generates the code that packs cells into words. */
 import type { BitField, Plan } from "../layout/plan.ts";
-import { type Code, i32, i64, local, v128 } from "../wasm/instructions.ts";
-import type { Routine } from "./routine.ts";
+import { type Code, i32, i64, v128 } from "../wasm/instructions.ts";
 
-const maskOf = (bits: number): number => (bits >= 32 ? -1 : 2 ** bits - 1);
+export const maskOf = (bits: number): number => (bits >= 32 ? -1 : 2 ** bits - 1);
 
 function byWord(plan: Plan): readonly (readonly BitField[])[] {
   const words: BitField[][] = Array.from({ length: plan.wordCount }, () => []);
@@ -104,47 +103,15 @@ export function packWords(plan: Plan, state: Code, words: Code, parent: Code, to
   return [copyWords(words, parent, kept), copies, packed];
 }
 
-/** Unpacks words into both cell buffers. */
-export function unpackWords(routine: Routine, plan: Plan, words: Code, cur: Code, next: Code): Code {
-  const found = routine.local();
-  const value = routine.local();
-  const several = routine.local("v128");
-  const all = byWord(plan);
-  const copies = copiesOf(all);
-  const isCopied = (word: number): boolean => [0, 1, 2, 3].some((at) => copies.has(word - at));
-  const together = [...copies].map(([word, cell]) => [
-    local.set(several, v128.load(words, 4 * word)),
-    [cur, next].map((state) => v128.store(state, local.get(several), 4 * cell)),
-  ]);
-  const single = all.map((bits, word) =>
-    isCopied(word)
-      ? []
-      : [
-          local.set(found, i32.load(words, 4 * word)),
-          bits.map(({ cell, low, bits: size, shift }) => {
-            const moved = shift === 0 ? local.get(found) : i32.shrU(local.get(found), i32.const(shift));
-            const masked = size + shift >= 32 ? moved : i32.and(moved, i32.const(maskOf(size)));
-            const code = size === 0 ? i32.const(low) : low === 0 ? masked : i32.add(masked, i32.const(low));
-            return [
-              local.set(value, code),
-              i32.store(cur, local.get(value), 4 * cell),
-              i32.store(next, local.get(value), 4 * cell),
-            ];
-          }),
-        ],
-  );
-  return [together, single];
-}
-
-/** Copies unchanged words, two at a time where possible. */
+/** Copies unchanged words, as many at a time as possible. */
 function copyWords(to: Code, from: Code, words: readonly number[]): Code {
   const code: Code[] = [];
-  for (let at = 0; at < words.length; at++) {
+  for (let at = 0; at < words.length; ) {
     const word = words[at] ?? 0;
-    if (words[at + 1] === word + 1) {
-      code.push(i64.store(to, i64.load(from, 4 * word), 4 * word));
-      at += 1;
-    } else code.push(i32.store(to, i32.load(from, 4 * word), 4 * word));
+    const isRun = (count: number): boolean => words[at + count - 1] === word + count - 1;
+    const [count, { load, store }] = isRun(4) ? [4, v128] : isRun(2) ? [2, i64] : [1, i32];
+    code.push(store(to, load(from, 4 * word), 4 * word));
+    at += count;
   }
   return code;
 }

@@ -1,11 +1,12 @@
 /**
  * Batches the lookups of successors, so that their cache misses overlap. Each successor is appended to the output
- * buffer, unless its fingerprint was seen very recently. A full batch is looked up in the visited table, and the new
- * states are compacted in place and logged.
+ * buffer. A full batch is processed in three passes: drop the fingerprints that were seen very recently, prefetch the
+ * table lines of the rest, and look them up. The new states are compacted in place and logged.
  *
  *     output:  | new states ... | batch of candidates ... | free |
  *                               ^ out                     ^ tail
  */
+import { copyCells } from "../code/values.ts";
 import {
   block,
   br,
@@ -17,16 +18,16 @@ import {
   i64,
   local,
   loop,
-  memory,
   nothing,
   ret,
+  v128,
   when,
 } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import type { DeclaredRuntime } from "./declared-runtime.ts";
 import { warmCount } from "./table.ts";
 
-export const batchSize = 64;
+export const batchSize = 128;
 /**
  * The size of a direct-mapped filter of recent fingerprints. A duplicate successor often recurs right away, and this
  * avoids a table lookup.
@@ -34,18 +35,29 @@ export const batchSize = 64;
 export const recentEntries = 1 << 14;
 
 /**
- * The size of a batch record:
+ * The size of a batch record. Only a search that records the graph uses the last field.
  *
- *     | 0: fingerprint (i64) | 8: step ordinal (i32) | 12: parent position (i32) |
+ *     | 0: fingerprint (i64) | 8: step ordinal | 12: parent position | 16: address of the state | 20: of the step |
  */
-export const recordBytes = 16;
+const recordBytes = 24;
 const ordinalOffset = 8;
 const positionOffset = 12;
+const stateOffset = 16;
+export const stepOffset = 20;
+/** The size of the records of a batch. Prefetching may read past the last one. */
+export const batchBytes = (batchSize + warmCount) * recordBytes;
 
-/** The addresses of the batch records and of the filter of recent fingerprints. */
-interface BatchAddresses {
-  readonly records: number;
-  readonly recent: number | undefined;
+/** The parts of a flush that depend on the kind of table. */
+export interface Lookups {
+  /**
+   * Computes 1 if the fingerprint was not seen very recently, otherwise 0. It must not branch, so that the cache misses
+   * of a batch overlap.
+   */
+  readonly isUnfamiliar?: (fingerprint: Code, record: Code) => Code;
+  /** Looks up a state and inserts it if it is absent. Computes whether it was absent. */
+  readonly isNew: (fingerprint: Code, record: Code, state: Code) => Code;
+  /** Whether some buffer besides the output must be drained. */
+  readonly isFull?: Code;
 }
 
 /**
@@ -64,158 +76,119 @@ export function lookUpBody({ imports, globals }: DeclaredRuntime): Code {
   });
 }
 
-/** Adds the successor at `tail`, whose fingerprint is in a local, to the batch, unless it was seen very recently. */
-export function joinBatch(
-  builder: FunctionBuilder,
-  runtime: DeclaredRuntime,
-  stride: number,
-  addresses: BatchAddresses,
-  fingerprint: number,
-  ordinal: Code,
-): Code {
-  const { functions, globals, tail } = runtime;
-  const record = builder.local("i32");
-  const { recent } = addresses;
-  return [
-    recent === undefined
-      ? nothing
-      : [
-          local.set(record, i32.and(i32.wrap(local.get(fingerprint)), i32.const((recentEntries - 1) * 8))),
-          when(i64.eq(i64.load(local.get(record), recent), local.get(fingerprint)), ret()),
-          i64.store(local.get(record), local.get(fingerprint), recent),
-        ],
-    local.set(record, global.get(globals.batch)),
-    i64.store(local.get(record), local.get(fingerprint), addresses.records),
-    i32.store(local.get(record), ordinal, addresses.records + ordinalOffset),
-    i32.store(local.get(record), global.get(globals.position), addresses.records + positionOffset),
-    global.set(tail, i32.add(global.get(tail), i32.const(stride))),
-    local.set(record, i32.add(local.get(record), i32.const(recordBytes))),
-    global.set(globals.batch, local.get(record)),
-    when(i32.eq(local.get(record), i32.const(batchSize * recordBytes)), call(functions.flush.index)),
+/** The lookups of a search that records no graph. `recent` is the address of the filter, if there is one. */
+export function plainLookups(
+  flush: FunctionBuilder,
+  { functions, globals, imports }: DeclaredRuntime,
+  recent: number | undefined,
+): Lookups {
+  const entry = flush.local("i32");
+  const [first] = imports.insert;
+  const isNew: Lookups["isNew"] = (fingerprint, _record, state) => {
+    const lookUp = call(functions.lookUp.index, fingerprint, state);
+    // Call the first table directly while it is not full.
+    return first === undefined ? lookUp : when(global.get(globals.fullTables), lookUp, call(first, fingerprint), "i32");
+  };
+  if (recent === undefined) return { isNew };
+  const isUnfamiliar = (fingerprint: Code): Code => [
+    local.set(entry, i32.and(i32.wrap(fingerprint), i32.const((recentEntries - 1) * 8))),
+    i64.ne(i64.load(local.get(entry), recent), fingerprint),
+    i64.store(local.get(entry), fingerprint, recent),
   ];
+  return { isNew, isUnfamiliar };
 }
 
-/** Generates the flush: looks up the batch, compacts the new states, and logs how each was reached. */
-export function flushBody(
-  flush: FunctionBuilder,
-  runtime: DeclaredRuntime,
+/**
+ * Adds the successor at `tail`, whose fingerprint is in a local, to the batch at `records`. `complete` may write more
+ * to the record at the address that it receives.
+ */
+export function joinBatch(
+  builder: FunctionBuilder,
+  { functions, globals, tail }: DeclaredRuntime,
   stride: number,
-  addresses: BatchAddresses,
-  outputEnd: number,
+  records: number,
+  fingerprint: number,
+  ordinal: Code,
+  complete: (record: Code) => Code = () => nothing,
 ): Code {
-  const { globals, imports } = runtime;
-  const from = flush.local("i32");
-  const to = flush.local("i32");
-  const record = flush.local("i32");
-  const end = flush.local("i32");
-  const fresh = flush.local("i32");
-  const position = flush.local("i32");
-  const plus = (index: number, by: number): Code => local.set(index, i32.add(local.get(index), i32.const(by)));
+  const [record, state] = [builder.local("i32"), builder.local("i32")];
   return [
-    local.set(end, global.get(globals.batch)),
-    when(i32.eqz(local.get(end)), ret()),
-    local.set(from, global.get(globals.out)),
-    local.set(to, local.get(from)),
-    when(i32.eqz(global.get(globals.halted)), [
-      imports.warm < 0 ? nothing : prefetch(runtime, addresses.records, record, end, recordBytes),
-      loop([
-        when(
-          isNew(runtime, i64.load(local.get(record), addresses.records), local.get(from)),
-          keepNew(flush, runtime, stride, { from, to, fresh, position }, [
-            i32.load(local.get(record), addresses.records + positionOffset),
-            i32.load(local.get(record), addresses.records + ordinalOffset),
-          ]),
-        ),
-        plus(from, stride),
-        plus(record, recordBytes),
-        brIf(i32.ltU(local.get(record), local.get(end)), 0),
-      ]),
-    ]),
-    endBatch(runtime, to, fresh),
-    when(i32.gtU(i32.add(local.get(to), i32.const(batchSize * stride)), i32.const(outputEnd)), call(imports.drain)),
+    local.set(record, i32.add(global.get(globals.batch), i32.const(records))),
+    i64.store(local.get(record), local.get(fingerprint)),
+    i32.store(local.get(record), ordinal, ordinalOffset),
+    i32.store(local.get(record), global.get(globals.position), positionOffset),
+    i32.store(local.get(record), local.tee(state, global.get(tail)), stateOffset),
+    complete(local.get(record)),
+    global.set(tail, i32.add(local.get(state), i32.const(stride))),
+    global.set(globals.batch, i32.add(local.get(record), i32.const(recordBytes - records))),
+    when(i32.eq(local.get(record), i32.const(records + (batchSize - 1) * recordBytes)), call(functions.flush.index)),
   ];
 }
 
 /**
- * The locals of a flush: the current candidate's address, the address for the next new state, the number of new states,
- * and a scratch position.
+ * Generates the flush: looks up the batch, compacts the new states, and logs how each was reached. It calls `pressure`
+ * if the insertion quota is used up, and `drain` if another batch might not fit before `outputEnd`.
  */
-interface FlushLocals {
-  readonly from: number;
-  readonly to: number;
-  readonly fresh: number;
-  readonly position: number;
-}
-
-/** Moves a new state up to the previous new ones, and logs its parent's position and its step ordinal. */
-export function keepNew(
+export function flushBody(
   flush: FunctionBuilder,
-  { globals }: DeclaredRuntime,
+  runtime: DeclaredRuntime,
   stride: number,
-  { from, to, fresh, position }: FlushLocals,
-  [before, ordinal]: readonly [position: Code, ordinal: Code],
+  { records, outputEnd }: { readonly records: number; readonly outputEnd: number },
+  { isUnfamiliar, isNew, isFull = i32.const(0) }: Lookups,
 ): Code {
-  return [
-    when(i32.ne(local.get(from), local.get(to)), copyWords(stride, to, from)),
-    local.set(to, i32.add(local.get(to), i32.const(stride))),
-    local.set(fresh, i32.add(local.get(fresh), i32.const(1))),
-    local.set(position, before),
+  const { globals, imports, tail } = runtime;
+  const [record, end, kept] = [flush.local("i32"), flush.local("i32"), flush.local("i32")];
+  const [from, to, fresh, position] = [flush.local("i32"), flush.local("i32"), flush.local("i32"), flush.local("i32")];
+  const fingerprint = flush.local("i64");
+  const plus = (index: number, by: Code): Code => local.set(index, i32.add(local.get(index), by));
+  const eachRecord = (step: number, body: Code): Code =>
+    when(
+      i32.ltU(local.tee(record, i32.const(records)), local.get(end)),
+      loop([body, plus(record, i32.const(step * recordBytes)), brIf(i32.ltU(local.get(record), local.get(end)), 0)]),
+    );
+  const filter = (test: NonNullable<Lookups["isUnfamiliar"]>): Code => [
+    local.set(kept, i32.const(records)),
+    eachRecord(1, [
+      local.set(fingerprint, i64.load(local.get(record))),
+      i64.store(local.get(kept), local.get(fingerprint)),
+      v128.store(local.get(kept), v128.load(local.get(record), ordinalOffset), ordinalOffset),
+      plus(kept, i32.mul(test(local.get(fingerprint), local.get(record)), i32.const(recordBytes))),
+    ]),
+    local.set(end, local.get(kept)),
+  ];
+  // These loads run in parallel, whereas each lookup would wait for the previous one. Their values are ignored.
+  const fingerprints = Array.from({ length: warmCount }, (_none, at) => i64.load(local.get(record), at * recordBytes));
+  const prefetch = (): Code => eachRecord(warmCount, global.set(globals.warmed, call(imports.warm, ...fingerprints)));
+  const keep: Code = [
+    copyCells({ base: local.get(to), offset: 0 }, { base: local.get(from), offset: 0 }, stride / 4),
+    plus(to, i32.const(stride)),
+    plus(fresh, i32.const(1)),
+    local.set(position, i32.load(local.get(record), positionOffset)),
     writeNumber(flush, globals.logTail, i32.sub(local.get(position), global.get(globals.logged))),
     global.set(globals.logged, local.get(position)),
-    writeNumber(flush, globals.logTail, ordinal),
+    writeNumber(flush, globals.logTail, i32.load(local.get(record), ordinalOffset)),
   ];
-}
-
-/** Empties the batch, counts the new states, and calls `pressure` if the insertion quota is used up. */
-export function endBatch({ globals, imports, tail }: DeclaredRuntime, to: number, fresh: number): Code {
   return [
+    local.set(end, i32.add(global.get(globals.batch), i32.const(records))),
+    when(i32.eqz(i32.or(global.get(globals.batch), isFull)), ret()),
+    local.set(to, global.get(globals.out)),
+    when(i32.eqz(global.get(globals.halted)), [
+      isUnfamiliar ? filter(isUnfamiliar) : nothing,
+      imports.warm < 0 ? nothing : prefetch(),
+      eachRecord(1, [
+        local.set(fingerprint, i64.load(local.get(record))),
+        local.set(from, i32.load(local.get(record), stateOffset)),
+        when(isNew(local.get(fingerprint), local.get(record), local.get(from)), keep),
+      ]),
+    ]),
     global.set(globals.fresh, i64.add(global.get(globals.fresh), i64.extendU(local.get(fresh)))),
     global.set(globals.batch, i32.const(0)),
     global.set(globals.out, local.get(to)),
     global.set(tail, local.get(to)),
     global.set(globals.room, i32.sub(global.get(globals.room), local.get(fresh))),
     when(i32.leS(global.get(globals.room), i32.const(0)), call(imports.pressure)),
+    when(i32.or(i32.gtU(local.get(to), i32.const(outputEnd - batchSize * stride)), isFull), call(imports.drain)),
   ];
-}
-
-/** Tests whether a state is new. Calls the first table directly while it is not full. */
-function isNew({ functions, globals, imports }: DeclaredRuntime, fingerprint: Code, state: Code): Code {
-  const lookUp = call(functions.lookUp.index, fingerprint, state);
-  const [first] = imports.insert;
-  if (first === undefined) return lookUp;
-  return when(global.get(globals.fullTables), lookUp, call(first, fingerprint), "i32");
-}
-
-/**
- * Prefetches the home lines of the batch by loading them and ignoring the values. These loads run in parallel, whereas
- * each lookup would wait for the previous one.
- */
-export function prefetch(
-  { imports, globals }: DeclaredRuntime,
-  records: number,
-  record: number,
-  end: number,
-  bytes: number,
-): Code {
-  const at = (number: number) => i64.load(local.get(record), records + number * bytes);
-  return [
-    loop([
-      global.set(globals.warmed, call(imports.warm, ...[...new Array(warmCount).keys()].map(at))),
-      local.set(record, i32.add(local.get(record), i32.const(warmCount * bytes))),
-      brIf(i32.ltU(local.get(record), local.get(end)), 0),
-    ]),
-    local.set(record, i32.const(0)),
-  ];
-}
-
-/** Copies one state. Short states use unrolled moves. */
-function copyWords(stride: number, to: number, from: number): Code {
-  if (stride > 128) return memory.copy(local.get(to), local.get(from), i32.const(stride));
-  const copies: Code[] = [];
-  let at = 0;
-  for (; at + 8 <= stride; at += 8) copies.push(i64.store(local.get(to), i64.load(local.get(from), at), at));
-  if (at < stride) copies.push(i32.store(local.get(to), i32.load(local.get(from), at), at));
-  return copies;
 }
 
 /**

@@ -2,7 +2,7 @@
  * A visited table that stores a state number with each fingerprint, for searches that record the graph. A lookup
  * normally reads a single 64-byte cache line:
  *
- *     | 0: five fingerprints (i64) | 40: five numbers (i32) | 60: unused |
+ *     | 0: five fingerprints (i64) | 40: five numbers (i32) | 60: entry count, valid only while the table grows |
  *
  * A line fills from the front, and overflows into the next line. Several instances may insert concurrently, each with
  * its own numbers. A slot is claimed by compare-and-exchange, and a reader that finds a fingerprint without its number
@@ -13,18 +13,19 @@ import {
   br,
   brIf,
   type Code,
-  call,
   i32,
   i64,
   local,
   loop,
+  memory,
   ret,
   unreachable,
   v128,
   when,
 } from "../wasm/instructions.ts";
-import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
+import type { ModuleBuilder } from "../wasm/module.ts";
 import {
+  candidateSlots,
   entriesAddress,
   highHalf,
   homeOf,
@@ -37,135 +38,116 @@ import {
 
 const numbersOffset = 8 * numbersInLine;
 const lastOffset = 8 * (numbersInLine - 1);
+const countOffset = 12 * numbersInLine;
+const segmentBytes = 8192;
+/** The size of an entry in scratch space: its fingerprint, then its number. */
+const asideBytes = 12;
 
 const step = (address: number, by: number): Code => local.set(address, i32.add(local.get(address), i32.const(by)));
-
-/**
- * Computes a five-bit mask of the slots that hold the fingerprint, in the line whose address is in the local `address`.
- */
-function matchMask(address: number, fingerprint: Code, pattern: number): Code {
-  const pair = (offset: number): Code =>
-    v128.bitmask64(v128.equal64(v128.load(local.get(address), offset), local.get(pattern)));
-  const last = i64.eq(i64.load(local.get(address), lastOffset), fingerprint);
-  return i32.or(i32.or(pair(0), i32.shl(pair(16), i32.const(2))), i32.shl(last, i32.const(4)));
-}
 
 /**
  * Generates (fingerprint, fresh) → the fingerprint's number. If it is absent, returns `fresh`, and inserts it with that
  * number unless `fresh` is 0.
  */
-export function defineNumber(module: ModuleBuilder): FunctionBuilder {
+export function defineNumber(module: ModuleBuilder): void {
   const number = module.function("number", ["i64", "i32"], ["i32"], true);
-  const [address, matches, found] = [number.local("i32"), number.local("i32"), number.local("i32")];
-  const [pattern, seen] = [number.local("v128"), number.local("i64")];
+  const [address, slot, found] = [number.local("i32"), number.local("i32"), number.local("i32")];
+  const pattern = number.local("v128");
   const [fingerprint, fresh] = [local.get(0), local.get(1)];
-  const known = (slot: Code): Code =>
-    loop([
-      local.set(found, i32.atomicLoad(i32.add(local.get(address), i32.shl(slot, i32.const(2))), numbersOffset)),
-      brIf(i32.eqz(local.get(found)), 0),
-      ret(local.get(found)),
-    ]);
-  const take = (slot: number): Code => [
-    local.set(seen, i64.load(local.get(address), 8 * slot)),
-    when(i64.eqz(local.get(seen)), [
-      local.set(seen, i64.atomicCompareExchange(local.get(address), i64.const(0), fingerprint, 8 * slot)),
-      when(i64.eqz(local.get(seen)), [i32.store(local.get(address), fresh, numbersOffset + 4 * slot), ret(fresh)]),
-    ]),
-    when(i64.eq(local.get(seen), fingerprint), known(i32.const(slot))),
-  ];
+  const slotAt = (bytes: number): Code => i32.add(local.get(address), i32.mul(local.get(slot), i32.const(bytes)));
+  const seen = number.local("i64");
   number.body = [
     local.set(address, homeOf(highHalf(fingerprint))),
     local.set(pattern, v128.splat64(fingerprint)),
     loop([
-      // Check whether the line is full (which is permanent) before reading its contents.
-      local.set(seen, i64.atomicLoad(local.get(address), lastOffset)),
-      local.set(matches, matchMask(address, fingerprint, pattern)),
-      when(local.get(matches), known(i32.ctz(local.get(matches)))),
-      when(i64.eqz(local.get(seen)), [
-        when(i32.eqz(fresh), ret(i32.const(0))),
-        Array.from({ length: numbersInLine }, (_none, slot) => take(slot)),
-      ]),
-      step(address, lineBytes),
-      br(0),
+      // The last vector also covers two numbers, which are not a slot.
+      local.set(slot, i32.ctz(candidateSlots(number, address, pattern, Math.ceil(numbersInLine / 2)))),
+      when(i32.geU(local.get(slot), i32.const(numbersInLine)), [step(address, lineBytes), br(1)]),
+      local.set(seen, i64.load(slotAt(8))),
+      when(
+        i64.eq(local.get(seen), fingerprint),
+        loop([brIf(i32.eqz(local.tee(found, i32.atomicLoad(slotAt(4), numbersOffset))), 0), ret(local.get(found))]),
+      ),
+      // If another worker takes the slot first, the line is searched again.
+      brIf(i64.ne(local.get(seen), i64.const(0)), 0),
+      when(i32.eqz(fresh), ret(fresh)),
+      brIf(i64.ne(i64.atomicCompareExchange(slotAt(8), i64.const(0), fingerprint), i64.const(0)), 0),
     ]),
-    unreachable,
+    i32.store(slotAt(4), fresh, numbersOffset),
+    fresh,
   ];
-  return number;
 }
 
 /**
  * Generates (capacity) → (), which rehashes in place into more lines. The memory must already be large enough. Working
- * from the end, each run of full lines, plus the line after it, is moved to scratch space and reinserted. Home lines
- * are monotone in the fingerprint, so no entry moves to before the start of its run.
+ * from the end, each segment's entries are moved to scratch space and reinserted. A segment starts after a line that is
+ * not full, and home lines are monotone in the fingerprint, so no entry moves to before its segment. Every line that
+ * receives an entry has therefore been emptied in this call, and its count is correct.
  */
-export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuilder): void {
+export function defineNumberedResize(module: ModuleBuilder): void {
   const resize = module.function("resize", ["i32"], [], true);
-  const [last, first, position, end, slot] = [
-    resize.local("i32"),
-    resize.local("i32"),
-    resize.local("i32"),
-    resize.local("i32"),
-    resize.local("i32"),
-  ];
+  const [first, end, position] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
+  const [aside, line, count] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
+  const [entry, lines] = [resize.local("i64"), resize.local("i64")];
   const base = i32.const(entriesAddress);
-  const zero = v128.splat64(i64.const(0));
-  const quarters = [0, 16, 32, 48];
-  const moveToScratch: Code = [
-    local.set(position, local.get(first)),
-    local.set(end, i32.const(scratchAddress)),
-    loop([
-      quarters.map((offset) => [
-        v128.store(local.get(end), v128.load(local.get(position), offset), offset),
-        v128.store(local.get(position), zero, offset),
-      ]),
-      step(position, lineBytes),
-      step(end, lineBytes),
-      when(i32.geU(local.get(end), i32.const(scratchAddress + slackLines * lineBytes)), unreachable),
-      brIf(i32.leU(local.get(position), local.get(last)), 0),
-    ]),
-  ];
-  const fingerprint = i64.load(i32.add(local.get(position), i32.shl(local.get(slot), i32.const(3))));
-  const itsNumber = i32.load(i32.add(local.get(position), i32.shl(local.get(slot), i32.const(2))), numbersOffset);
-  const reinsert: Code = [
-    local.set(position, i32.const(scratchAddress)),
-    loop([
-      local.set(slot, i32.const(0)),
-      block(
-        loop([
-          brIf(i64.eqz(fingerprint), 1),
-          local.set(first, call(number.index, fingerprint, itsNumber)),
-          step(slot, 1),
-          brIf(i32.ltU(local.get(slot), i32.const(numbersInLine)), 0),
-        ]),
-      ),
-      step(position, lineBytes),
-      brIf(i32.ltU(local.get(position), local.get(end)), 0),
-    ]),
-  ];
-  resize.body = [
-    local.set(
-      last,
-      i32.add(base, i32.shl(i32.add(i32.load(i32.const(linesAddress)), i32.const(slackLines - 1)), i32.const(6))),
-    ),
-    i64.store(i32.const(linesAddress), i64.extendU(i32.divU(local.get(0), i32.const(numbersInLine)))),
+  const bytes = i32.sub(local.get(end), local.get(first));
+  const findSegment: Code = [
+    local.set(first, i32.sub(local.get(end), i32.const(segmentBytes))),
+    when(i32.ltU(local.get(first), base), local.set(first, base)),
     block(
       loop([
-        brIf(i32.ltU(local.get(last), base), 1),
-        when(i64.eqz(i64.load(local.get(last))), [step(last, -lineBytes), br(1)]),
-        local.set(first, local.get(last)),
-        block(
-          loop([
-            brIf(i32.eq(local.get(first), base), 1),
-            brIf(i64.eqz(i64.load(i32.sub(local.get(first), i32.const(lineBytes - lastOffset)))), 1),
-            step(first, -lineBytes),
-            br(0),
-          ]),
-        ),
-        moveToScratch,
-        local.set(last, i32.sub(local.get(first), i32.const(lineBytes))),
-        reinsert,
+        brIf(i32.eq(local.get(first), base), 1),
+        brIf(i64.eqz(i64.load(i32.sub(local.get(first), i32.const(lineBytes - lastOffset)))), 1),
+        step(first, -lineBytes),
         br(0),
       ]),
     ),
+  ];
+  const moveToScratch: Code = [
+    when(i32.gtU(bytes, i32.const(entriesAddress - scratchAddress)), unreachable),
+    local.set(position, local.get(first)),
+    local.set(aside, i32.const(scratchAddress)),
+    loop([
+      Array.from({ length: numbersInLine }, (_none, slot) => [
+        i64.store(local.get(aside), local.tee(entry, i64.load(local.get(position), 8 * slot))),
+        i32.store(local.get(aside), i32.load(local.get(position), numbersOffset + 4 * slot), 8),
+        local.set(
+          aside,
+          i32.add(local.get(aside), i32.mul(i64.ne(local.get(entry), i64.const(0)), i32.const(asideBytes))),
+        ),
+      ]),
+      step(position, lineBytes),
+      brIf(i32.ne(local.get(position), local.get(end)), 0),
+    ]),
+    memory.fill(local.get(first), i32.const(0), bytes),
+  ];
+  const slotAt = (size: number): Code => i32.add(local.get(line), i32.mul(local.get(count), i32.const(size)));
+  const reinsert: Code = [
+    local.set(position, i32.const(scratchAddress)),
+    block(
+      loop([
+        brIf(i32.eq(local.get(position), local.get(aside)), 1),
+        local.set(entry, i64.load(local.get(position))),
+        local.set(line, homeOf(highHalf(local.get(entry)), local.get(lines))),
+        loop(
+          when(i32.eq(local.tee(count, i32.load(local.get(line), countOffset)), i32.const(numbersInLine)), [
+            step(line, lineBytes),
+            br(1),
+          ]),
+        ),
+        i64.store(slotAt(8), local.get(entry)),
+        i32.store(slotAt(4), i32.load(local.get(position), 8), numbersOffset),
+        i32.store(local.get(line), i32.add(local.get(count), i32.const(1)), countOffset),
+        step(position, asideBytes),
+        br(0),
+      ]),
+    ),
+  ];
+  const oldLines = i32.add(i32.load(i32.const(linesAddress)), i32.const(slackLines));
+  resize.body = [
+    local.set(end, i32.add(base, i32.mul(oldLines, i32.const(lineBytes)))),
+    local.set(lines, i64.extendU(i32.divU(local.get(0), i32.const(numbersInLine)))),
+    i64.store(i32.const(linesAddress), local.get(lines)),
+    loop([findSegment, moveToScratch, reinsert, brIf(i32.ne(local.tee(end, local.get(first)), base), 0)]),
   ];
 }

@@ -29,12 +29,12 @@ import {
 } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
-import { batchSize, flushBody, joinBatch, lookUpBody, recentEntries, recordBytes } from "./batch.ts";
+import { batchBytes, batchSize, flushBody, joinBatch, lookUpBody, plainLookups, recentEntries } from "./batch.ts";
 import { addCandidate, wideRecentBytes } from "./candidates.ts";
 import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./declared-runtime.ts";
 import { defineExactLookup } from "./exact.ts";
 import { defineSums, fingerprintCode, isIncrementalCheaper, spreadCode, whenSame } from "./fingerprint.ts";
-import { Recorder, type RecordingAddresses, recordingBatchSize } from "./recording.ts";
+import { Recorder, type RecordingAddresses } from "./recording.ts";
 
 /** The bits of `mode`. */
 export const checking = 1;
@@ -68,7 +68,7 @@ export function defineRuntime(
   const { functions, globals, tail, parent } = runtime;
   const stride = compiled.layout.wordCount * 4;
   assert(stride > 0, "a state has at least one word");
-  const chunkBytes = pageBytes * Math.max(1, Math.ceil((batchSize * 4 * stride) / pageBytes));
+  const chunkBytes = pageBytes * Math.max(1, Math.ceil((batchSize * 2 * stride) / pageBytes));
   let end = frameAddress + compiled.privateBytes;
   const take = (bytes: number): number => {
     const start = Math.ceil(end / 64) * 64;
@@ -80,18 +80,15 @@ export function defineRuntime(
   const keysOfOne = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
   const keysNeeded = wide ? 2 * keysOfOne : keysOfOne;
   const keys = take(keysNeeded * 8);
-  // Prefetching reads eight records at a time, so it may read past the end of the batch.
   const { recording } = runtime;
   const recorder =
     recording && options.recording && new Recorder(runtime, recording, options.recording, compiled, take);
-  const batch = recorder ? recordingBatchSize : batchSize;
-  const records = take(recorder ? 0 : batch * recordBytes);
+  const records = take(batchBytes);
   const input = take(chunkBytes);
-  const output = take(chunkBytes + batch * stride);
+  const output = take(chunkBytes + batchSize * stride);
   // Two LEB128 numbers of at most 5 bytes each per new state.
-  const log = take((chunkBytes / stride + batch) * 10);
+  const log = take((chunkBytes / stride + batchSize) * 10);
   const recent = options.exact || recorder ? undefined : take(wide ? wideRecentBytes : recentEntries * 8);
-  const batchAddresses = { records, recent };
   const stored = take(0);
 
   const { wordCount } = compiled.layout;
@@ -115,15 +112,13 @@ export function defineRuntime(
       hash(second, hashedAgain, compiled.secondOrbits, nothing),
       addCandidate(builder, runtime, stride, candidateAddresses, [fingerprint, second], ordinal),
     ];
+    const add = (complete?: (record: Code) => Code): Code =>
+      joinBatch(builder, runtime, stride, records, fingerprint, ordinal, complete);
     return [
       isUnreduced ? nothing : whenSame(hashed, stay),
       representatives ? call(representatives.index) : nothing,
       hash(fingerprint, hashed, orbits, isUnreduced ? stay : nothing),
-      wide
-        ? widen(builder.local("i64"))
-        : recorder
-          ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
-          : joinBatch(builder, runtime, stride, batchAddresses, fingerprint, ordinal),
+      wide ? widen(builder.local("i64")) : (recorder?.join(action !== undefined, add) ?? add()),
     ];
   };
   functions.emit.body = emitBody(functions.emit, runtime, compiled, join, recorder?.outside() ?? nothing);
@@ -145,10 +140,10 @@ export function defineRuntime(
     : recorder || wide
       ? i32.const(0)
       : lookUpBody(runtime);
+  const lookups = recorder?.lookups(functions.flush) ?? plainLookups(functions.flush, runtime, recent);
   functions.flush.body = wide
     ? nothing
-    : (recorder?.flush(functions.flush, output + chunkBytes) ??
-      flushBody(functions.flush, runtime, stride, batchAddresses, output + chunkBytes));
+    : flushBody(functions.flush, runtime, stride, { records, outputEnd: output + chunkBytes }, lookups);
   functions.run.body = [
     block(
       loop([
@@ -222,9 +217,10 @@ function emitBody(
           local.set(inside, call(compiled.inside, next)),
           // A state that fails the constraints is checked and counted, but not stored.
           when(i32.ne(local.get(inside), i32.const(1)), [
-            leave,
             compiled.hasStateProperties ? call(compiled.check, next) : nothing,
             when(local.get(inside), call(functions.constraintFailed.index), countUp(globals.constrained)),
+            // This comes last because it may flush the batch, which moves `tail` away from the state's words.
+            leave,
             ret(),
           ]),
         ],

@@ -12,7 +12,8 @@
  * An entry's home line is `(high 32 bits × line count) >> 32`. The line count need not be a power of two, and home
  * lines are monotone in the fingerprint. Probing never wraps around; it continues into the slack lines.
  */
-import { block, br, type Code, i32, i64, local, loop } from "../wasm/instructions.ts";
+import { block, br, type Code, i32, i64, local, loop, v128 } from "../wasm/instructions.ts";
+import type { FunctionBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
 
 /**
@@ -58,11 +59,27 @@ export function tableCapacity(pages: number, kind: EntryKind = "plain"): number 
 export const highHalf = (entry: Code): Code => i64.shrU(entry, i64.const(32));
 
 /** Computes the address of the home line for a fingerprint's high half (an i64). */
-export function homeOf(high: Code): Code {
-  const line = i32.wrap(highHalf(i64.mul(high, i64.load(i32.const(linesAddress)))));
+export function homeOf(high: Code, lines = i64.load(i32.const(linesAddress))): Code {
+  const line = i32.wrap(highHalf(i64.mul(high, lines)));
   return i32.add(i32.shl(line, i32.const(6)), i32.const(entriesAddress));
 }
 
 /** Generates a linear probe from the local `address`. `found` runs for each slot, and ends the probe with `br(1)`. */
 export const probe = (address: number, found: Code): Code =>
   block(loop([found, local.set(address, i32.add(local.get(address), i32.const(plainBytes))), br(0)]));
+
+/**
+ * Computes a mask of the slots of a line that are empty or hold a fingerprint, for the first `2 × vectors` slots. The
+ * local `address` has the line's address, and `pattern` the splatted fingerprint.
+ *
+ * Each slot is read once, a line fills from the front, and an occupied slot never changes. So even while other workers
+ * insert, the fingerprint cannot be in a slot before the first one of the mask.
+ */
+export function candidateSlots(builder: FunctionBuilder, address: number, pattern: number, vectors: number): Code {
+  const slots = builder.local("v128");
+  return Array.from({ length: vectors }, (_none, at) => {
+    const isMatch = v128.equal64(local.tee(slots, v128.load(local.get(address), 16 * at)), local.get(pattern));
+    const isEmpty = v128.equal64(local.get(slots), v128.splat64(i64.const(0)));
+    return i32.shl(v128.bitmask64(v128.or(isMatch, isEmpty)), i32.const(2 * at));
+  }).reduce((all, two) => i32.or(all, two));
+}

@@ -11,6 +11,7 @@ import { ModuleBuilder } from "../wasm/module.ts";
 import { defineNumber, defineNumberedResize } from "./numbered-table.ts";
 import { defineResize } from "./table-growth.ts";
 import {
+  candidateSlots,
   type EntryKind,
   highHalf,
   homeOf,
@@ -53,7 +54,10 @@ export function tableModule(kind: EntryKind = "plain"): Uint8Array<ArrayBuffer> 
   const module = new ModuleBuilder();
   module.importMemory({ module: "table", name: "memory", initial: 1, maximum: maxPages, shared: true });
   if (kind === "plain") definePlain(module);
-  else defineNumberedResize(module, defineNumber(module));
+  else {
+    defineNumber(module);
+    defineNumberedResize(module);
+  }
   defineWarm(module);
   const capacity = module.function("capacity", [], ["i32"], true);
   const inLine = kind === "plain" ? lineBytes / plainBytes : numbersInLine;
@@ -72,45 +76,23 @@ function definePlain(module: ModuleBuilder): void {
   put.body = [i32.store(local.get(0), local.get(2)), i32.store(local.get(0), local.get(1), 4)];
 }
 
-/** Tests whether the line at `address` contains the fingerprint that is splatted in the local `pattern`. */
-const isInLine = (address: number, pattern: number): Code =>
-  v128.anyTrue(
-    [0, 16, 32, 48]
-      .map((offset) => v128.equal64(v128.load(local.get(address), offset), local.get(pattern)))
-      .reduce((left, right) => v128.or(left, right)),
-  );
-
 function defineInsert(module: ModuleBuilder): void {
   const insert = module.function("insert", ["i64"], ["i32"], true);
-  const address = insert.local("i32");
-  const seen = insert.local("i64");
+  const [address, slots, slot] = [insert.local("i32"), insert.local("i32"), insert.local("i32")];
   const pattern = insert.local("v128");
   const fingerprint = local.get(0);
-  const known = ret(i32.const(0));
-  const isNew = ret(i32.const(1));
   insert.body = [
     local.set(address, homeOf(highHalf(fingerprint))),
     local.set(pattern, v128.splat64(fingerprint)),
     loop([
-      // Check whether the line is full (which is permanent) before reading its contents. In the other order, another
-      // worker could insert the same fingerprint into the last slot between the two reads.
-      local.set(seen, i64.atomicLoad(local.get(address), lineBytes - plainBytes)),
-      when(isInLine(address, pattern), known),
-      when(i64.ne(local.get(seen), i64.const(0)), [
-        local.set(address, i32.add(local.get(address), i32.const(lineBytes))),
-        br(1),
-      ]),
+      local.set(slots, candidateSlots(insert, address, pattern, lineBytes / 16)),
+      when(i32.eqz(local.get(slots)), [local.set(address, i32.add(local.get(address), i32.const(lineBytes))), br(1)]),
+      local.set(slot, i32.add(local.get(address), i32.mul(i32.ctz(local.get(slots)), i32.const(plainBytes)))),
+      when(i64.eq(i64.load(local.get(slot)), fingerprint), ret(i32.const(0))),
+      // If another worker takes the slot first, the line is searched again.
+      brIf(i64.ne(i64.atomicCompareExchange(local.get(slot), i64.const(0), fingerprint), i64.const(0)), 0),
     ]),
-    // The line has an empty slot. If another worker takes it first, probing continues after it.
-    probe(address, [
-      local.set(seen, i64.load(local.get(address))),
-      when(i64.eqz(local.get(seen)), [
-        local.set(seen, i64.atomicCompareExchange(local.get(address), i64.const(0), fingerprint)),
-        when(i64.eqz(local.get(seen)), isNew),
-      ]),
-      when(i64.eq(local.get(seen), fingerprint), known),
-    ]),
-    i32.const(0),
+    i32.const(1),
   ];
 }
 
@@ -122,9 +104,13 @@ function defineWarm(module: ModuleBuilder): void {
     ["i64"],
     true,
   );
-  warm.body = numbers
-    .map((number) => i64.load(homeOf(highHalf(local.get(number)))))
-    .reduce((left, right) => i64.xor(left, right));
+  const lines = warm.local("i64");
+  warm.body = [
+    local.set(lines, i64.load(i32.const(linesAddress))),
+    numbers
+      .map((number) => i64.load(homeOf(highHalf(local.get(number)), local.get(lines))))
+      .reduce((left, right) => i64.xor(left, right)),
+  ];
 }
 
 function defineContains(module: ModuleBuilder): void {

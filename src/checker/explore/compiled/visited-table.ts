@@ -119,7 +119,7 @@ export class VisitedTable {
     if (!instance || !memory) return false;
     const before = instance.capacity();
     const maxCapacity = tableCapacity(this.#maxPages, this.#kind);
-    for (const factor of before < 1 << 21 ? [4, 2, 1.4, 1.2] : [1.5, 1.3, 1.12]) {
+    for (const factor of growthFactors(before, this.#kind)) {
       const capacity = wholeLines(Math.max(minCapacity, Math.min(maxCapacity, before * factor)), this.#kind);
       // Growing by less than 5% is not worth a rehash.
       if (capacity < before * 1.05) break;
@@ -146,6 +146,15 @@ export class VisitedTable {
       return false;
     }
   }
+}
+
+/**
+ * The factors by which a table may grow, in order of preference. A large plain table is most of a search's memory, so it
+ * grows in small steps. A numbered table is small beside the graph, and its shorter lines overflow at a lower load.
+ */
+function growthFactors(capacity: number, kind: EntryKind): readonly number[] {
+  if (capacity < 1 << 21) return [4, 2, 1.4, 1.2];
+  return kind === "numbered" && capacity < 1 << 24 ? [2, 1.5, 1.3, 1.12] : [1.5, 1.3, 1.12];
 }
 
 /**
