@@ -1,71 +1,56 @@
-// `npm run bench -- --models [FOLDER]`: benchmarks full configurations of realistic models with one worker. If FOLDER
-// has another build of this package, both builds check that build's models alternately and must find the same number of
-// states. Otherwise only this build is measured.
-import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+// `npm run bench -- --models [FOLDER]`: benchmarks the `deep` configurations of realistic models with one worker. If
+// FOLDER has another build of this package, both builds check that build's models alternately and must find the same
+// numbers of states and transitions. Otherwise only this build is measured.
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
 
 const rounds = 3;
 
-/** `times` is the required speedup over commit 0f38c42. */
-const rows = [
-  { model: "raft", options: ["--config", "deep"], times: 7 },
-  { model: "raft-membership", options: ["--config", "deep"], times: 6 },
-  { model: "multi-paxos", options: ["--config", "deep"], times: 11 },
-  { model: "pbft", options: ["--config", "deep"], times: 5 },
-  { model: "two-phase-commit", options: ["--set", "Managers=8", "--symmetry", "off"], times: 5 },
-];
+const models = ["raft", "multi-paxos", "pbft", "zab", "three-phase-commit"];
 
-/** Syntax changes since commit 0f38c42, as replacements. */
-const changes = [[/^liveness (?=axiom)/gm, ""]];
+/** The required geometric mean of the speed-ups over release 7ab3765. */
+const target = 2;
 
-/** Copies the models and theories of another build, converted to the current syntax. */
-function converted(other, folder) {
-  for (const part of ["models", "spec"]) {
-    cpSync(join(other, part), join(folder, part), { recursive: true });
-    for (const name of readdirSync(join(folder, part), { recursive: true }).filter((file) => file.endsWith(".spec"))) {
-      const path = join(folder, part, name);
-      writeFileSync(
-        path,
-        changes.reduce((text, [pattern, now]) => text.replace(pattern, now), readFileSync(path, "utf8")),
-      );
-    }
-  }
-  return folder;
-}
-
-function check({ build, models }, { model, options }, ...more) {
-  const args = [join(models, "models", `${model}.spec`), ...options, "--workers", "1", "--json", ...more];
-  const { stdout, cpu } = measure(process.execPath, [join(build, "dist/cli.js"), ...args]);
-  const [found] = JSON.parse(stdout).results;
-  return { states: found.states, transitions: found.transitions, verdict: found.verdict, cpu };
+function check(build, path) {
+  const args = [join(build, "dist/cli.js"), path, "--config", "deep", "--workers", "1", "--json"];
+  const { stdout, stderr, status, cpu, wall } = measure(process.execPath, args);
+  if (status !== 0) throw new Error(`${args.join(" ")} ended with status ${status}:\n${stderr}`);
+  const [{ states, transitions }] = JSON.parse(stdout).results;
+  return { counts: `${states} states, ${transitions} transitions`, cpu, wall };
 }
 
 const median = (numbers) => numbers.toSorted((left, right) => left - right)[Math.floor(numbers.length / 2)];
 
-export function compareBuilds(root, other, folder) {
-  const ours = { build: root, models: other === undefined ? root : converted(resolve(other), folder) };
-  const sides = other === undefined ? [ours] : [ours, { build: resolve(other), models: resolve(other) }];
-  console.log(`CPU seconds excluding startup (measured with --max-states 1000), median of ${rounds} alternating runs`);
-  for (const row of rows) {
-    const runs = sides.map(() => ({ whole: [], start: [], found: undefined }));
-    for (let round = 0; round < rounds; round++)
-      for (const [at, side] of sides.entries()) {
-        const { cpu, ...found } = check(side, row);
-        runs[at].found = found;
-        runs[at].whole.push(cpu);
-        runs[at].start.push(check(side, row, "--max-states", "1000").cpu);
-      }
-    const seconds = runs.map(({ whole, start }) => median(whole) - median(start));
-    const [mine, theirs] = runs.map(({ found }) => JSON.stringify(found));
-    const text = seconds.map((value, at) => `${value.toFixed(2)} (startup ${median(runs[at].start).toFixed(2)})`);
-    const ratio = seconds[1] / seconds[0];
-    const compared =
-      theirs === undefined
-        ? ""
-        : mine === theirs
-          ? `${ratio.toFixed(1)} times as fast; target ${row.times}: ${ratio >= row.times ? "met" : "MISSED"}`
-          : `not comparable: the other build found ${theirs}`;
-    console.log(`  ${row.model.padEnd(18)}${text.join("  against  ")}  ${compared}  ${mine}`);
-  }
+const geometricMean = (numbers) => numbers.reduce((product, one) => product * one, 1) ** (1 / numbers.length);
+
+/** Checks a model with each build in turn, several times. Returns each build's counts and median times. */
+function timeBuilds(builds, path) {
+  const runs = Array.from({ length: rounds }, () => builds.map((build) => check(build, path)));
+  return builds.map((_build, at) => ({
+    counts: [...new Set(runs.map((round) => round[at].counts))].join(" or "),
+    cpu: median(runs.map((round) => round[at].cpu)),
+    wall: median(runs.map((round) => round[at].wall)),
+  }));
+}
+
+export function compareBuilds(root, other) {
+  const builds = other === undefined ? [root] : [root, resolve(other)];
+  console.log(`Seconds of the whole process, including start-up; median of ${rounds} alternating runs`);
+  const ratios = models.map((model) => {
+    const sides = timeBuilds(builds, join(builds.at(-1), "models", `${model}.spec`));
+    const [ours, theirs] = sides;
+    const times = sides.map(({ cpu, wall }) => `${cpu.toFixed(2)} CPU, ${wall.toFixed(2)} wall`).join("  against  ");
+    console.log(`  ${model.padEnd(20)}${times}  (${ours.counts})`);
+    if (!theirs) return undefined;
+    if (ours.counts !== theirs.counts) throw new Error(`not comparable: the other build found ${theirs.counts}`);
+    const ratio = { cpu: theirs.cpu / ours.cpu, wall: theirs.wall / ours.wall };
+    console.log(
+      `  ${"".padEnd(20)}${ratio.cpu.toFixed(2)} times as fast in CPU time, ${ratio.wall.toFixed(2)} in wall time`,
+    );
+    return ratio;
+  });
+  if (other === undefined) return;
+  const [cpu, wall] = ["cpu", "wall"].map((time) => geometricMean(ratios.map((ratio) => ratio[time])));
+  console.log(`Geometric mean: ${cpu.toFixed(2)} times as fast in CPU time, ${wall.toFixed(2)} in wall time`);
+  console.log(`Target against 7ab3765, in CPU time: ${target}: ${cpu >= target ? "met" : "MISSED"}`);
 }

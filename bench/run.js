@@ -249,7 +249,7 @@ try {
   else if (isStartup) measureStartup(root, words[0], folder);
   else if (process.argv.includes("--checkers")) compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
   else if (isCluster) measureCluster(root, words);
-  else if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
+  else if (process.argv.includes("--models")) compareBuilds(root, words[0]);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);

@@ -6,7 +6,7 @@
  * Several instances share the memory. An insertion is a plain load followed, if the slot is empty, by a
  * compare-and-exchange. No instance may insert while the table grows.
  */
-import { br, brIf, i32, i64, local, loop, ret, when } from "../wasm/instructions.ts";
+import { br, brIf, i32, i64, local, loop, ret, v128, when } from "../wasm/instructions.ts";
 import { ModuleBuilder } from "../wasm/module.ts";
 import { defineNumber, defineNumberedResize } from "./numbered-table.ts";
 import { defineResize } from "./table-growth.ts";
