@@ -123,7 +123,7 @@ export function contentType(message: Message): Extract<Type, { kind: "record" }>
   return type;
 }
 
-const maxEnvelopeBits = 2048;
+const maxEnvelopeBits = 4096;
 const guessedSlots = 8;
 const maxCertainSlots = 16;
 

@@ -2,9 +2,9 @@
  * Chooses and generates the symmetry reduction, which gives all images of a state the same fingerprint.
  *
  * With few renamings, the fingerprint is computed without building any image (`orbit-fingerprint.ts`). Otherwise, or if
- * full states are compared, each successor is replaced by a representative: sorts whose members are rows of a table are
- * sorted (`rows.ts`), and the remaining sorts are canonicalized together (`search.ts`). Both steps produce an image of
- * their input, and the same one for the whole orbit.
+ * full states are compared, or if sorting a few short rows suffices, each successor is replaced by a representative:
+ * sorts whose members are rows of a table are sorted (`rows.ts`), and the remaining sorts are canonicalized together
+ * (`search.ts`). Both steps produce an image of their input, and the same one for the whole orbit.
  */
 
 import type { CompiledModel, CompileOptions, Representatives } from "../code/compiled-model.ts";
@@ -22,6 +22,14 @@ import { defineSearch } from "./search.ts";
 /** With more renamings than this, searching for a representative is faster than summing over all images. */
 const maxRenamings = 120;
 
+/** Sorting rows moves all their bit fields. Moving this many takes about as long as summing over one more image. */
+const fieldsPerRenaming = 48;
+
+function isSummingFaster({ tables, entangled }: Tables, renamings: number): boolean {
+  const fields = tables.flatMap(({ rows }) => rows.flat()).length;
+  return renamings <= maxRenamings && (entangled.length > 0 || fields > fieldsPerRenaming * renamings);
+}
+
 export interface Orbits extends Pick<CompiledModel, "representatives" | "orbits" | "tables"> {
   /** i32 globals that must be reset to 0 whenever a new state is expanded. */
   readonly known: readonly number[];
@@ -32,7 +40,7 @@ export function defineOrbits(unit: Compilation, options: CompileOptions, states:
   const { sorts = [], exact, reportsRenaming } = options;
   const members = new Members(shapes, sorts);
   const found = tablesOf(model, plan, members);
-  if (!exact && !reportsRenaming && found.entangled.length > 0 && renamingCount(members) <= maxRenamings)
+  if (!exact && !reportsRenaming && isSummingFaster(found, renamingCount(members)))
     return defineOrbitFingerprint(unit, members, states);
   const renamingList = reportsRenaming ? new RenamingList(unit, members) : undefined;
   const representatives = {
