@@ -70,6 +70,7 @@ export type NotCompared =
 
 /** A search whose model is loaded and suits the code. */
 export interface PreparedComparison {
+  readonly job: Job;
   run(): Promise<{ readonly problem: string } | Stop | ComparedFile>;
 }
 
@@ -91,7 +92,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const { model } = job;
   const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  return { run: () => compare({ ...request, protocol }, job, selection) };
+  return { job, run: () => compare({ ...request, protocol }, job, selection) };
 }
 
 async function compare(

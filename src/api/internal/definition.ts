@@ -30,6 +30,30 @@ export async function loadDefinition(
   const found = findDefinition(host, wanted);
   if ("diagnostic" in found) return found;
   const { file, isBundled } = found;
+  const imported = await importProtocol(host, file, isBundled);
+  if ("diagnostic" in imported) return imported;
+  const { protocol } = imported;
+  const model = pathOfProtocolModel(protocol, file, host);
+  if (model === undefined) {
+    const message = `cannot find the model \`${fileOfModel(protocol.model)}\` next to \`${file}\` or in the folders above it`;
+    return { diagnostic: { rule: "missing-file", message } };
+  }
+  return { name: protocolName(file), file, model, protocol };
+}
+
+/** The name of the protocol that a file defines: that of the file, or of its folder if it is an index. */
+export function protocolName(file: string): string {
+  const path = resolve(file);
+  const name = basename(path, extname(path));
+  return name === "index" ? basename(dirname(path)) : name;
+}
+
+/** Runs the file that defines a protocol, and validates its default export. */
+export async function importProtocol(
+  host: Host,
+  file: string,
+  isBundled: boolean,
+): Promise<{ readonly protocol: Protocol } | { readonly diagnostic: Diagnostic }> {
   const loaded = isBundled ? { exports: await importOwn(file) } : await loadModule(host, file, "protocol");
   if ("diagnostic" in loaded) return loaded;
   const value = defaultExportOf(loaded.exports);
@@ -40,20 +64,7 @@ export async function loadDefinition(
       diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
     };
   }
-  const protocol = value as Protocol;
-  const model = pathOfProtocolModel(protocol, file, host);
-  if (model === undefined) {
-    const message = `cannot find the model \`${fileOfModel(protocol.model)}\` next to \`${file}\` or in the folders above it`;
-    return { diagnostic: { rule: "missing-file", message } };
-  }
-  const path = resolve(file);
-  const name = basename(path, extname(path));
-  return {
-    name: name === "index" ? basename(dirname(path)) : name,
-    file,
-    model,
-    protocol,
-  };
+  return { protocol: value as Protocol };
 }
 
 type Found = { readonly file: string; readonly isBundled: boolean } | { readonly diagnostic: Diagnostic };

@@ -24,10 +24,15 @@ export const objectFiles = [
 
 const bundledFileOf = (wanted: unknown) => objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
 
+function fileOfObject(wanted: string, files: Files): string {
+  const own = bundledFileOf(wanted);
+  return own ? createLibrary(files).resolve(`lockstep/objects/${own}`, ".") : wanted;
+}
+
 export function loadObject(wanted: string, files: Files): Phase<Specification> {
   const library = createLibrary(files);
   const own = bundledFileOf(wanted);
-  const path = own ? library.resolve(`lockstep/objects/${own}`, ".") : wanted;
+  const path = fileOfObject(wanted, files);
   if (files.kind(path) !== "file") {
     const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
     return { diagnostics: [{ rule: "usage", message: `cannot find the object \`${path}\``, expected }] };
@@ -42,14 +47,27 @@ export function loadObject(wanted: string, files: Files): Phase<Specification> {
   return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
 }
 
-/** Loads a protocol's object. Its file is resolved like the model's, relative to `file`, which defines the protocol. */
-export function objectOfProtocol(
-  { protocol: { object }, file }: { readonly protocol: Protocol; readonly file?: string },
-  files: Files,
-): Phase<Specification> | undefined {
+interface DefinedProtocol {
+  readonly protocol: Protocol;
+  /** The file that defines it. */
+  readonly file?: string;
+}
+
+/** The name of a protocol's bundled object, or else its file, which is resolved like the model's. */
+function wantedObject({ protocol: { object }, file }: DefinedProtocol, files: Files): string | undefined {
   if (object === undefined) return undefined;
-  const path = bundledFileOf(object) ? undefined : pathOfModel(object, file, files);
-  const loaded = loadObject(path ?? String(object), files);
+  return (bundledFileOf(object) ? undefined : pathOfModel(object, file, files)) ?? String(object);
+}
+
+export function pathOfObject(definition: DefinedProtocol, files: Files): string | undefined {
+  const wanted = wantedObject(definition, files);
+  return wanted === undefined ? undefined : fileOfObject(wanted, files);
+}
+
+export function objectOfProtocol(definition: DefinedProtocol, files: Files): Phase<Specification> | undefined {
+  const wanted = wantedObject(definition, files);
+  if (wanted === undefined) return undefined;
+  const loaded = loadObject(wanted, files);
   if (!loaded.value) return loaded;
   const { name, operations } = loaded.value.first.object;
   const fresh = operations.length === 0 ? `${name} has no operation for clients to call` : loaded.value.objectFor([]);

@@ -1,5 +1,5 @@
 /** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
-import { type CheckerEnvironment, Supervisor } from "../../checker/checker/index.ts";
+import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/checker/index.ts";
 import { Cancelled } from "../../checker/explore/index.ts";
 import {
   type Pausable,
@@ -24,12 +24,14 @@ export interface TimeLimit {
 }
 
 export class LimitedRunner implements Runner {
+  readonly #world: CheckerEnvironment;
   readonly #watch: Supervisor;
   readonly #maxTime: number;
   #memory: MemoryGuard | undefined;
 
   /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
   constructor(world: CheckerEnvironment, { maxTime }: TimeLimit, seconds = 0) {
+    this.#world = world;
     this.#watch = new Supervisor(world, { maxTime }, seconds);
     this.#maxTime = maxTime ?? Number.POSITIVE_INFINITY;
     this.#watch.enter("");
@@ -63,6 +65,27 @@ export class LimitedRunner implements Runner {
       restoreGlobals();
       return { stop: { limit: problem.limit, isForced: true } };
     }
+  }
+
+  /** Awaits work that is done elsewhere. It may throw `Cancelled` at an interrupt, or `graceSeconds` after the time limit. */
+  async waitFor<T>(wait: (watch: Supervisor) => Promise<T>, graceSeconds = 0): Promise<RunResult<T>> {
+    const display: ProgressDisplay = { show: (progress) => this.#watch.show(progress), clear() {} };
+    const world = { ...this.#world, showProgress: () => display };
+    const watch = new Supervisor(world, { maxTime: this.#maxTime + graceSeconds }, this.#watch.seconds);
+    watch.enter("");
+    try {
+      return { value: await wait(watch) };
+    } catch (problem) {
+      if (!(problem instanceof Cancelled)) throw problem;
+      return { stop: { limit: problem.limit, isForced: false } };
+    } finally {
+      watch.end();
+    }
+  }
+
+  /** Undefined if there is no time limit. */
+  get secondsLeft(): number | undefined {
+    return Number.isFinite(this.#maxTime) ? Math.max(0, this.#maxTime - this.#watch.seconds) : undefined;
   }
 
   /** For long work between two yields that can stop itself cleanly. */

@@ -1,6 +1,6 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
-import type { Stop } from "../../conformance/lockstep/index.ts";
+import type { LegacyOptions, Stop } from "../../conformance/lockstep/index.ts";
 import { collectGarbage } from "../../node/memory-guard.ts";
 import type { SkippedSearch } from "../../output/report/conform/index.ts";
 import {
@@ -10,6 +10,7 @@ import {
   type PreparedComparison,
   prepareComparison,
 } from "./comparison.ts";
+import type { Definition } from "./definition.ts";
 import type { LimitedRunner } from "./runner.ts";
 
 export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "runner"> {
@@ -21,7 +22,43 @@ export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "run
   readonly maxMemory: number;
   /** Called when a search has ended, before the next one starts. */
   readonly onResult?: (compared: ComparedFile, question: ComparisonRequest) => void;
+  /** Obtains the outcome of the search at position `at`. By default, it runs here. */
+  readonly runSearch?: (
+    prepared: PreparedComparison,
+    question: ComparisonRequest,
+    at: number,
+  ) => ReturnType<PreparedComparison["run"]>;
 }
+
+/** The options of `compare` that shape its searches. */
+export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "engine"> {
+  readonly config?: string;
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly maxPairs?: number;
+}
+
+/** The part of a request that follows from the protocol and the options of `compare`. */
+export const commandComparison = ({ name, protocol, model }: Definition, options: CommandOptions) => ({
+  name,
+  protocol,
+  overrides: { pairs: options.maxPairs },
+  path: model,
+  choice: {
+    ...(options.config === undefined ? {} : { config: options.config }),
+    settings: options.set,
+    faults: options.fault,
+  },
+  engine: options.engine,
+  legacy: { leftOut: options.leftOut, progress: options.progress },
+  stateLimitHint: "the `--max-pairs` limit on product states was reached",
+});
+
+/** Returns the request for each of the named searches. */
+export const questionsOf = (shared: ComparisonRequest, names: readonly string[]): readonly ComparisonRequest[] =>
+  names.length === 0
+    ? [shared]
+    : names.map((name) => ({ ...shared, search: { name, isOneOfSeveral: names.length > 1 } }));
 
 export interface ComparedSearches {
   /** The searches that ran. Only the last one can have a violation. */
@@ -34,11 +71,10 @@ export interface ComparedSearches {
  * states or memory does not stop the others. Only the statistics of a finished search are kept, not its states.
  */
 export async function compareSearches(request: SearchesRequest): Promise<NotCompared | ComparedSearches> {
-  const { names, maxMemory, onResult, ...shared } = request;
+  const { names, maxMemory, onResult, runSearch = ({ run }) => run(), ...shared } = request;
   const { runner } = shared;
   const isOneOfSeveral = names.length > 1;
-  const questions: readonly ComparisonRequest[] =
-    names.length === 0 ? [shared] : names.map((name) => ({ ...shared, search: { name, isOneOfSeveral } }));
+  const questions = questionsOf(shared, names);
   // All models are loaded first, so that an error in the last search does not wait for the others.
   const prepared: PreparedComparison[] = [];
   for (const [at, question] of questions.entries()) {
@@ -49,11 +85,11 @@ export async function compareSearches(request: SearchesRequest): Promise<NotComp
   const compared: ComparedFile[] = [];
   let cause: SkippedSearch["cause"] | undefined;
   runner.limitMemory(maxMemory);
-  for (const [at, { run }] of prepared.entries()) {
+  for (const [at, search] of prepared.entries()) {
     if (at > 0) collectGarbage();
     if (isOneOfSeveral) runner.beginPart(`search ${names[at]} (${at + 1} of ${names.length})`);
     else if (names.length === 1) runner.beginPart(`search ${names[0]}`);
-    const one = await run();
+    const one = await runSearch(search, questions[at]!, at);
     runner.clearProgress();
     if ("problem" in one) return isOneOfSeveral ? inSearch(one, names[at]!, at === 0) : one;
     if ("limit" in one) {

@@ -16,6 +16,6 @@ export type { EventLog, RunEvent } from "./event-log.ts";
 export { memoryValues, operationText, type RunExplanation, type RunRow, runRow, typedText } from "./explanation.ts";
 export type { RuleViolation } from "./invariant-checker.ts";
 export { maxRunSteps } from "./run.ts";
-export { endPrograms, type SimulatedFailure, type Simulator, simulatorOf } from "./simulator.ts";
+export { type Attempt, endPrograms, type SimulatedFailure, type Simulator, simulatorOf } from "./simulator.ts";
 export { type RunTotals, type ValidationMode, validationModes } from "./size-runs.ts";
 export type { ValidationSetup } from "./trace-validator.ts";

@@ -28,11 +28,12 @@ export class CoverageRecorder {
   /** Adds the calls of one search. */
   readonly add = (calls: ExploredCalls): void => void this.#calls.push(calls);
 
-  /** `definition` is the file that defines the protocol. */
+  /** Measures the calls that were added since the last measurement. `definition` is the file that defines the protocol. */
   async measure(processes: readonly Processes[string][], definition: string): Promise<readonly CoveredFile[]> {
+    const searches = this.#calls.splice(0);
     const count = (which: keyof ExploredCalls) =>
       this.#profiler.count(() => {
-        for (const calls of this.#calls) for (const call of calls[which]) repeat(call);
+        for (const calls of searches) for (const call of calls[which]) repeat(call);
       });
     const counts = { compared: count("compared"), cut: count("cut") };
     const file = resolve(definition);

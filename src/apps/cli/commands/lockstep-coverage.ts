@@ -31,18 +31,23 @@ export function validateCoverage({ protocol }: Definition): Diagnostic | undefin
   };
 }
 
+export const measureCoverage = (recorder: CoverageRecorder, { file, protocol }: Definition) =>
+  recorder.measure(
+    Object.values(protocol.processes).filter((process) => !isProgram(process)),
+    file,
+  );
+
 /** Prints and saves the coverage of all searches. `errors` has the error if the file could not be written. */
-export async function reportCoverage(
-  recorder: CoverageRecorder,
-  { name, file, protocol }: Definition,
+export function reportCoverage(
+  files: CodeCoverage["files"],
+  { name, protocol }: Definition,
   { results, skipped, kind }: SearchesResult,
   { coverage: path, json, quiet }: LockstepRequest,
   { host, print, printDiagnostics, paint, width }: CommandContext,
-): Promise<{ readonly coverage: CodeCoverage; readonly errors: readonly Diagnostic[] }> {
+): { readonly coverage: CodeCoverage; readonly errors: readonly Diagnostic[] } {
   const processes = Object.entries(protocol.processes);
-  const measured = processes.flatMap(([, process]) => (isProgram(process) ? [] : [process]));
   const coverage: CodeCoverage = {
-    files: await recorder.measure(measured, file),
+    files,
     isPartial: skipped.length > 0 || results.some(({ statistics }) => !statistics.isComplete),
     unmeasured: processes.flatMap(([type, process]) => (isProgram(process) ? [type] : [])),
   };

@@ -5,7 +5,7 @@
 import { dirname } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { commandRunner } from "../../../api/internal/runner.ts";
-import { compareSearches } from "../../../api/internal/searches.ts";
+import { commandComparison, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { memoryFor } from "../../../checker/checker/index.ts";
 import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
@@ -24,7 +24,7 @@ import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
-import { reportCoverage, startCoverage, validateCoverage } from "./lockstep-coverage.ts";
+import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./lockstep-coverage.ts";
 import { type LockstepRequest, reproduceCommand, wantedSearches } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 
@@ -46,7 +46,7 @@ export async function compareDefinition(
   if (warnings.length > 0) context.printDiagnostics(warnings, "warning");
   if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
     return concludeWithErrors(request, context, [testOutsideWorkingFolder], exitCodes.usage);
-  const recorder = request.coverage === undefined ? undefined : await startCoverage();
+  const recorder = request.coverage === undefined || request.queue !== undefined ? undefined : await startCoverage();
   if (recorder && "diagnostic" in recorder)
     return concludeWithErrors(request, context, [recorder.diagnostic], exitCodes.usage);
   try {
@@ -71,7 +71,7 @@ async function compare(
   context: CommandContext,
 ): Promise<ExitCode> {
   const { host, print, paint, width } = context;
-  const { name, protocol, model } = found;
+  const { name, protocol } = found;
   const selected = selectSearches(protocol, wantedSearches(request, protocol));
   if ("problem" in selected)
     return concludeWithErrors(request, context, [{ rule: "usage", message: selected.problem }], exitCodes.usage);
@@ -82,29 +82,18 @@ async function compare(
   const results: ComparisonResult[] = [];
   let started = host.now();
   const runner = commandRunner(host, name, request, began);
-  const searched = await compareSearches({
-    name,
-    protocol,
+  const searches: SearchesRequest = {
+    ...commandComparison(found, request),
     names: selected.names,
-    overrides: { pairs: request.maxPairs },
-    path: model,
-    choice: {
-      ...(request.config === undefined ? {} : { config: request.config }),
-      settings: request.set,
-      faults: request.fault,
-    },
     files: host,
     runner,
-    engine: request.engine,
     onCalls: recorder?.add,
     maxMemory: memoryFor(request, host),
-    legacy: { leftOut: request.leftOut, progress: request.progress },
-    stateLimitHint: "the `--max-pairs` limit on product states was reached",
     onResult(compared, question) {
       if (results.length === 0 && !request.json && !request.quiet)
         context.printDiagnostics(compared.deprecations, "warning");
       const again = reproduceCommand(wanted, isNameNeeded ? question.search?.name : undefined, request, context);
-      const result: ComparisonResult = { ...compared.result, seconds: (host.now() - started) / 1000, again };
+      const result: ComparisonResult = { seconds: (host.now() - started) / 1000, ...compared.result, again };
       results.push(result);
       const file = request.run.length === 0 ? found.file : undefined;
       context.listener?.({ ...compared, kind: "code", result, question, file });
@@ -113,7 +102,13 @@ async function compare(
       );
       started = host.now();
     },
-  }).finally(() => runner.end());
+  };
+  const outcome = await runSearches(found, searches, request, context).finally(() => runner.end());
+  if ("diagnostic" in outcome) {
+    context.printDiagnostics([outcome.diagnostic]);
+    return conclude(request, context, { checks: results.flatMap(checksWithDetails), errors: [outcome.diagnostic] });
+  }
+  const { searched } = outcome.value;
   if ("limit" in searched) return concludeWhileLoading("lockstep", wanted, searched, request, context);
   if ("problem" in searched)
     return concludeWithErrors(request, context, [{ rule: "protocol", message: searched.problem }], exitCodes.usage);
@@ -128,13 +123,27 @@ async function compare(
   const unsaved = result.explanation
     ? saveTest({ wanted, definition: found, result, replaySteps }, request, context)
     : [];
-  const measured = recorder && (await reportCoverage(recorder, found, total, request, context));
+  const covered = recorder ? await measureCoverage(recorder, found) : outcome.value.coverage;
+  const measured = request.coverage === undefined ? undefined : reportCoverage(covered, found, total, request, context);
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
     errors: [...unsaved, ...(measured?.errors ?? [])],
     errorCode: exitCodes.usage,
     json: (conclusion) => searchesJson(total, conclusion, measured?.coverage),
   });
+}
+
+/** Runs the searches here, or with `--queue` on workers, which then also measure the coverage. */
+async function runSearches(
+  definition: Definition,
+  searches: SearchesRequest,
+  { queue, ...request }: LockstepRequest,
+  { host, listener }: CommandContext,
+) {
+  if (queue === undefined) return { value: { searched: await compareSearches(searches), coverage: [] } };
+  const { compareInQueue } = await import("../jobs/queued-searches.ts");
+  const asked = { queue, measuresCoverage: request.coverage !== undefined, isDrawn: listener !== undefined };
+  return compareInQueue(definition, searches, { ...request, ...asked }, host);
 }
 
 /** The checks of one search, with its report and its time for JUnit and SARIF. */

@@ -7,7 +7,7 @@ import { Option } from "commander";
 import { uncomparedOption } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions } from "../invocation/reports.ts";
-import { atLeast, collect, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
+import { atLeast, collect, memoryOption, queueOption, type Subcommand } from "../invocation/subcommand.ts";
 import { addLegacyOptions } from "./legacy-lockstep.ts";
 import { compareDefinition } from "./lockstep-definition.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";
@@ -44,6 +44,7 @@ export const lockstep: Subcommand = {
       )
       .option("--max-time <seconds>", "time limit in seconds, for all searches together", atLeast(0, false))
       .addOption(memoryOption())
+      .addOption(queueOption("the searches"))
       .addOption(
         new Option("--engine <which>", "`tables` (default), or `interpreter` for the slow reference search").choices([
           "tables",

@@ -30,7 +30,7 @@ import type { CommandContext } from "../invocation/context.ts";
 import { type CodeRequest, concludeWhileLoading, loadCode, uncomparedOption } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { atLeast, collect, queueOption, type Subcommand } from "../invocation/subcommand.ts";
 
 interface SimulateRequest extends ReportRequest, PictureRequest, RunOptions, CodeRequest {
   readonly seeds?: number;
@@ -66,6 +66,7 @@ export const simulateCommand: Subcommand = {
         atLeast(0, true),
       )
       .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .addOption(queueOption("the seeds"))
       .addOption(
         new Option(
           "--validate <runs>",
@@ -104,6 +105,13 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
       "`--trace-out` requires a single run",
       "select one with `--seed`, e.g. `--seed 1`",
     );
+  if (request.traceOut !== undefined && request.queue !== undefined)
+    return usageError(
+      request,
+      context,
+      "`--trace-out` cannot be combined with `--queue`",
+      "a single run needs no queue",
+    );
   const definition = await loadCode(wanted, request, host);
   if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
   if ("diagnostic" in definition) return concludeWithErrors(request, context, [definition.diagnostic], exitCodes.usage);
@@ -141,13 +149,26 @@ async function simulate(
 
   const began = host.now();
   const lines: string[] = [];
-  const result = await runSeeds(simulator, {
+  const campaign = {
     from,
     seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? defaultSeeds : undefined)),
     ...{ runner, sizes, validate },
-    write: traceOut === undefined ? undefined : (line) => lines.push(line),
-  });
+    write: traceOut === undefined ? undefined : (line: string) => lines.push(line),
+  };
+  const { queue } = request;
+  const outcome =
+    queue === undefined
+      ? { value: await runSeeds(simulator, campaign) }
+      : await (await import("../jobs/queued-seeds.ts")).runSeedsInQueue(
+          definition,
+          simulator,
+          campaign,
+          { ...options, queue },
+          host,
+        );
   runner.end();
+  if ("diagnostic" in outcome) return concludeWithErrors(request, context, [outcome.diagnostic]);
+  const result = outcome.value;
   const { failure } = result;
   // Without rules, only `--trace-out` makes the code run on its own rather than alongside the model.
   const repeated = atSize(

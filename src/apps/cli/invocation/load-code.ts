@@ -22,6 +22,8 @@ export interface CodeRequest {
   readonly uncompared?: readonly string[];
   /** The time limit in seconds. */
   readonly maxTime?: number;
+  /** The URL of the job queue. It may contain a password, so it is never printed. */
+  readonly queue?: string;
 }
 
 export const uncomparedOption = (): Option =>
@@ -34,6 +36,11 @@ type Loaded = Definition | { readonly diagnostic: Diagnostic };
 
 /** Loads the code within `--max-time`. No interrupt handler is installed yet, so Ctrl-C kills the process. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
+  if (request.queue !== undefined && request.run.length > 0)
+    return usage(
+      "`--run` cannot be combined with `--queue`",
+      "workers never run a command line from a job; omit `--queue` to run the program here",
+    );
   const load = async () => {
     const loaded = await codeOf(wanted, request, host);
     return "diagnostic" in loaded ? loaded : withUncompared(loaded, request.uncompared ?? []);
@@ -60,7 +67,7 @@ export function concludeWhileLoading(
 const usage = (message: string, hint?: string): Loaded => ({ diagnostic: { rule: "usage", message, hint } });
 
 /** Adds the variables of `--uncompared` to the code that implements their process. */
-function withUncompared(definition: Definition, texts: readonly string[]): Loaded {
+export function withUncompared(definition: Definition, texts: readonly string[]): Loaded {
   if (texts.length === 0) return definition;
   const processes = { ...definition.protocol.processes };
   const kinds = Object.keys(processes);

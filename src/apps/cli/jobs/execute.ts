@@ -3,36 +3,73 @@ import * as z from "zod/v4";
 import type { CheckerEnvironment, ProgressStatistics } from "../../../checker/checker/index.ts";
 import { cancellable } from "../../../node/cancellable.ts";
 import type { Host } from "../../../node/host.ts";
-import type { JobContext, JobExecutor } from "../../../node/queue/job-queue.ts";
+import type { JobAnswer, JobContext, JobExecutor } from "../../../node/queue/job-queue.ts";
 import { plural } from "../../../output/report/index.ts";
 import { modelBatchSchema } from "./model-jobs.ts";
+import type { JobProgress } from "./ordered-batch.ts";
 import { ModelJobRunner } from "./run-model-job.ts";
 
-interface JobRunner {
-  run(job: unknown, environment: CheckerEnvironment): Promise<unknown>;
-}
+/** Runs the jobs of one batch. */
+type BatchRunner = (job: unknown, context: JobContext) => Promise<JobAnswer>;
 
 export function createExecutor(host: Host): JobExecutor {
-  let latest: { readonly shared: unknown; readonly runner: JobRunner } | undefined;
+  let latest: { readonly shared: unknown; readonly run: BatchRunner } | undefined;
   return async (shared, job, context) => {
     try {
-      if (!latest || latest.shared !== shared)
-        latest = { shared, runner: new ModelJobRunner(modelBatchSchema.parse(shared)) };
-      return { result: await latest.runner.run(job, environmentOf(host, context)) };
+      if (!latest || latest.shared !== shared) latest = { shared, run: await openBatch(shared, context.folders, host) };
+      return await latest.run(job, context);
     } catch (error) {
       if (!(error instanceof z.ZodError)) throw error;
       const [{ path, message }] = error.issues as [z.core.$ZodIssue];
-      throw new Error(`the job is invalid at \`${path.join(".")}\`: ${message}`);
+      throw new Error(`the job is invalid${path.length > 0 ? ` at \`${path.join(".")}\`` : ""}: ${message}`);
     }
   };
 }
 
-/** The job's share of the machine. It ignores interrupts: Ctrl-C on a worker must not become the verdict of a job. */
-function environmentOf(host: Host, { cores, memoryShare, progress }: JobContext): CheckerEnvironment {
+async function openBatch(shared: unknown, folders: readonly string[], host: Host): Promise<BatchRunner> {
+  if (z.object({ kind: z.string() }).parse(shared).kind !== "models") return openProtocolBatch(shared, folders, host);
+  const runner = new ModelJobRunner(modelBatchSchema.parse(shared));
+  return async (job, context) => ({ result: await runner.run(job, surroundingsOf(host, context).environment) });
+}
+
+async function openProtocolBatch(shared: unknown, folders: readonly string[], host: Host): Promise<BatchRunner> {
+  const { searchBatchSchema, seedBatchSchema } = await import("./protocol-jobs.ts");
+  const { resolveProtocol } = await import("./protocol-reference.ts");
+  const { runSearchJob } = await import("./run-search-job.ts");
+  const { SeedJobRunner } = await import("./run-seed-job.ts");
+  const batch = z.discriminatedUnion("kind", [searchBatchSchema, seedBatchSchema]).parse(shared);
+  const measures = batch.kind === "searches" && batch.measuresCoverage;
+  // V8 counts only in code that is loaded after this.
+  const recorder = measures ? (await import("../../../node/coverage/recorder.ts")).CoverageRecorder.start() : undefined;
+  if (measures && !recorder)
+    return async () => ({ refused: "it cannot use Node's inspector, which `--coverage` needs" });
+  const protocol = await resolveProtocol(batch.protocol, folders, host);
+  if ("refused" in protocol) return async () => protocol;
+  let seeds: InstanceType<typeof SeedJobRunner> | undefined;
+  const run = (job: unknown, { environment, onSeed }: ReturnType<typeof surroundingsOf>) => {
+    if (batch.kind === "searches") return runSearchJob(job, batch, protocol, recorder, environment);
+    seeds ??= new SeedJobRunner(batch, protocol);
+    return seeds.run(job, environment, onSeed);
+  };
+  return async (job, context) => {
+    // The files may have changed while they were loaded, and the code may load more of them during the job.
+    const result = protocol.staleness() ?? (await run(job, surroundingsOf(host, context)));
+    const refused = typeof result === "string" ? result : protocol.staleness();
+    return refused === undefined ? { result } : { refused };
+  };
+}
+
+/** The job's share of the machine, and its progress reports. Ctrl-C on a worker must not become a verdict, so it is ignored. */
+function surroundingsOf(host: Host, { cores, memoryShare, progress }: JobContext) {
   const { computer } = host;
+  let latest: JobProgress = { beat: 0 };
+  const report = (change: Omit<JobProgress, "beat">) => {
+    latest = { ...latest, ...change, beat: latest.beat + 1 };
+    progress(latest);
+  };
   const show = (shown: ProgressStatistics | string) =>
-    progress(typeof shown === "string" ? shown : plural(shown.states, "state"));
-  return {
+    report({ text: typeof shown === "string" ? shown : plural(shown.states, "state") });
+  const environment: CheckerEnvironment = {
     now: () => host.now(),
     onInterrupt: () => () => {},
     yieldToEventLoop: () => host.yieldToEventLoop(),
@@ -40,4 +77,5 @@ function environmentOf(host: Host, { cores, memoryShare, progress }: JobContext)
     showProgress: () => ({ show, clear() {} }),
     computer: computer && { ...computer, cores, freeMemory: () => computer.freeMemory() * memoryShare },
   };
+  return { environment, onSeed: (seed: number) => report({ seed }) };
 }

@@ -2,6 +2,7 @@
  * Gives a command the results of a batch in the order in which it would have computed them itself. The command keeps its
  * sequential loop and only waits where it would have worked, so its output does not depend on when jobs finish.
  */
+import * as z from "zod/v4";
 import type { Supervisor } from "../../../checker/checker/index.ts";
 import { Cancelled } from "../../../checker/explore/index.ts";
 import {
@@ -9,7 +10,7 @@ import {
   type BatchProgress,
   type JobOutcome,
   type JobQueue,
-  QueueError,
+  queueError,
 } from "../../../node/queue/job-queue.ts";
 import { count, plural } from "../../../output/report/index.ts";
 
@@ -17,6 +18,15 @@ import { count, plural } from "../../../output/report/index.ts";
 const pollMilliseconds = 100;
 /** Cancelling a running job costs its worker a new process, so a skipped job gets this many polls to end by itself. */
 const pollsBeforeCancelling = 10;
+
+const progressSchema = z.object({
+  /** Grows with each report, which shows that the job is not stuck. */
+  beat: z.number(),
+  text: z.string().optional(),
+  /** The seed of the simulation in progress. */
+  seed: z.int().optional(),
+});
+export type JobProgress = z.infer<typeof progressSchema>;
 
 export interface BatchPlan {
   readonly shared: unknown;
@@ -58,7 +68,7 @@ export class OrderedBatch {
    */
   async take<T>(key: string, name: string, watch: Supervisor, decode: (result: unknown) => T): Promise<T> {
     const outcome = await this.#outcomeOf(key, watch);
-    const fail = (problem: string) => new QueueError({ rule: "queue", message: `the job for ${name} ${problem}` });
+    const fail = (problem: string) => queueError(`the job for ${name} ${problem}`);
     if (!outcome) throw fail("ended without a result");
     if ("failure" in outcome) throw fail(`failed on a worker: ${outcome.failure}`);
     try {
@@ -67,6 +77,18 @@ export class OrderedBatch {
       const reason = error instanceof Error && error.name === "Error" ? `: ${error.message}` : "";
       throw fail(`returned an invalid result${reason}`);
     }
+  }
+
+  /** Watches a running job until the time limit of `watch`. Returns its last report if it makes no progress until then. */
+  async lastProgressIfStuck(key: string, watch: Supervisor): Promise<JobProgress | undefined> {
+    const index = this.#indices.get(key);
+    const first = this.#progressOf(index);
+    while (first && this.#open.has(index!) && this.#progressOf(index)?.beat === first.beat) {
+      if (!(await watch.pause())) await this.#receive();
+      else if (watch.limit === "time") return first;
+      else throw new Cancelled("interrupted");
+    }
+    return undefined;
   }
 
   /** Declares that the result of a job will not be taken. */
@@ -133,12 +155,16 @@ export class OrderedBatch {
     return received === "timeout" ? received : received ? "outcome" : "end";
   }
 
+  #progressOf(index: number | undefined): JobProgress | undefined {
+    return progressSchema.safeParse(this.#progress?.running.find((job) => job.index === index)?.progress).data;
+  }
+
   #progressText(awaited: number | undefined): string {
     const { workers = 0, finished = 0, running = [] } = this.#progress ?? {};
     const done =
       this.#size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(this.#size, "job")}`;
     const where = workers === 0 ? "waiting for a worker" : `${running.length} running on ${plural(workers, "worker")}`;
-    const own = running.find(({ index }) => index === awaited)?.progress;
-    return [`${done} done`, where, ...(typeof own === "string" ? [own] : [])].join(", ");
+    const own = this.#progressOf(awaited)?.text;
+    return [`${done} done`, where, ...(own ? [own] : [])].join(", ");
   }
 }

@@ -35,7 +35,7 @@ import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts"
 export function comparisonData(result: ComparisonResult): ResultData {
   const { code, model, checks, again, statistics, search } = result;
   const explanation = result.explanation ?? statistics.undecidedStep ?? statistics.undecidedGoalExplanation;
-  const runs = explanation ? [divergenceRun(explanation, again)] : [];
+  const runs = explanation?.course ? [divergenceRun(explanation, again)] : [];
   const name = search?.isOneOfSeveral ? `${code}, search ${search.name}` : code;
   return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name, path: model.path, runs };
 }

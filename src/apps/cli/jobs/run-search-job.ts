@@ -1,0 +1,66 @@
+/** Runs one search of `compare` on a worker, with the functions that a local run uses. */
+import { type ComparedFile, prepareComparison } from "../../../api/internal/comparison.ts";
+import { LimitedRunner } from "../../../api/internal/runner.ts";
+import { commandComparison, questionsOf } from "../../../api/internal/searches.ts";
+import { type CheckerEnvironment, memoryFor } from "../../../checker/checker/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
+import { collectGarbage } from "../../../node/memory-guard.ts";
+import { encodeGraph } from "./object-graph.ts";
+import { type ProtocolResult, type SearchBatch, searchJobSchema } from "./protocol-jobs.ts";
+import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";
+
+export async function runSearchJob(
+  given: unknown,
+  batch: SearchBatch,
+  { definition, files, spellings }: WorkerProtocol,
+  recorder: CoverageRecorder | undefined,
+  environment: CheckerEnvironment,
+): Promise<ProtocolResult> {
+  const { search } = searchJobSchema.parse(given);
+  const runner = new LimitedRunner(environment, batch);
+  const shared = { ...commandComparison(definition, batch.options), files, runner, onCalls: recorder?.add };
+  const question = questionsOf(shared, batch.names)[search];
+  if (!question) throw new Error("the batch has no such search");
+  const prepared = prepareComparison(question);
+  if ("limit" in prepared) return { graph: encodeGraph({ outcome: prepared, coverage: [] }), spellings: [] };
+  if (!("run" in prepared))
+    throw new Error("problem" in prepared ? prepared.problem : prepared.diagnostics[0]?.message);
+  collectGarbage();
+  runner.limitMemory(memoryFor(batch.options, environment));
+  const started = environment.now();
+  const found = await prepared.run().finally(() => runner.end());
+  const outcome = "result" in found ? asData(found, (environment.now() - started) / 1000) : found;
+  const measured = (await recorder?.measure(Object.values(definition.protocol.processes), definition.file)) ?? [];
+  const coverage = measured.map(({ source, functions }) => ({
+    portablePath: portablePath(source.path, definition),
+    text: source.text,
+    functions,
+  }));
+  return { graph: encodeGraph({ outcome, coverage }, prepared.job), spellings: [...spellings] };
+}
+
+const withoutCourse = (explanation: DivergenceExplanation | undefined) =>
+  explanation && { ...explanation, course: undefined };
+
+/** Drops the product states behind a result. Its checks and explanations say everything about them that is reported. */
+function asData({ result, divergenceContext: _context, ...compared }: ComparedFile, seconds: number): ComparedFile {
+  const { divergence: _divergence, divergenceContext: _same, goal, firstCut, ...statistics } = result.statistics;
+  const explanation = withoutCourse(result.explanation);
+  return {
+    ...compared,
+    result: {
+      ...result,
+      seconds,
+      explanation,
+      statistics: {
+        ...statistics,
+        goal: { ...goal, givenUp: undefined },
+        firstCut: firstCut && { bound: firstCut.bound },
+        explanation,
+        undecidedStep: withoutCourse(statistics.undecidedStep),
+        undecidedGoalExplanation: withoutCourse(statistics.undecidedGoalExplanation),
+      },
+    },
+  };
+}
