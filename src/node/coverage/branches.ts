@@ -69,7 +69,7 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
   function visit(node: SyntaxNode, reached: Hits): void {
     const child = (field: string) => node[field] as SyntaxNode;
     const branch = (kind: BranchKind, shown: Range, hits: Hits | undefined): Hits => {
-      if (hits) branches.push({ kind, decision: node, reached, shown, hits });
+      if (hits) branches.push({ kind, decision: rangeOf(node), reached, shown: rangeOf(shown), hits });
       return hits ?? none;
     };
     if (nested.test(node.type)) {
@@ -128,6 +128,9 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
   statement(body, hits);
   return { hits, statements, branches, inner };
 }
+
+/** Drops the syntax tree below a node. */
+const rangeOf = ({ start, end }: Range): Range => ({ start, end });
 
 const difference = (all: Hits, some: Hits): Hits => ({
   compared: Math.max(0, all.compared - some.compared),

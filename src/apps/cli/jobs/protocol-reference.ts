@@ -39,8 +39,7 @@ export interface LocatedProtocol {
   readonly spellings: readonly string[];
 }
 
-const spellingsOf = (identity: CodeIdentity | undefined): readonly string[] =>
-  identity?.files.map(shortPath) ?? [];
+const spellingsOf = (identity: CodeIdentity | undefined): readonly string[] => identity?.files.map(shortPath) ?? [];
 
 const usesPrograms = ({ processes, liars = {} }: Protocol): boolean =>
   [...Object.values(processes), ...Object.values(liars)].some(isProgram);

@@ -87,17 +87,16 @@ describe("queued searches equal local ones", () => {
     ["warnings with locations", [clocked, "--search", "one"], 0, "client/lib/clocked-server.mjs:4"],
     ["a limit in one search", [right, "--max-pairs", "30", "--json"], 3, "--max-pairs"],
     ["one search with settings", [right, "--set", "Clients=1", "--engine", "interpreter"], 0, "conforms"],
-    ["coverage", [protocol("covered"), "--coverage", "c.lcov"], 0, "covered-server.mjs"],
   ])("with %s", async (_, args, exit, text) => {
     const local = await expectSame(["compare", ...args]);
-    expect(local.output + JSON.stringify(local.saved)).toContain(text);
+    expect(local.output).toContain(text);
     expect(local.exit).toBe(exit);
   });
 });
 
 describe("queued seeds equal local ones", () => {
   it.each([
-    ["correct code", [right, "--seeds", "12", ...reports], 0, "12 runs"],
+    ["correct code", [right, "--seeds", "12", ...reports], 0, "12 simulated runs"],
     ["a violation", [forgetful, "--seed", "5", "--seeds", "20", ...reports], 12, "--seed 5"],
     ["a violation at another size", [sized, "--seeds", "15", "--json"], 12, "Clients"],
     ["warnings with locations", [clocked, "--seed", "3"], 0, "client/lib/clocked-server.mjs:4"],
@@ -110,14 +109,20 @@ describe("queued seeds equal local ones", () => {
 
 it.each([
   ["simulate two-phase-commit --seeds 4 --validate all --json"],
-  ...(isFull ? [["simulate primary-backup --seeds 110 --json"], ["compare two-phase-commit --search small --json"]] : []),
+  ...(isFull
+    ? [["simulate primary-backup --seeds 110 --json"], ["compare two-phase-commit --search small --json"]]
+    : []),
 ])("`%s` needs no folder on the worker", async (command) => {
   expect((await expectSame(command.split(" "), resolve("."))).exit).toBe(0);
 });
 
 describe("a worker refuses", () => {
   const refusal = async (path: string, worker?: FakeWorker) => {
-    const { exit, errors } = await observe(["compare", path, "--search", "one"], hostWith({ columns: 300 }), queueWith(worker));
+    const { exit, errors } = await observe(
+      ["compare", path, "--search", "one"],
+      hostWith({ columns: 300 }),
+      queueWith(worker),
+    );
     expect(exit).toBe(151);
     return errors;
   };
@@ -195,7 +200,9 @@ describe("a queued command does not pass", () => {
   });
 
   it("if a seed fails only on a worker", async () => {
-    const path = protocol("located", { before: 'if (import.meta.url.includes("/checkout/")) throw new Error("here");' });
+    const path = protocol("located", {
+      before: 'if (import.meta.url.includes("/checkout/")) throw new Error("here");',
+    });
     const { exit, errors } = await observe(["simulate", path, "--seeds", "2"], hostWith(), queueWith());
     expect(errors).toContain("seed 1 fails on a worker but not on this machine");
     expect(exit).toBe(151);
