@@ -124,16 +124,22 @@ function sameFewCells(left: Address, right: Address, cells: number): Code {
   return width === 2 ? i64.eqz(difference) : i32.eqz(v128.anyTrue(difference));
 }
 
-/** Generates code that tests two cell ranges for equality. */
-export function sameCells(routine: Routine, left: Address, right: Address, cells: number): Code {
+/** Generates code without a loop that tests two cell ranges for equality. */
+export function sameCellsUnrolled(left: Address, right: Address, cells: number): Code {
   if (cells === 0) return i32.const(1);
   if (cells === 1) return i32.eq(load(left), load(right));
-  if (cells <= maxUnrolledCells) {
-    const from = (address: Address, cell: number): Address => offsetBy(address, 4 * cell);
-    if (cells < 2 * cellsPerTest) return sameFewCells(left, right, cells);
-    const rest = sameCells(routine, from(left, cellsPerTest), from(right, cellsPerTest), cells - cellsPerTest);
-    return when(sameFewCells(left, right, cellsPerTest), rest, i32.const(0), "i32");
-  }
+  if (cells < 2 * cellsPerTest) return sameFewCells(left, right, cells);
+  const rest = sameCellsUnrolled(
+    offsetBy(left, 4 * cellsPerTest),
+    offsetBy(right, 4 * cellsPerTest),
+    cells - cellsPerTest,
+  );
+  return when(sameFewCells(left, right, cellsPerTest), rest, i32.const(0), "i32");
+}
+
+/** Generates code that tests two cell ranges for equality. */
+export function sameCells(routine: Routine, left: Address, right: Address, cells: number): Code {
+  if (cells <= maxUnrolledCells) return sameCellsUnrolled(left, right, cells);
   const [a, b, end, same] = [routine.local(), routine.local(), routine.local(), routine.local()];
   const again = new Label("compare");
   return [

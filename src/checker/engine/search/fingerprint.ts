@@ -4,8 +4,10 @@
  * only improves the distribution.
  */
 import { halvesOf, keyOffset } from "../code/keys.ts";
-import { block, br, brTable, type Code, global, i32, i64, local, select, v128, when } from "../wasm/instructions.ts";
+import { sameCellsUnrolled } from "../code/values.ts";
+import { block, br, brTable, type Code, global, i32, i64, local, select, when } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
+import { resolve } from "../wasm/structure.ts";
 
 const spread = 0x9e3779b97f4a7c15n; // odd, derived from the golden ratio
 
@@ -85,17 +87,8 @@ export function whenSame(
   stay: Code,
 ): Code {
   if (stay.length === 0) return stay;
-  const fours = Math.floor(wordCount / 4);
-  const differences = (from: number, to: number): readonly Code[] =>
-    Array.from({ length: to - from }, (_none, at) =>
-      i32.xor(i32.load(global.get(tail), 4 * (from + at)), i32.load(global.get(parent), 4 * (from + at))),
-    );
-  const rest = whenZero(differences(4 * fours, wordCount), stay);
-  if (fours === 0) return rest;
-  const vectors = Array.from({ length: fours }, (_none, at) =>
-    v128.xor(v128.load(global.get(tail), 16 * at), v128.load(global.get(parent), 16 * at)),
-  );
-  return when(i32.eqz(v128.anyTrue(vectors.reduce((some, one) => v128.or(some, one)))), rest);
+  const wordsAt = (pointer: number) => ({ base: global.get(pointer), offset: 0 });
+  return when(resolve(sameCellsUnrolled(wordsAt(tail), wordsAt(parent), wordCount)), stay);
 }
 
 const whenZero = (words: readonly Code[], then: Code): Code =>
