@@ -46,6 +46,13 @@ async function asJobs(redis, count, size) {
   await Promise.all([worker.close(), queue.close()]);
 }
 
+/** Passes `count` states through a plain list, 1,000 to an element, without BullMQ's locks and retries. */
+async function asList(redis, count) {
+  const states = randomBytes(1000 * stateBytes);
+  for (let added = 0; added < count; added += 1000)
+    await Promise.all([redis.rpush("list", states), redis.lpopBuffer("list")]);
+}
+
 /** Inserts `count` new fingerprints into a visited set in the server, 1,000 to a command. */
 async function asVisitedSet(redis, count) {
   for (let added = 0; added < count; added += 1000) {
@@ -60,6 +67,7 @@ async function asVisitedSet(redis, count) {
 const designs = [
   ["a job for each state", 10_000, (redis, count) => asJobs(redis, count, 1)],
   ["jobs of 1,000 states", 5_000_000, (redis, count) => asJobs(redis, count, 1000)],
+  ["a plain list, 1,000 at a time", 20_000_000, asList],
   ["visited set in the server", 2_000_000, asVisitedSet],
 ];
 
