@@ -10,6 +10,7 @@
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
 //   -- --explore          benchmark only `explore`
 //   -- --cluster [FOLDER]  benchmark clusters under load, optionally against another build in FOLDER
+//   -- --queue            measure how many states a second a Redis server could carry
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -28,7 +29,7 @@ import { measureStartup } from "./startup.js";
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
   console.log(
-    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [WORD …]",
+    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [--queue] [WORD …]",
   );
   process.exit();
 }
@@ -238,9 +239,10 @@ try {
   const isLockstep = process.argv.includes("--lockstep");
   const isCluster = process.argv.includes("--cluster");
   const isStartup = process.argv.includes("--startup");
+  const isQueue = process.argv.includes("--queue");
   const isWanted = (name) =>
     words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
-  if (!isStartup && !isLockstep && !isCluster)
+  if (!isStartup && !isLockstep && !isCluster && !isQueue)
     console.log(
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
@@ -249,6 +251,7 @@ try {
   else if (isStartup) measureStartup(root, words[0], folder);
   else if (process.argv.includes("--checkers")) compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
   else if (isCluster) measureCluster(root, words);
+  else if (isQueue) await (await import("./queue.js")).measureQueue();
   else if (process.argv.includes("--models")) compareBuilds(root, words[0]);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
