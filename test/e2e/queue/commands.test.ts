@@ -1,5 +1,14 @@
 /** Runs `check worker` and commands with `--queue` from the installed package, against a real server. */
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
@@ -150,6 +159,39 @@ describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
       "--requirepass",
       "hush",
     ),
+  );
+
+  it.runIf(isFull)(
+    "report what a local run does for walks, searches and seeds, with the code in another folder",
+    withServer(async (bed) => {
+      const lock = readFileSync(path.join(root, "examples/lock/index.mjs"), "utf8").replace(
+        "export default {",
+        "export default { searches: { one: { set: { Clients: 1 } }, two: {} },",
+      );
+      for (const where of [clientFolder, path.join(project, "checkout")]) {
+        mkdirSync(where, { recursive: true });
+        writeFileSync(path.join(where, "right.mjs"), lock);
+        writeFileSync(path.join(where, "forgetful.mjs"), lock.replace("store: won, ", ""));
+      }
+      cpSync(path.join(root, "examples/lock/lock.spec"), path.join(clientFolder, "lock.spec"));
+      await bed.worker(["--protocols", "checkout"]);
+      const commands = {
+        "counter.spec --simulate --walks 5000 --set Limit=6 --set Last=6": 12,
+        "compare right.mjs --coverage": 0,
+        "compare forgetful.mjs": 12,
+        "simulate right.mjs --seeds 30": 0,
+        "simulate forgetful.mjs": 12,
+      };
+      for (const [command, exit] of Object.entries(commands)) {
+        const args = [...command.split(" "), "--json"];
+        const [local, queued] = await Promise.all(
+          [args, [...args, "--queue", bed.url]].map((one) => reportOf(bed.check(one))),
+        );
+        expect(queued, command).toEqual(local);
+        expect(local!.exit, command).toBe(exit);
+      }
+      expect(await bed.keys()).toEqual([]);
+    }),
   );
 
   it.runIf(isFull)(

@@ -26,6 +26,8 @@ export interface FakeWorker {
   /** By default, a host that has no files. */
   readonly host?: Host;
   readonly folders?: readonly string[];
+  /** The progress that a job which is held back keeps reporting. */
+  readonly heldProgress?: object;
   /** Replaces the outcome of a job, or holds it back for ever by returning undefined. */
   tamper?(outcome: JobOutcome): JobOutcome | undefined;
 }
@@ -42,7 +44,12 @@ export class FakeQueue implements JobQueue {
   }
 
   submit(request: BatchRequest): Batch {
-    const { host = createFakeHost(new Map()), folders = [], tamper = (outcome) => outcome } = this.#worker;
+    const {
+      host = createFakeHost(new Map()),
+      folders = [],
+      heldProgress,
+      tamper = (outcome) => outcome,
+    } = this.#worker;
     const execute = createExecutor(host);
     const shared = throughJson(request.shared);
     this.shared.push(shared);
@@ -58,19 +65,19 @@ export class FakeQueue implements JobQueue {
     };
     async function* outcomes(): AsyncGenerator<JobOutcome> {
       const jobs = request.jobs[Symbol.iterator]();
-      let isHeld = false;
+      const running: { index: number; progress: unknown }[] = [];
       for (let first = 0; first <= last; first += window) {
         const read = Array.from({ length: window }, () => jobs.next()).filter(({ done }) => !done);
         if (read.length === 0) break;
         for (const [at, { value }] of [...read.entries()].reverse()) {
           if (first + at > last || cancelled.has(first + at)) continue;
           const outcome = tamper(await run(throughJson(value), first + at));
-          request.onProgress?.({ workers: 1, finished: first + window - at, running: [] });
+          if (!outcome) running.push({ index: first + at, progress: heldProgress });
+          request.onProgress?.({ workers: 1, finished: first + window - at - running.length, running });
           if (outcome) yield* [outcome, outcome];
-          else isHeld = true;
         }
+        if (running.length > 0) await new Promise(() => {});
       }
-      if (isHeld) await new Promise(() => {});
     }
     return {
       [Symbol.asyncIterator]: outcomes,

@@ -199,6 +199,25 @@ describe("a queued command does not pass", () => {
     expect(queue.isClosed).toBe(true);
   });
 
+  it("at the time limit, if the awaited run is in a step that does not return", async () => {
+    // The clock stands still until the campaign has used the first job and has polled for the second a few times.
+    let polls = Number.NEGATIVE_INFINITY;
+    const host = {
+      ...hostWith(),
+      now: () => Math.max(0, polls - 4) * 1000,
+      yieldToEventLoop: async () => void polls++,
+    };
+    const tamper: FakeWorker["tamper"] = (outcome) => {
+      if (outcome.index > 0) return undefined;
+      polls = 0;
+      return outcome;
+    };
+    const queue = queueWith({ tamper, heldProgress: { beat: 1, seed: 13 } });
+    const { exit, output } = await observe(["simulate", right, "--set", "Clients=1", "--max-time", "1"], host, queue);
+    expect(output).toContain("seed 13");
+    expect(exit).toBe(3);
+  });
+
   it("if a seed fails only on a worker", async () => {
     const path = protocol("located", {
       before: 'if (import.meta.url.includes("/checkout/")) throw new Error("here");',
