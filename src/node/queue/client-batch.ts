@@ -171,12 +171,11 @@ export class ClientBatch implements Batch {
       }
       return undefined;
     };
-    const { laterWait } = this.#settings;
-    const snapshot = await within(Math.max(laterWait * 1000, presenceMilliseconds), retry(), signal);
+    // A shorter wait would mistake a slow reply for a lost connection.
+    const wait = Math.max(this.#settings.laterWait, 5);
+    const snapshot = await within(wait * 1000, retry(), signal);
     if (snapshot || signal.aborted) return snapshot;
-    throw queueError(
-      `lost the connection to the queue at ${address.label}, and it did not return within ${laterWait} s`,
-    );
+    throw queueError(`lost the connection to the queue at ${address.label}, and it did not return within ${wait} s`);
   }
 
   async #poll(shared: string): Promise<BatchSnapshot | undefined> {

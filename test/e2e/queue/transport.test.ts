@@ -191,6 +191,32 @@ describe.skipIf(lacksRedis).concurrent("the queue", () => {
     }),
   );
 
+  it.runIf(isFull)(
+    "reports a job that keeps losing its worker as a failure",
+    withServer(async (bed) => {
+      const gate = bed.gate("fatal");
+      const doomed = await bed.worker();
+      const outcomes = outcomesOf((await bed.connect()).submit({ shared: {}, jobs: [gate.job] }));
+      await gate.started();
+      await doomed.stop("SIGKILL");
+      // Skips the first four losses, each of which takes as long as a lock lasts.
+      await bed.command(["HSET", (await bed.keys()).find((key) => key.endsWith(":job-0"))!, "stc", "4"]);
+      await bed.worker();
+      expect(await outcomes).toEqual([{ index: 0, failure: "its worker stopped responding 5 times" }]);
+    }),
+  );
+
+  it.runIf(isFull)(
+    "deletes keys that a killed client left without an expiry when a worker starts, and no others",
+    withServer(async (bed) => {
+      const foreign = ["bull:mail:id", "lockstep:notes"];
+      for (const key of [...foreign, "lockstep:0123456789abcdef:id"]) await bed.command(["SET", key, "1"]);
+      await bed.worker();
+      await until(async () => (await bed.keys()).length < 3);
+      expect((await bed.keys()).toSorted()).toEqual(foreign);
+    }),
+  );
+
   it(
     "leaves refused jobs to another worker, and gives the reasons if there is none",
     withServer(async (bed) => {
