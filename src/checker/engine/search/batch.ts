@@ -47,13 +47,19 @@ export const stepOffset = 20;
 /** The size of the records of a batch. Prefetching may read past the last one. */
 export const batchBytes = (batchSize + warmCount) * recordBytes;
 
+/** A cache of very recent fingerprints. */
+interface Filter {
+  /**
+   * Computes 1 if the fingerprint is not in the cache, otherwise 0. It does not branch, since hits are unpredictable.
+   */
+  readonly isUnfamiliar: (fingerprint: Code, record: Code) => Code;
+  /** The address of the entry that `isUnfamiliar` reads. */
+  readonly entryOf: (fingerprint: Code) => Code;
+}
+
 /** The parts of a flush that depend on the kind of table. */
 export interface Lookups {
-  /**
-   * Computes 1 if the fingerprint was not seen very recently, otherwise 0. It must not branch, so that the cache misses
-   * of a batch overlap.
-   */
-  readonly isUnfamiliar?: (fingerprint: Code, record: Code) => Code;
+  readonly filter?: Filter;
   /** Looks up a state and inserts it if it is absent. Computes whether it was absent. */
   readonly isNew: (fingerprint: Code, record: Code, state: Code) => Code;
   /** Whether some buffer besides the output must be drained. */
@@ -90,12 +96,13 @@ export function plainLookups(
     return first === undefined ? lookUp : when(global.get(globals.fullTables), lookUp, call(first, fingerprint), "i32");
   };
   if (recent === undefined) return { isNew };
+  const entryOf = (fingerprint: Code): Code =>
+    i32.add(i32.and(i32.wrap(fingerprint), i32.const((recentEntries - 1) * 8)), i32.const(recent));
   const isUnfamiliar = (fingerprint: Code): Code => [
-    local.set(entry, i32.and(i32.wrap(fingerprint), i32.const((recentEntries - 1) * 8))),
-    i64.ne(i64.load(local.get(entry), recent), fingerprint),
-    i64.store(local.get(entry), fingerprint, recent),
+    i64.ne(i64.load(local.tee(entry, entryOf(fingerprint))), fingerprint),
+    i64.store(local.get(entry), fingerprint),
   ];
-  return { isNew, isUnfamiliar };
+  return { isNew, filter: { isUnfamiliar, entryOf } };
 }
 
 /**
@@ -134,7 +141,7 @@ export function flushBody(
   runtime: DeclaredRuntime,
   stride: number,
   { records, outputEnd }: { readonly records: number; readonly outputEnd: number },
-  { isUnfamiliar, isNew, isFull = i32.const(0) }: Lookups,
+  { filter, isNew, isFull = i32.const(0) }: Lookups,
 ): Code {
   const { globals, imports, tail } = runtime;
   const [record, end, kept] = [flush.local("i32"), flush.local("i32"), flush.local("i32")];
@@ -146,19 +153,20 @@ export function flushBody(
       i32.ltU(local.tee(record, i32.const(records)), local.get(end)),
       loop([body, plus(record, i32.const(step * recordBytes)), brIf(i32.ltU(local.get(record), local.get(end)), 0)]),
     );
-  const filter = (test: NonNullable<Lookups["isUnfamiliar"]>): Code => [
+  // These loads run in parallel, whereas each lookup would wait for the previous one. Their values are ignored.
+  const fingerprints = Array.from({ length: warmCount }, (_none, at) => i64.load(local.get(record), at * recordBytes));
+  const prefetch = (loads: Code): Code => eachRecord(warmCount, global.set(globals.warmed, loads));
+  const dropRecent = ({ isUnfamiliar, entryOf }: Filter): Code => [
+    prefetch(fingerprints.map((one) => i64.load(entryOf(one))).reduce((all, one) => i64.xor(all, one))),
     local.set(kept, i32.const(records)),
     eachRecord(1, [
       local.set(fingerprint, i64.load(local.get(record))),
       i64.store(local.get(kept), local.get(fingerprint)),
       v128.store(local.get(kept), v128.load(local.get(record), ordinalOffset), ordinalOffset),
-      plus(kept, i32.mul(test(local.get(fingerprint), local.get(record)), i32.const(recordBytes))),
+      plus(kept, i32.mul(isUnfamiliar(local.get(fingerprint), local.get(record)), i32.const(recordBytes))),
     ]),
     local.set(end, local.get(kept)),
   ];
-  // These loads run in parallel, whereas each lookup would wait for the previous one. Their values are ignored.
-  const fingerprints = Array.from({ length: warmCount }, (_none, at) => i64.load(local.get(record), at * recordBytes));
-  const prefetch = (): Code => eachRecord(warmCount, global.set(globals.warmed, call(imports.warm, ...fingerprints)));
   const keep: Code = [
     copyCells({ base: local.get(to), offset: 0 }, { base: local.get(from), offset: 0 }, stride / 4),
     plus(to, i32.const(stride)),
@@ -173,8 +181,8 @@ export function flushBody(
     when(i32.eqz(i32.or(global.get(globals.batch), isFull)), ret()),
     local.set(to, global.get(globals.out)),
     when(i32.eqz(global.get(globals.halted)), [
-      isUnfamiliar ? filter(isUnfamiliar) : nothing,
-      imports.warm < 0 ? nothing : prefetch(),
+      filter ? dropRecent(filter) : nothing,
+      imports.warm < 0 ? nothing : prefetch(call(imports.warm, ...fingerprints)),
       eachRecord(1, [
         local.set(fingerprint, i64.load(local.get(record))),
         local.set(from, i32.load(local.get(record), stateOffset)),

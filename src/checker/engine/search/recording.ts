@@ -119,12 +119,15 @@ export class Recorder {
       i32.store(local.get(step), i32.or(i32.load(local.get(step)), i32.shl(target, i32.const(this.#options.shift)))),
     ];
     return {
-      isUnfamiliar: (fingerprint, record) => [
-        local.set(entry, recentOffset(fingerprint)),
-        local.set(test, i64.ne(i64.load(local.get(entry), recent), fingerprint)),
-        setTarget(record, i32.and(i32.load(local.get(entry), recent + 8), i32.sub(local.get(test), i32.const(1)))),
-        local.get(test),
-      ],
+      filter: {
+        entryOf: (fingerprint) => i32.add(recentOffset(fingerprint), i32.const(recent)),
+        isUnfamiliar: (fingerprint, record) => [
+          local.set(entry, recentOffset(fingerprint)),
+          local.set(test, i64.ne(i64.load(local.get(entry), recent), fingerprint)),
+          setTarget(record, i32.and(i32.load(local.get(entry), recent + 8), i32.sub(local.get(test), i32.const(1)))),
+          local.get(test),
+        ],
+      },
       isNew: (fingerprint, record) => [
         local.set(number, call(this.#runtime.imports.number, fingerprint, global.get(nextNumber))),
         setTarget(record, local.get(number)),
