@@ -2,7 +2,6 @@
  * Finds the envelopes in which two states of a bitset network differ, for `network-sums.ts`. An envelope's record is
  * that of a network in which only its bit is set.
  */
-import { Routine } from "../code/routine.ts";
 import { clearCells, eachBit } from "../code/values.ts";
 import { type BitsPlan, cellsOfNetwork } from "../layout/plan.ts";
 import { type Code, call, i32, local, v128 } from "../wasm/instructions.ts";
@@ -17,39 +16,26 @@ export function compareBitsets(comparison: Comparison, sums: ImageSums, plan: Bi
   const images = sums.define(`an envelope of network ${plan.network.id}`, new Set(cells), (into) =>
     writeNetwork(into, sums.renaming, plan, i32.const(sums.spare), i32.const(sums.image)),
   );
-  const find = new Routine(
-    routine.unit,
-    routine.unit.module.function(`an envelope of network ${plan.network.id}`, ["i32", "i32"], ["i32"]),
-  );
+  // There are few enough envelopes for each to have its own record, which is computed when it is first needed.
+  const records = sums.allocate(32 * cells.length);
+  const isKnown = routine.temporary(8 * cells.length).offset;
   const spare = { base: i32.const(0), offset: sums.spare + 4 * plan.cell };
-  const compute = (record: Code): Code => [
-    clearCells(spare, cells.length),
-    i32.store(
-      i32.shl(i32.shrU(local.get(0), i32.const(5)), i32.const(2)),
-      i32.shl(i32.const(1), local.get(0)),
-      spare.offset,
-    ),
-    call(images, record, local.get(1)),
-  ];
-  find.finish(sums.memoized(find, [local.get(0)], compute, 4 * 32 * cells.length));
-
-  const [changedCells, changedBits, cell, bit, present, record] = Array.from({ length: 6 }, () => routine.local()) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
+  const [changedCells, cell] = [routine.local(), routine.local()];
+  const [changedBits, bit] = [routine.local(), routine.local()];
+  const [present, envelope, record] = [routine.local(), routine.local(), routine.local()];
   const cellOf = (state: Code): Code => i32.load(i32.add(state, i32.shl(local.get(cell), i32.const(2))), 4 * plan.cell);
   const changeCell = [
     local.set(present, cellOf(second)),
     local.set(changedBits, i32.xor(local.get(present), cellOf(first))),
     eachBit(changedBits, bit, [
-      local.set(
-        record,
-        call(find.builder.index, i32.add(i32.shl(local.get(cell), i32.const(5)), local.get(bit)), keys),
-      ),
+      local.set(envelope, i32.add(i32.shl(local.get(cell), i32.const(5)), local.get(bit))),
+      local.set(record, i32.add(i32.mul(local.get(envelope), i32.const(sums.recordBytes)), i32.const(records))),
+      when(i32.eqz(i32.load8u(local.get(envelope), isKnown)), [
+        i32.store8(local.get(envelope), i32.const(1), isKnown),
+        clearCells(spare, cells.length),
+        i32.store(i32.shl(local.get(cell), i32.const(2)), i32.shl(i32.const(1), local.get(bit)), spare.offset),
+        call(images, local.get(record), keys),
+      ]),
       when(
         i32.and(i32.shrU(local.get(present), local.get(bit)), i32.const(1)),
         change("+", local.get(record)),

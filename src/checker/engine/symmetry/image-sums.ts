@@ -158,14 +158,9 @@ export class ImageSums {
    * Generates a cached lookup that leaves the address of the record for the key `words`. On a miss, `compute` fills in
    * the record. A cache entry gets its record when it is first used, so that the records in use share few pages.
    */
-  memoized(
-    routine: Routine,
-    words: readonly Code[],
-    compute: (record: Code) => Code,
-    maxEntries = maxCacheEntries,
-  ): Code {
+  memoized(routine: Routine, words: readonly Code[], compute: (record: Code) => Code): Code {
     const { module, maxMemoEntries = maxCacheEntries } = this.#unit;
-    const entries = Math.min(maxEntries, maxMemoEntries, Math.floor(maxBytes / this.recordBytes));
+    const entries = Math.min(maxMemoEntries, Math.floor(maxBytes / this.recordBytes));
     const cache = createCache(routine, { words, envelopes: [] }, { bytes: maxBytes, maxEntries: entries }, 4);
     assert(cache, "the cache can hold a minimum number of records");
     const unused = module.global("i32", this.allocate(entries));
