@@ -114,6 +114,28 @@ const shapes: Readonly<Record<string, string>> = {
       "durable voted: Bool = False durable votes: Set<Node> = {} action vote(q in Node, c in Node) when not voted and q != self { voted := True send Vote { candidate: c } to q } on Vote from p when msg.candidate = self { insert p into votes }",
     ),
   ),
+  "one message at a time": kinds(
+    "message Tell { about: Node } network unordered capacity 1 overflow block",
+    nodes(
+      "durable told: Bool = False action tell(q in Node, r in Node) when q != self { send Tell { about: r } to q } on Tell { told := msg.about = self }",
+    ),
+  ),
+  "messages in a bitset of more than 32 cells": kinds(
+    "message Say { value: 0..199 } network set",
+    nodes(
+      "durable said: Bool = False action say(q in Node, i in {0, 31, 199}) when not said and q != self { said := True send Say { value: i } to q }",
+    ),
+  ),
+  "rows that are too wide to sort": kinds(
+    `${three} message Say { what: V, value: 0..299 } network set`,
+    "process Sender as s[1..1] { durable said: 0..3 = 0 action say(a in V, i in {0, 32, 299}) when said < 3 { said += 1 send Say { what: a, value: i } to self } }",
+  ),
+  "more than eight sorted messages": kinds(
+    "message Say { value: 0..9999 } network set",
+    nodes(
+      "durable said: 0..3 = 0 action say when said < 3 { said += 1 for q in Node { send Say { value: said } to q } }",
+    ),
+  ),
   "one type in tables and another in relations": kinds(
     `${three} type W = symmetric w[1..3]`,
     "state seen: Set<W> = {} state rank: Map<W, 0..1> = { w: 0 for w in W } state likes: Map<V, Option<V>> = { v: None for v in V } action see(w in W) { insert w into seen } action rise(w in W) when rank[w] < 1 { rank[w] += 1 } action like(a in V, b in V) { likes[a] := Some(b) }",
