@@ -6,6 +6,7 @@
 //   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
 //   -- --checkers         only compare with SPIN and TLC, on three models; add WORDs to select among them
 //   -- --startup [FOLDER]  benchmark small checks, optionally against another build in FOLDER
+//   -- --disk             compare searches in memory with searches on disk in a quarter of the memory
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
 //   -- --explore          benchmark only `explore`
@@ -18,6 +19,7 @@ import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { measureCluster } from "./cluster.js";
+import { measureDisk } from "./disk.js";
 import { measureEditor } from "./editor.js";
 import { measureExplore } from "./explore.js";
 import { measureLockstep } from "./lockstep.js";
@@ -29,7 +31,7 @@ import { measureStartup } from "./startup.js";
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
   console.log(
-    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [--queue] [WORD …]",
+    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--disk] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [--queue] [WORD …]",
   );
   process.exit();
 }
@@ -240,14 +242,16 @@ try {
   const isCluster = process.argv.includes("--cluster");
   const isStartup = process.argv.includes("--startup");
   const isQueue = process.argv.includes("--queue");
+  const isDisk = process.argv.includes("--disk");
   const isWanted = (name) =>
     words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
-  if (!isStartup && !isLockstep && !isCluster && !isQueue)
+  if (!isDisk && !isStartup && !isLockstep && !isCluster && !isQueue)
     console.log(
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
   else if (process.argv.includes("--explore")) measureExplore();
+  else if (isDisk) measureDisk(root, folder, isWanted);
   else if (isStartup) measureStartup(root, words[0], folder);
   else if (process.argv.includes("--checkers")) compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
   else if (isCluster) measureCluster(root, words);
@@ -256,6 +260,7 @@ try {
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
+    measureDisk(root, folder, isWanted);
     if (isWanted("explore")) measureExplore();
     if (isWanted("language server")) await measureEditor(root);
   }
