@@ -10,9 +10,9 @@ import { eachInstance, type Instance } from "./actions/instances.ts";
 import { runInstance } from "./actions/run.ts";
 import type { Compile, CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
-import { packWords, wordsOf } from "./code/packing.ts";
+import { wordsOf } from "./code/packing.ts";
 import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routine.ts";
-import { allCells, restore } from "./code/touched.ts";
+import { allCells, repack, restore } from "./code/touched.ts";
 import { unpackWords } from "./code/unpacking.ts";
 import { sameCells } from "./code/values.ts";
 import { evaluateForm } from "./expressions/forms.ts";
@@ -192,8 +192,7 @@ function actionFunction(
       const working: Scope = { ...inner, state: next, changes: true };
       routine.touched = { cells: new Set(), own: new Set() };
       return runInstance(action, instance, working, () => {
-        const cells = allCells(plan, routine.touched);
-        for (const cell of cells) touchedByAll.add(cell);
+        for (const cell of allCells(plan, routine.touched)) touchedByAll.add(cell);
         const moves =
           action.kind === "tick"
             ? when(i32.eqz(isSame(routine, plan, next, past)), markLive(instance))
@@ -203,7 +202,7 @@ function actionFunction(
           completed: [
             local.set(tail, global.get(runtime.tail)),
             local.set(parent, global.get(runtime.parent)),
-            packWords(plan, next, local.get(tail), local.get(parent), cells),
+            repack(working, local.get(tail), local.get(parent)),
             moves,
             seen(instance),
             runtime.labels ? setLabel(action, working, runtime.labels, tables, instance.forged) : [],

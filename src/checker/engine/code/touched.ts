@@ -8,6 +8,8 @@ import { assert } from "../../../base/source/index.ts";
 import type { Message, Network, Variable } from "../../../language/ir/index.ts";
 import { bitsOfMessage, cellsOfNetwork, cellsOfVariable, type Plan } from "../layout/plan.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
+import { when } from "../wasm/structure.ts";
+import { packWords } from "./packing.ts";
 import type { Value } from "./representation.ts";
 import type { Routine, Scope, Touched } from "./routine.ts";
 import { copyCells } from "./values.ts";
@@ -50,6 +52,27 @@ export function allCells(plan: Plan, touched: Touched): ReadonlySet<number> {
     for (const member of variable.process?.members.keys() ?? [0]) addMember(plan, cells, variable, member);
   }
   return cells;
+}
+
+/** With more members than this, one copy of the code for all of them is better than a choice between many. */
+const maxPackVariants = 8;
+
+/** Generates code that packs the touched cells of `state` at `words`, and copies all other bits from `parent`. */
+export function repack({ routine, state, self }: Scope, words: Code, parent: Code): Code {
+  const { touched, unit } = routine;
+  const { plan, shapes } = unit;
+  const [some] = touched.own;
+  const kind = some?.process;
+  if (!kind || !self || kind.members.length > maxPackVariants)
+    return packWords(plan, state, words, parent, allCells(plan, touched));
+  const variants = kind.members.map((_name, member) => {
+    const cells = new Set(touched.cells);
+    for (const variable of touched.own) addMember(plan, cells, variable, member);
+    return packWords(plan, state, words, parent, cells);
+  });
+  return variants.reduceRight((others, own, member) =>
+    when(i32.eq(self, i32.const(shapes.firstOf(kind) + member)), own, others),
+  );
 }
 
 /** Generates code that copies the touched cells from `from` to `to`. */
