@@ -6,7 +6,7 @@ import { holds } from "./code/evaluate.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
 import { sameCells } from "./code/values.ts";
 import type { Layout } from "./layout/layout.ts";
-import { checkState, checkStep } from "./memo/groups.ts";
+import { PropertyGroup } from "./memo/groups.ts";
 import { memoize, notPassed, type PropertyFunction, passed, type StateRef, statesOfStep } from "./memo/properties.ts";
 import { refinementFunction } from "./refinement.ts";
 import { type Code, call, global, i32, local, select, type ValueType } from "./wasm/instructions.ts";
@@ -40,13 +40,12 @@ export function compileProperties(
   states: States,
   wanted: readonly number[] | undefined,
 ): CompiledProperties {
-  const { runtime, model, module } = unit;
+  const { runtime, model } = unit;
   const all = [...model.properties.entries()].filter(([position]) => wanted?.includes(position) ?? true);
   const ofStates = all.filter(([, property]) => !isStepProperty(property));
   const ofSteps = all.filter(([, property]) => isStepProperty(property));
   const images = new Map<number, ImageBuffer>();
-  const neutralSteps = module.global("i32");
-  const cacheFlags = [neutralSteps];
+  const cacheFlags: number[] = [];
   const stateFunctions = ofStates.map((numbered) => stateProperty(unit, states, numbered));
   const stepFunctions = ofSteps.map(([position, property]) => {
     if (property.kind !== "refinement") return stepProperty(unit, states, [position, property]);
@@ -56,25 +55,26 @@ export function compileProperties(
     return compiled;
   });
 
+  const [before, after] = statesOfStep(runtime, { past: states.past, state: states.next });
+  const functions = [...stateFunctions, ...stepFunctions];
+  const group = new PropertyGroup(unit, before, functions);
+
   const checking = stateRoutine(unit, "check");
-  const { state, findWords } = stateOf(checking, states);
+  const { state } = checking.scope;
   checking.routine.finish([
-    findWords,
-    checkState(checking.routine, stateFunctions, state),
-    checkImplications(unit, implicationsOf(unit, ofStates), () => stateRoutine(unit, "implications"), [state.cells]),
+    group.checkState(checking.routine, stateFunctions, state),
+    checkImplications(unit, implicationsOf(unit, ofStates), () => stateRoutine(unit, "implications"), [state]),
   ]);
 
   const stepping = stepRoutine(unit, states, "check step");
-  const [before, after] = statesOfStep(runtime, stepping.scope);
   const wordsOf = ({ words }: StateRef) => ({ base: words, offset: 0 });
   // A step that changes nothing is stuttering, which every step property allows.
   const isStuttering = sameCells(stepping.routine, wordsOf(after), wordsOf(before), layout.wordCount);
   stepping.routine.finish([
-    checkStep(stepping.routine, stepFunctions, [before, after], isStuttering, neutralSteps),
+    group.checkStep(stepping.routine, stepFunctions, after.words, isStuttering),
     checkImplications(unit, implicationsOf(unit, ofSteps), () => stepRoutine(unit, states, "step implications"), []),
   ]);
 
-  const functions = [...stateFunctions, ...stepFunctions];
   return {
     check: checking.routine.builder.index,
     checkStep: stepping.routine.builder.index,
@@ -82,7 +82,7 @@ export function compileProperties(
     hasStepProperties: ofSteps.length > 0,
     properties: new Map([...ofStates, ...ofSteps].map(([position], at) => [position, functions[at]!.index])),
     images,
-    cacheFlags,
+    cacheFlags: [...cacheFlags, group.entry],
   };
 }
 
@@ -92,9 +92,13 @@ const implicationsOf = ({ marks }: Compilation, properties: readonly Numbered[])
 /** Generates a function of a state's cells that checks an invariant or a `reachable` property. */
 function stateProperty(unit: Compilation, states: States, [position, property]: Numbered): PropertyFunction {
   const { runtime } = unit;
-  const started = stateRoutine(unit, `property ${position} ${property.name}`, ["i32"]);
-  const { routine, scope } = started;
-  const { state, findWords } = stateOf(started, states);
+  const { routine, scope } = stateRoutine(unit, `property ${position} ${property.name}`, ["i32"]);
+  const words = routine.local();
+  const findWords = local.set(
+    words,
+    select(global.get(runtime.parent), global.get(runtime.tail), i32.eq(scope.state, states.past)),
+  );
+  const state = { cells: scope.state, words: local.get(words) };
   const report = (callback: number): Code => [call(callback, i32.const(position)), notPassed];
   const memoized = (code: () => Code, prologue: Code = []): PropertyFunction =>
     memoize(routine, [state], () => routine.trying(code, report(runtime.failed)), [prologue, findWords]);
@@ -102,7 +106,8 @@ function stateProperty(unit: Compilation, states: States, [position, property]: 
     return memoized(() => when(i32.eqz(holds(property.formula, scope)), report(runtime.violated)));
   const known = unit.module.global("i32");
   const reached = [global.set(known, i32.const(1)), report(runtime.reached)];
-  return memoized(() => when(holds(property.formula, scope), reached), when(global.get(known), passed));
+  const isSettled = global.get(known);
+  return { ...memoized(() => when(holds(property.formula, scope), reached), when(isSettled, passed)), isSettled };
 }
 
 /**
@@ -130,16 +135,6 @@ function stepProperty(unit: Compilation, states: States, [position, property]: N
 interface StartedRoutine {
   readonly routine: Routine;
   readonly scope: Scope;
-}
-
-/** Returns the state that a function of a state's cells was called for. Its words are valid after `findWords`. */
-function stateOf({ routine, scope }: StartedRoutine, { past }: States): { state: StateRef; findWords: Code } {
-  const { parent, tail } = routine.unit.runtime;
-  const words = routine.local();
-  return {
-    state: { cells: scope.state, words: local.get(words) },
-    findWords: local.set(words, select(global.get(parent), global.get(tail), i32.eq(scope.state, past))),
-  };
 }
 
 /** Starts a function that takes the address of a state's cells. */

@@ -49,7 +49,7 @@ export const planted: readonly Planted[] = [
         "when(i32.eqz(isStuttering), call(callback, i32.const(position))),",
         "call(callback, i32.const(position)),",
       ],
-      ["src/checker/engine/properties.ts", "[before, after], isStuttering,", "[before, after], i32.const(0),"],
+      ["src/checker/engine/properties.ts", "after.words, isStuttering)", "after.words, i32.const(0))"],
     ],
   },
   {

@@ -4,7 +4,7 @@ import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, hold, part, scalar, stored } from "../code/values.ts";
-import { type BitsPlan, contentType } from "../layout/plan.ts";
+import { type BitsPlan, type ChannelsPlan, contentType, type SlotsPlan } from "../layout/plan.ts";
 import { someBitIsSet } from "../network/bits.ts";
 import { channelAt, decode, eachSlotWith, endOrdinal, fieldOfCode, planOf } from "../network/envelopes.ts";
 import { canMatch, knownBits, someSlotMatches } from "../network/matching.ts";
@@ -44,13 +44,16 @@ export function eachForger(message: Message, scope: Scope, body: (from: Value) =
   });
 }
 
-/** Runs `then` if a Byzantine process may forge the message: `from`, which must be held, or by default any. */
-function whenForgeable(message: Message, from: Value | undefined, scope: Scope, then: Code): Code {
-  if (!from) return eachForger(message, scope, () => then);
-  const isForger = mayForge(message, scope) && isByzantine(from, scope);
-  if (!isForger) return [];
-  const isSender = fits(scope.routine, from, message.from);
-  return when(isSender ? i32.and(isSender, isForger) : isForger, then);
+/** Tests whether a Byzantine process may forge the message: `from`, which must be held, or by default any. */
+function isForgeable(message: Message, from: Value | undefined, scope: Scope): Code | undefined {
+  if (!mayForge(message, scope)) return undefined;
+  if (!from) {
+    const some = scope.routine.local();
+    const search = eachForger(message, scope, () => local.set(some, i32.const(1)));
+    return [local.set(some, i32.const(0)), search, local.get(some)];
+  }
+  const [isSender, isForger] = [fits(scope.routine, from, message.from), isByzantine(from, scope)];
+  return isSender && isForger ? i32.and(isSender, isForger) : isForger;
 }
 
 export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Code {
@@ -60,9 +63,6 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
   const from = expr.from && hold(routine, evaluate(expr.from, scope));
   const to = expr.to && hold(routine, evaluate(expr.to, scope));
   const before = [fields.map((field) => field?.before ?? []), from?.before ?? [], to?.before ?? []];
-  const result = routine.local();
-  const done = new Label("sent");
-  const yes = [local.set(result, i32.const(1)), jump(done)];
 
   const tests = fields.flatMap((field, at) => {
     const type = message.fields[at]?.type;
@@ -70,7 +70,7 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
     return test ? [test] : [];
   });
   const wellTyped = tests.reduceRight<Code>((rest, test) => when(test, rest, i32.const(0), "i32"), i32.const(1));
-  const claimed = expr.inFlight ? [] : whenForgeable(message, from?.value, scope, yes);
+  const claimed = expr.inFlight ? undefined : isForgeable(message, from?.value, scope);
   const wanted: Pattern = {
     message,
     // The conversion is safe, because the search runs only if every field fits its type.
@@ -80,14 +80,9 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
     }),
     from: from?.value,
     to: to?.value,
-    yes,
   };
-  return [
-    before,
-    local.set(result, i32.const(0)),
-    block(done, when(wellTyped, [claimed, searchNetwork(wanted, scope)])),
-    local.get(result),
-  ];
+  const found = isInNetwork(wanted, scope);
+  return [before, when(wellTyped, claimed ? i32.or(claimed, found) : found, i32.const(0), "i32")];
 }
 
 interface Pattern {
@@ -95,15 +90,33 @@ interface Pattern {
   readonly fields: readonly (Value | undefined)[];
   readonly from?: Value;
   readonly to?: Value;
-  readonly yes: Code;
 }
 
-function searchNetwork(wanted: Pattern, scope: Scope): Code {
+/** Tests whether some envelope matches. Bitsets and narrow slots are tested without branches. */
+function isInNetwork(wanted: Pattern, scope: Scope): Code {
   const { routine } = scope;
-  const { message, fields, from, to, yes } = wanted;
+  const { message, fields, from, to } = wanted;
   const plan = planOf(routine, message);
   routine.readsOf(scope.state)?.addMessage(message, plan);
-  if (plan.kind === "bits") return searchBits(wanted, plan, scope);
+  if (plan.kind === "bits") return isInBitset(wanted, plan, scope);
+  if (plan.kind === "slots" && canMatch(plan)) {
+    const held = fields.map((field) => field && hold(routine, field));
+    const known = {
+      message,
+      fields: held.map((field) => field?.value),
+      from: from && cellOf(from),
+      to: to && cellOf(to),
+    };
+    return [held.map((field) => field?.before ?? []), someSlotMatches(scope, plan, ...knownBits(routine, plan, known))];
+  }
+  const done = new Label("sent");
+  return block(done, [searchNetwork(wanted, plan, scope, [i32.const(1), jump(done)]), i32.const(0)], "i32");
+}
+
+/** Decodes envelopes one by one, and runs `yes` for those that match. */
+function searchNetwork(wanted: Pattern, plan: SlotsPlan | ChannelsPlan, scope: Scope, yes: Code): Code {
+  const { routine } = scope;
+  const { message, fields, from, to } = wanted;
   const type = contentType(message);
   const matches = (content: Value): Code =>
     message.fields.reduceRight<Code>((rest, field, at) => {
@@ -113,19 +126,6 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
       const same = equalValues(routine, part(routine, content, field.type, offset), value);
       return when(same, rest, i32.const(0), "i32");
     }, i32.const(1));
-  if (plan.kind === "slots" && canMatch(plan)) {
-    const held = fields.map((field) => field && hold(routine, field));
-    const known = {
-      message,
-      fields: held.map((field) => field?.value),
-      from: from && cellOf(from),
-      to: to && cellOf(to),
-    };
-    return [
-      held.map((field) => field?.before ?? []),
-      when(someSlotMatches(scope, plan, ...knownBits(routine, plan, known)), yes),
-    ];
-  }
   if (plan.kind === "slots") {
     return eachSlotWith(routine, scope.state, plan, message, (at) => {
       const first = i32.load(at.base, at.offset);
@@ -164,7 +164,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
  * An envelope's bit index is a mixed-radix number: sender, receiver, fields. The given digits add up to the first
  * candidate, and the other candidates are at constant offsets from it.
  */
-function searchBits({ message, fields, from, to, yes }: Pattern, plan: BitsPlan, scope: Scope): Code {
+function isInBitset({ message, fields, from, to }: Pattern, plan: BitsPlan, scope: Scope): Code {
   const { routine } = scope;
   const digits = [
     { type: message.from, value: from && { ...from, type: message.from } },
@@ -183,7 +183,7 @@ function searchBits({ message, fields, from, to, yes }: Pattern, plan: BitsPlan,
   }
   const tests = [from && fits(routine, from, message.from), to && fits(routine, to, message.to)];
   return tests.reduce<Code>(
-    (code, test) => (test ? when(test, code) : code),
-    when(someBitIsSet(scope, plan, first, offsets), yes),
+    (code, test) => (test ? when(test, code, i32.const(0), "i32") : code),
+    someBitIsSet(scope, plan, first, offsets),
   );
 }

@@ -32,6 +32,8 @@ export interface PropertyFunction {
   readonly index: number;
   /** What it reads of each of its states. Undefined if it may read anything, or if memoization is off. */
   readonly reads: readonly ReadSet[] | undefined;
+  /** For a `reachable` property: tests whether it has been reached, so that it need not be checked any more. */
+  readonly isSettled?: Code;
 }
 
 /** Returns from a property's function without a pass. */

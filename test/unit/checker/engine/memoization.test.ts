@@ -67,8 +67,8 @@ const neutral = (copies: number): string => `model M
   terminal when True`;
 
 describe("properties that are memoized together", () => {
-  // A group has at most 32 step properties.
-  it.each([1, 29, 31])("with %i more step properties", (copies) => {
+  // A group has at most 32 properties.
+  it.each([1, 27, 29])("with %i more step properties", (copies) => {
     const compiled = modelOfText(neutral(copies));
     for (const size of sizes)
       expect([size, compare(compiled, 36, undefined, size).difference]).toEqual([size, undefined]);
