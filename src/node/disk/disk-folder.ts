@@ -173,8 +173,7 @@ function opened(
   // A finished search has work to lose again if it has to restart.
   if (manifest.checks.some(({ isFinished }) => isFinished)) mark(false);
   return {
-    open: (identity) =>
-      new FileStorage(join(ownFolderOf(request), folderNameOf(savedIdentityOf(identity))), request.checkpointSeconds),
+    open: (identity) => new FileStorage(join(ownFolderOf(request), folderNameOf(savedIdentityOf(identity))), request),
     close(isFinished) {
       for (const step of isFinished ? [() => mark(true), unlock] : [unlock]) {
         try {

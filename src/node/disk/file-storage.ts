@@ -38,6 +38,12 @@ interface Checkpoint {
   readonly search: { readonly statistics?: { readonly states: number } };
 }
 
+interface StorageOptions {
+  readonly checkpointSeconds?: number;
+  /** The folder that the user named, for messages. */
+  readonly path?: string;
+}
+
 interface DataFile {
   bytes: number;
   crc32: number;
@@ -53,6 +59,7 @@ export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder
 export class FileStorage implements JobStorage {
   readonly checkpointSeconds: number | undefined;
   readonly #folder: string;
+  readonly #shownPath: string;
   readonly #files = new Map<string, DataFile>();
   /** The sizes of removed files that the last commit still needs. */
   readonly #obsolete = new Map<string, number>();
@@ -65,8 +72,9 @@ export class FileStorage implements JobStorage {
   #failure: string | undefined;
 
   /** Continues from the checkpoint in `folder`, if there is one. The caller has checked it with `verifyCheckpoint`. */
-  constructor(folder: string, checkpointSeconds?: number) {
+  constructor(folder: string, { checkpointSeconds, path = folder }: StorageOptions = {}) {
     this.#folder = folder;
+    this.#shownPath = path;
     this.checkpointSeconds = checkpointSeconds;
     this.#checkpoint = readCheckpoint(folder);
     this.#resumedFrom = this.#checkpoint?.search.statistics?.states;
@@ -177,7 +185,7 @@ export class FileStorage implements JobStorage {
       work();
     } catch (error) {
       if (!(error instanceof StorageError) && !(error instanceof Error && "syscall" in error)) throw error;
-      this.#failure ??= `cannot ${verb} \`${this.#folder}\`: ${reasonOf(error)}`;
+      this.#failure ??= `cannot ${verb} \`${this.#shownPath}\`: ${reasonOf(error)}`;
       throw new StorageError(this.#failure);
     }
   }

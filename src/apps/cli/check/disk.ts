@@ -11,10 +11,14 @@ import {
 import { openDiskFolder } from "../../../node/disk/disk-folder.ts";
 import type { Host } from "../../../node/host.ts";
 import { shellQuote } from "../../../node/shell-quote.ts";
+import { exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
+
+/** What a shell reports for a process that SIGTERM ended. */
+const terminatedExitCode = 143;
 
 interface DiskOutcome {
   /** Why the folder cannot be used. Nothing has been checked if there are any. */
@@ -82,7 +86,13 @@ function interruptedByTermination(given: Host): { readonly host: Host; readonly 
     isInterrupted = true;
     for (const handler of handlers) handler();
   };
-  const subscriptions = [given.onInterrupt(interrupt), given.onTerminate?.(interrupt)];
+  const terminate = () => {
+    process.once("exit", () => {
+      if (process.exitCode === exitCodes.interrupted) process.exitCode = terminatedExitCode;
+    });
+    interrupt();
+  };
+  const subscriptions = [given.onInterrupt(interrupt), given.onTerminate?.(terminate)];
   const onInterrupt = (handler: () => void) => {
     if (isInterrupted) handler();
     handlers.add(handler);

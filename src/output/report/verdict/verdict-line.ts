@@ -72,7 +72,7 @@ export const limitTexts = {
   depth: "the depth limit was reached",
   time: "the time limit was reached",
   memory: "the memory limit was reached",
-  disk: "the disk is full or failed",
+  disk: "the disk is full or has failed",
   walks: "only random walks were explored",
   bounds: "all states within the bounds were explored, but the result depends on steps that the bounds cut",
   formula: "a temporal formula is too large to decide",
