@@ -152,6 +152,7 @@ const progress = /^[^\n:]+, [\d.]+ s: \d.*\n/gm;
 const normalise = (text: string) =>
   text
     .replace(/\d+(\.\d+)?(\s+)s\b/g, "0.0$2s")
+    .replace(/(?<=peak disk use )[\d.]+ \w+/g, "0 bytes")
     .replace(/ +time$| +\d+\.\d%$/gm, " 0%")
     .trimEnd();
 

@@ -35,6 +35,7 @@ import {
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
+import type { Continuation } from "./disk.ts";
 import { checkFamily } from "./family.ts";
 import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";
@@ -127,7 +128,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
       }
     }
   };
-  let resume: string | undefined;
+  let resume: Continuation | undefined;
   if (request.queue !== undefined && jobs.length > 0) {
     const { checkInQueue } = await import("./queued.ts");
     const work = (check: typeof checkJob) => checkEach(request, context, check);
@@ -152,6 +153,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   errors.push(...results.errors);
   const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
   if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, faulty, deep, context);
+  if (resume && !request.json) (request.asRun ? context.host.errors : context.host.output).write(`\n${resume.note}\n`);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
     errors,
@@ -176,7 +178,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...warned.json,
-        ...(resume === undefined ? {} : { resume }),
+        ...(resume === undefined ? {} : { resume: resume.command }),
         ...(skipped.length === 0
           ? {}
           : { skipped: skipped.map(({ model, diagnostic }) => ({ model, ...jsonDiagnostic(diagnostic) })) }),

@@ -20,11 +20,17 @@ import type { Results } from "./results.ts";
 /** What a shell reports for a process that SIGTERM ended. */
 const terminatedExitCode = 143;
 
+/** The command that continues unfinished searches, alone and as text for the user. */
+export interface Continuation {
+  readonly command: string;
+  readonly note: string;
+}
+
 interface DiskOutcome {
   /** Why the folder cannot be used. Nothing has been checked if there are any. */
   readonly errors: readonly Diagnostic[];
-  /** The command that continues, if a search is unfinished. */
-  readonly resume?: string;
+  /** Present if a search is unfinished. */
+  readonly resume?: Continuation;
 }
 
 /** Locks the folder at `path`, and calls `work` with a request whose searches are stored there. */
@@ -49,10 +55,9 @@ export async function checkOnDisk(
     }
     // The same command would only run out of memory again.
     if ([...results.limits].every((limit) => limit === "memory")) return { errors: [] };
-    const resume = resumeCommand(host.command, request.args, results.limits);
-    const note = `\nTo continue${results.limits.has("disk") ? ", free some disk space and run" : ", run"}:\n  ${resume}\n`;
-    if (!request.json) (request.asRun ? host.errors : host.output).write(note);
-    return { errors: [], resume };
+    const command = resumeCommand(host.command, request.args, results.limits);
+    const note = `To continue, ${results.limits.has("disk") ? "free some disk space and run" : "run"}:\n  ${command}`;
+    return { errors: [], resume: { command, note } };
   } finally {
     release();
   }

@@ -110,12 +110,16 @@ const maxSlots = 2 ** 28;
 /** The capacities that earlier attempts with each model turned out to need. */
 const needed = new WeakMap<Model, Layout["slots"]>();
 
-/** Runs `attempt` with the model's layout. After each overflow, doubles that capacity and retries. */
+/**
+ * Runs `attempt` with the model's layout. After each overflow, doubles that capacity and retries. `saved` are the
+ * capacities of a checkpoint. Another version may have written it, so they are used only if they enlarge this one's.
+ */
 export async function withSufficientCapacity<Result extends object>(
   model: Model,
   attempt: (layout: Layout) => Promise<Result | CapacityOverflow>,
-  slots = needed.get(model),
+  saved?: Layout["slots"],
 ): Promise<Exclude<Result, CapacityOverflow>> {
+  const slots = saved && isEnlargement(saved, layOut(model).slots) ? saved : needed.get(model);
   let layout = layOut(model, { slots });
   for (;;) {
     const result = await attempt(layout);
@@ -124,6 +128,14 @@ export async function withSufficientCapacity<Result extends object>(
     needed.set(model, layout.slots);
   }
 }
+
+const isEnlargement = (slots: Layout["slots"], initial: Layout["slots"]): boolean =>
+  slots.length === initial.length &&
+  initial.every((count, at) =>
+    count === undefined
+      ? slots[at] === undefined
+      : slots[at]! >= count && Number.isInteger(Math.log2(slots[at]! / count)),
+  );
 
 export function withDoubledCapacity(layout: Layout, crowded: number): Layout {
   const slots = layout.slots.map((count, at) => (at === crowded && count !== undefined ? count * 2 : count));

@@ -64,13 +64,18 @@ function lastCheckpoint({ committed }: SearchStorage): Checkpoint | undefined {
 /** Returns the attempt that the storage's checkpoint belongs to, so that earlier attempts can be skipped. */
 export const savedAttempt = (storage: SearchStorage): Attempt | undefined => lastCheckpoint(storage)?.attempt;
 
+/** The storages in which this process has started an attempt. */
+const attempted = new WeakSet<SearchStorage>();
+
 /** Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. */
 export function checkpointFor(storage: SearchStorage, { attempt, signature }: Identity): Checkpoint | undefined {
   const saved = lastCheckpoint(storage);
-  const isEarlier =
-    saved &&
-    JSON.stringify([saved.attempt.stage, saved.attempt.slots]) !== JSON.stringify([attempt.stage, attempt.slots]);
-  if (!isEarlier && saved?.signature === signature) return saved;
+  const isSameStage = saved?.attempt.stage === attempt.stage;
+  const hasSameSlots = JSON.stringify(saved?.attempt.slots) === JSON.stringify(attempt.slots);
+  // The first attempt of a run takes its capacities from the checkpoint, unless another version wrote that.
+  const isEarlier = saved && (!isSameStage || (!hasSameSlots && attempted.has(storage)));
+  attempted.add(storage);
+  if (isSameStage && hasSameSlots && saved?.signature === signature) return saved;
   storage.clear(isEarlier || storage.committed === undefined ? undefined : "incompatible");
   return undefined;
 }
