@@ -3,6 +3,7 @@
  * the same code in different places. The files are found by scanning the text, which errs on the side of including more.
  */
 import { createHash } from "node:crypto";
+import { realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -23,9 +24,11 @@ export const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
 const relativePath = /(["'`])(\.\.?(?:\/[^"'`\n]*)?)\1/g;
 const importedName = /\b(?:from|import|require)\s*\(?\s*(["'`])([^"'`\s.][^"'`\s]*)\1/g;
 const typeImport = /^\s*(?:import|export)\s+type\s+(?:\{[^}]*\}|[\w$* ]+?)\s*from\s*["'][^"']*["']/gm;
-/** An import whose argument is not a string literal, or a file that is located from the module's own folder. */
-const computedPath = /\b(?:import|require)\((?!\s*(["'`])[^"'`$]*\1\s*[,)])|\b__dirname\b|\bimport\.meta\.dirname\b/;
-const siblingUrl = /\bnew URL\(\s*(["'`])([^"'`\n]+)\1\s*,\s*import\.meta\.url/g;
+/** An import whose argument is not a string literal. It may load any script in or below its file's folder. */
+const computedImport = /\b(?:import|require)\((?!\s*(["'`])[^"'`$]*\1\s*[,)])/;
+/** In a module that knows its own location, any quoted file name may be relative to it. */
+const ownLocation = /\b__dirname\b|\bimport\.meta\b/;
+const fileName = /(["'`])([\w@./-]+\.\w+)\1/g;
 
 export function digestOfFile(path: string): string {
   const bytes = disk.read(path);
@@ -53,16 +56,17 @@ export async function identifyCode(entry: string): Promise<CodeIdentity> {
   };
   const digests = new Map<string, string>();
   const packages = new Set<string>();
-  const files = new Set([resolve(entry)]);
-  // The set grows during iteration, which computes the transitive closure.
-  for (const file of files) {
+  /** By real path, because a symbolic link on one machine must not make a file count twice. */
+  const files = new Map([[realpathSync(entry), resolve(entry)]]);
+  // The map grows during iteration, which computes the transitive closure.
+  for (const file of files.values()) {
     digests.set(file, digestOfFile(file));
     const text = isScript(file) ? textOf(file).replace(typeImport, "") : "";
     const quoted = (pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[2]!);
     const found = [
       ...quoted(relativePath).flatMap((name) => locate(name, file) ?? []),
-      ...quoted(siblingUrl).map((name) => resolve(dirname(file), name)),
-      ...(computedPath.test(text) ? filesBelow(dirname(file)).filter(isScriptOrData) : []),
+      ...(ownLocation.test(text) ? quoted(fileName) : []).map((name) => resolve(dirname(file), name)),
+      ...(computedImport.test(text) ? filesBelow(dirname(file)).filter(isScript) : []),
     ];
     for (const name of quoted(importedName)) {
       const target = isBuiltin(name) || /^lockstep(?:\/|$)/.test(name) ? undefined : locate(name, file);
@@ -70,18 +74,18 @@ export async function identifyCode(entry: string): Promise<CodeIdentity> {
       if (folder && folder !== packageFolderOf(file)) packages.add(`${name} ${versionOf(folder)}`);
       else if (target) found.push(target);
     }
-    for (const path of found) if (disk.kind(path) === "file" && !path.endsWith(".spec")) files.add(path);
+    for (const path of found)
+      if (disk.kind(path) === "file" && !path.endsWith(".spec") && !files.has(realpathSync(path)))
+        files.set(realpathSync(path), path);
   }
   return {
     hash: createHash("sha256")
       .update([...digests.values(), ...packages].join("\n"))
       .digest("hex"),
-    files: [...files],
+    files: [...files.values()],
     isUnchanged: () => [...digests].every(([file, digest]) => digestOfFile(file) === digest),
   };
 }
-
-const isScriptOrData = (path: string): boolean => isScript(path) || /\.(?:json|wasm)$/.test(path);
 
 const packageFolderOf = (path: string): string | undefined =>
   /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(path)?.[0];

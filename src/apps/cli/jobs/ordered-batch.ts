@@ -34,12 +34,14 @@ export interface BatchPlan {
   readonly jobs: Iterable<readonly [key: string, job: unknown]>;
   /** The number of jobs, if it is known. */
   readonly size?: number;
+  /** Whether a local run would stop at this result. The later jobs are then cancelled at once. */
+  isLast?(result: unknown): boolean;
 }
 
 export class OrderedBatch {
   readonly #batch: Batch;
   readonly #outcomes: AsyncIterator<JobOutcome>;
-  readonly #size: number | undefined;
+  readonly #plan: BatchPlan;
   readonly #isInterrupted: () => boolean;
   /** The position in the batch of each job that the queue has read, and that was neither taken nor skipped. */
   readonly #indices = new Map<string, number>();
@@ -52,8 +54,9 @@ export class OrderedBatch {
   #next: Promise<boolean> | undefined;
   #progress: BatchProgress | undefined;
 
-  constructor(queue: JobQueue, { shared, jobs, size }: BatchPlan, isInterrupted: () => boolean) {
-    this.#size = size;
+  constructor(queue: JobQueue, plan: BatchPlan, isInterrupted: () => boolean) {
+    const { shared, jobs } = plan;
+    this.#plan = plan;
     this.#isInterrupted = isInterrupted;
     const onProgress = (progress: BatchProgress) => {
       this.#progress = progress;
@@ -144,6 +147,7 @@ export class OrderedBatch {
       if (done) return false;
       this.#unwanted.delete(value.index);
       if (this.#open.delete(value.index)) this.#finished.set(value.index, value);
+      if ("result" in value && this.#plan.isLast?.(value.result)) this.#batch.cancelAfter(value.index);
       this.#next = undefined;
       return true;
     });
@@ -161,8 +165,8 @@ export class OrderedBatch {
 
   #progressText(awaited: number | undefined): string {
     const { workers = 0, finished = 0, running = [] } = this.#progress ?? {};
-    const done =
-      this.#size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(this.#size, "job")}`;
+    const { size } = this.#plan;
+    const done = size === undefined ? plural(finished, "job") : `${count(finished)} of ${plural(size, "job")}`;
     const where = workers === 0 ? "waiting for a worker" : `${running.length} running on ${plural(workers, "worker")}`;
     const own = this.#progressOf(awaited)?.text;
     return [`${done} done`, where, ...(own ? [own] : [])].join(", ");

@@ -46,8 +46,12 @@ export type SeedBatch = z.infer<typeof seedBatchSchema>;
 export const seedJobSchema = z.strictObject({ size: whole, from: whole, to: whole });
 export type SeedJob = z.infer<typeof seedJobSchema>;
 
-/** `spellings` are the worker's paths of the code, as they may appear in `graph`. */
-export const protocolResultSchema = z.object({ graph: objectGraphSchema, spellings: z.array(z.string()) });
+/** `spellings` are the worker's paths of the code, as they may appear in `graph`. Only searches set `isViolated`. */
+export const protocolResultSchema = z.object({
+  graph: objectGraphSchema,
+  spellings: z.array(z.string()),
+  isViolated: z.boolean().optional(),
+});
 export type ProtocolResult = z.infer<typeof protocolResultSchema>;
 
 const seedRunSchema = z.object({

@@ -115,7 +115,12 @@ export class QueuedChecks {
       let blocks: (readonly WalkReport[])[] = [];
       return {
         run: async (from, _to, shouldStop) => {
-          batch ??= this.#session.submit({ shared, jobs: jobs(), size: Math.ceil(walks / perJob) });
+          batch ??= this.#session.submit({
+            shared,
+            jobs: jobs(),
+            size: Math.ceil(walks / perJob),
+            isLast: hasFailedWalk,
+          });
           try {
             if (blocks.length === 0) blocks = await batch.take(String(from), job.name, watch, decodeBlocks);
           } catch (error) {
@@ -138,6 +143,10 @@ const addressOf = ({ check: { path }, position, compares }: PlannedCheck): Model
 });
 
 const decodeBlocks = (json: unknown) => walksResultSchema.min(1).parse(json);
+
+const failedWalk = z.object({ failures: z.array(z.unknown()).min(1) });
+const hasFailedWalk = (json: unknown): boolean =>
+  Array.isArray(json) && json.flat().some((report) => failedWalk.safeParse(report).success);
 
 function decodeResult(json: unknown, asked: Job): JobResult | "time" | "memory" {
   const result = checkResultSchema.parse(json);

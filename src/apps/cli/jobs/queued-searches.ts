@@ -74,7 +74,7 @@ export async function compareInQueue(
       });
       const size = Math.max(1, names.length);
       const jobs = Array.from({ length: size }, (_, search) => [String(search), { search }] as const);
-      return session.submit({ shared, jobs, size });
+      return session.submit({ shared, jobs, size, isLast: (result) => Object(result).isViolated === true });
     };
     const runSearch: SearchesRequest["runSearch"] = async ({ job }, question, at) => {
       const decode = (json: unknown) => {
@@ -92,7 +92,6 @@ export async function compareInQueue(
       for (const { portablePath, text, functions } of waited.value.coverage)
         coverage.push({ source: { path: localPath(portablePath, definition), text }, functions });
       if (!("result" in outcome)) return outcome;
-      if (outcome.result.explanation) jobs.close();
       return options.isDrawn ? withCourse(outcome, question, host) : outcome;
     };
     const searched = await compareSearches({ ...request, runSearch });

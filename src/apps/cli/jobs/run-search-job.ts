@@ -37,7 +37,8 @@ export async function runSearchJob(
     text: source.text,
     functions,
   }));
-  return { graph: encodeGraph({ outcome, coverage }, prepared.job), spellings: [...spellings] };
+  const isViolated = "result" in outcome && outcome.result.explanation !== undefined;
+  return { graph: encodeGraph({ outcome, coverage }, prepared.job), spellings: [...spellings], isViolated };
 }
 
 const withoutCourse = (explanation: DivergenceExplanation | undefined) =>

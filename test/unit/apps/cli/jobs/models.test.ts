@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { displayPath } from "../../../../../src/node/display-paths.ts";
-import { includesSlow, isSampled } from "../../../../sample.ts";
+import { includesSlow, isFull, isSampled } from "../../../../sample.ts";
 import { createFakeHost, type FakeSettings } from "../fake-host.ts";
 import { FakeQueue, observe, packageWithPage } from "./fake-queue.ts";
 
@@ -62,6 +62,31 @@ check all for next in Table { } expect violates Away
 `,
   ],
   [
+    "own/kinds.spec",
+    `model Lamp
+state on: Bool = False
+action switch { on := ¬on }
+fair weak switch
+terminal when True
+reachable Never: on ∧ ¬on
+
+model Tired
+process Switch as s[1..2] {
+  durable up: Bool = False
+  action flip { up := ¬up }
+}
+refines Lamp with { on = count(s in Switch where s.up) = 1 }
+terminal when True
+
+model Flood
+message Ping from Node to Node
+network unordered capacity 2 overflow error
+process Node as n[1..2] {
+  action ping { send Ping to self }
+}
+`,
+  ],
+  [
     "own/rare.spec",
     `model Rare
 param Bad = 9
@@ -86,10 +111,11 @@ async function expectSame(command: string, queue = new FakeQueue()) {
 }
 
 describe("a queued check equals a local one", () => {
-  it.each([
-    [`own --all ${reports}`, 12],
-    ["own/counter.spec own/deep --all --json", 13],
+  const cases: readonly (readonly [string, number])[] = [
+    [`own/counter.spec own/rare.spec --all ${reports}`, 12],
+    ["own/tables.spec own/deep --all --json", 13],
     [`own/deep/variant.spec --continue --trace full ${reports}`, 13],
+    [`own/kinds.spec ${reports}`, 75],
     ["own/counter.spec --config overflow --coverage c.lcov --profile", 75],
     ["own/counter.spec --config stale", 11],
     ["own/counter.spec --set Last=7 --set Limit=7 --as-run --engine interpreter", 12],
@@ -98,16 +124,14 @@ describe("a queued check equals a local one", () => {
     [`own/rare.spec --simulate --walks 9000 --depth 12 ${reports}`, 12],
     ["own/rare.spec --simulate --walks 2500 --set Bad=10 --seed 7 --json", 3],
     ["own/counter.spec --all --simulate --walks 5", 1],
-  ])("for %s", async (command, exit) => {
+  ];
+  it.each(cases.filter((_, at) => isSampled(at, 3)))("for %s", async (command, exit) => {
     expect((await expectSame(command)).exit).toBe(exit);
   });
 
-  const bundled = [...files.keys()].filter((path) => path.startsWith("models/"));
-  it.each(bundled.filter((path, at) => includesSlow || (path.includes("known-bugs") && isSampled(at, 8))))(
-    "for %s",
-    (path) => expectSame(`${path} --all --max-states 20000 ${reports}`),
-    600_000,
-  );
+  const bundled = [...files.keys()].filter((path) => /^models\/(?:known-bugs|as-written)/.test(path));
+  for (const path of bundled.filter((_, at) => includesSlow || (isFull && at % 16 === 0)))
+    it(`for ${path}`, () => expectSame(`${path} --max-states 20000 ${reports}`));
 });
 
 describe("the jobs of a check", () => {

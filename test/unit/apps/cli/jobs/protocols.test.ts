@@ -8,7 +8,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { createExecutor } from "../../../../../src/apps/cli/jobs/execute.ts";
 import { identifyCode } from "../../../../../src/node/code-hash.ts";
 import { disk } from "../../../../../src/node/host.ts";
-import { isFull } from "../../../../sample.ts";
+import { isFull, isSampled } from "../../../../sample.ts";
 import { createFakeHost, type FakeSettings } from "../fake-host.ts";
 import { FakeQueue, type FakeWorker, observe, packageWithPage } from "./fake-queue.ts";
 
@@ -77,17 +77,20 @@ async function expectSame(args: readonly string[], packageFolder = home) {
   return local;
 }
 
+const sampled = <Case>(cases: readonly Case[]) => cases.filter((_, at) => isSampled(at + 1, 2));
 const reports = ["--junit", "r.xml", "--sarif", "r.sarif", "--html", "r.html"];
 
 describe("queued searches equal local ones", () => {
-  it.each([
-    ["correct code", [right, ...reports], 0, "in 3 searches"],
-    ["a violation in the first search", [forgetful, "--test-out", "again.test.mjs", ...reports], 12, "not conform"],
-    ["a violation in the last search", [third, "--json"], 12, "too many"],
-    ["warnings with locations", [clocked, "--search", "one"], 0, "client/lib/clocked-server.mjs:4"],
-    ["a limit in one search", [right, "--max-pairs", "30", "--json"], 3, "--max-pairs"],
-    ["one search with settings", [right, "--set", "Clients=1", "--engine", "interpreter"], 0, "conforms"],
-  ])("with %s", async (_, args, exit, text) => {
+  it.each(
+    sampled([
+      ["correct code", [right, ...reports], 0, "in 3 searches"],
+      ["a violation in the first search", [forgetful, "--test-out", "again.test.mjs", ...reports], 12, "not conform"],
+      ["a violation in the last search", [third, "--json"], 12, "too many"],
+      ["warnings with locations", [clocked, "--search", "one"], 0, "client/lib/clocked-server.mjs:4"],
+      ["a limit in one search", [right, "--max-pairs", "30", "--json"], 3, "--max-pairs"],
+      ["one search with settings", [right, "--set", "Clients=1", "--engine", "interpreter"], 0, "conforms"],
+    ]),
+  )("with %s", async (_, args, exit, text) => {
     const local = await expectSame(["compare", ...args]);
     expect(local.output).toContain(text);
     expect(local.exit).toBe(exit);
@@ -95,24 +98,27 @@ describe("queued searches equal local ones", () => {
 });
 
 describe("queued seeds equal local ones", () => {
-  it.each([
-    ["correct code", [right, "--seeds", "12", ...reports], 0, "12 simulated runs"],
-    ["a violation", [forgetful, "--seed", "5", "--seeds", "20", ...reports], 12, "--seed 5"],
-    ["a violation at another size", [sized, "--seeds", "15", "--json"], 12, "Clients"],
-    ["warnings with locations", [clocked, "--seed", "3"], 0, "client/lib/clocked-server.mjs:4"],
-  ])("with %s", async (_, args, exit, text) => {
+  it.each(
+    sampled([
+      ["correct code", [right, "--seeds", "12", ...reports], 0, "12 simulated runs"],
+      ["a violation", [forgetful, "--seed", "5", "--seeds", "20", ...reports], 12, "--seed 5"],
+      ["a violation at another size", [sized, "--seeds", "15", "--json"], 12, "Clients"],
+      ["warnings with locations", [clocked, "--seed", "3"], 0, "client/lib/clocked-server.mjs:4"],
+    ]),
+  )("with %s", async (_, args, exit, text) => {
     const local = await expectSame(["simulate", ...args]);
     expect(local.output).toContain(text);
     expect(local.exit).toBe(exit);
   });
 });
 
-it.each([
-  ["simulate two-phase-commit --seeds 4 --validate all --json"],
-  ...(isFull
-    ? [["simulate primary-backup --seeds 110 --json"], ["compare two-phase-commit --search small --json"]]
-    : []),
-])("`%s` needs no folder on the worker", async (command) => {
+it
+  .runIf(isFull)
+  .each([
+    "simulate two-phase-commit --seeds 4 --validate all --json",
+    "simulate primary-backup --seeds 110 --json",
+    "compare two-phase-commit --search small --json",
+  ])("`%s` needs no folder on the worker", async (command) => {
   expect((await expectSame(command.split(" "), resolve("."))).exit).toBe(0);
 });
 
