@@ -19,6 +19,8 @@ export interface Definition {
   /** The path of its model. */
   readonly model: string;
   readonly protocol: Protocol;
+  /** The path of its `object`, if that was resolved on another machine. */
+  readonly objectFile?: string | undefined;
 }
 
 const extensions = ["ts", "mts", "cts", "js", "mjs", "cjs"];

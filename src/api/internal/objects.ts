@@ -29,10 +29,9 @@ function fileOfObject(wanted: string, files: Files): string {
   return own ? createLibrary(files).resolve(`lockstep/objects/${own}`, ".") : wanted;
 }
 
-export function loadObject(wanted: string, files: Files): Phase<Specification> {
+export function loadObject(wanted: string, files: Files, path = fileOfObject(wanted, files)): Phase<Specification> {
   const library = createLibrary(files);
   const own = bundledFileOf(wanted);
-  const path = fileOfObject(wanted, files);
   if (files.kind(path) !== "file") {
     const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
     return { diagnostics: [{ rule: "usage", message: `cannot find the object \`${path}\``, expected }] };
@@ -51,6 +50,7 @@ interface DefinedProtocol {
   readonly protocol: Protocol;
   /** The file that defines it. */
   readonly file?: string;
+  readonly objectFile?: string | undefined;
 }
 
 /** The name of a protocol's bundled object, or else its file, which is resolved like the model's. */
@@ -67,7 +67,7 @@ export function pathOfObject(definition: DefinedProtocol, files: Files): string 
 export function objectOfProtocol(definition: DefinedProtocol, files: Files): Phase<Specification> | undefined {
   const wanted = wantedObject(definition, files);
   if (wanted === undefined) return undefined;
-  const loaded = loadObject(wanted, files);
+  const loaded = loadObject(wanted, files, definition.objectFile);
   if (!loaded.value) return loaded;
   const { name, operations } = loaded.value.first.object;
   const fresh = operations.length === 0 ? `${name} has no operation for clients to call` : loaded.value.objectFor([]);

@@ -26,11 +26,9 @@ export const protocolReferenceSchema = z.strictObject({
   /** The model, and the sequential specification if it is needed. */
   bundle: modelBundleSchema,
   model: z.string(),
+  objectFile: z.string().optional(),
 });
 export type ProtocolReference = z.infer<typeof protocolReferenceSchema>;
-
-/** The name of the protocol's `object` in the bundle. */
-const objectName = "(object)";
 
 /** A protocol on one machine. */
 export interface LocatedProtocol {
@@ -62,11 +60,10 @@ export async function referToProtocol(
 ): Promise<LocatedProtocol & { readonly reference: ProtocolReference }> {
   const { name, file, model } = definition;
   const identity = resolve(file) === ownProtocol(name) ? undefined : await identifyCode(file);
-  const object = pathOfObject(definition, files);
-  const bundle = bundleModels([model, object ?? []].flat(), createLibrary(files));
-  bundle.find(({ names }) => object !== undefined && names.includes(object))?.names.push(objectName);
+  const objectFile = pathOfObject(definition, files);
+  const bundle = bundleModels([model, objectFile ?? []].flat(), createLibrary(files));
   const code = identity && { entry: digestOfFile(file), all: identity.hash };
-  const reference = { name, code, uncompared: [...uncompared], bundle, model };
+  const reference = { name, code, uncompared: [...uncompared], bundle, model, objectFile };
   return { definition, spellings: spellingsOf(identity), reference };
 }
 
@@ -83,7 +80,7 @@ export async function resolveProtocol(
   folders: readonly string[],
   host: Host,
 ): Promise<WorkerProtocol | { readonly refused: string }> {
-  const { name, code, model } = reference;
+  const { name, code, model, objectFile } = reference;
   const identity = code && (await findCode(name, code, folders));
   if (identity && "refused" in identity) return identity;
   const file = identity ? identity.files[0] : ownProtocol(name);
@@ -91,8 +88,7 @@ export async function resolveProtocol(
   const loaded = await importProtocol(host, file, !identity);
   if ("diagnostic" in loaded) return { refused: loaded.diagnostic.message };
   if (usesPrograms(loaded.protocol)) return { refused: `\`${name}\` starts external programs` };
-  const protocol = loaded.protocol.object === undefined ? loaded.protocol : { ...loaded.protocol, object: objectName };
-  const definition = withUncompared({ name, file, model, protocol }, reference.uncompared);
+  const definition = withUncompared({ name, file, model, objectFile, protocol: loaded.protocol }, reference.uncompared);
   if ("diagnostic" in definition) return { refused: definition.diagnostic.message };
   return {
     definition,

@@ -80,9 +80,10 @@ terminal when True
 
 model Flood
 message Ping from Node to Node
-network unordered capacity 2 overflow error
+network unordered capacity 2
 process Node as n[1..2] {
   action ping { send Ping to self }
+  on Ping { }
 }
 `,
   ],

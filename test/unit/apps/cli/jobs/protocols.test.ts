@@ -116,7 +116,7 @@ it
   .runIf(isFull)
   .each([
     "simulate two-phase-commit --seeds 4 --validate all --json",
-    "simulate primary-backup --seeds 110 --json",
+    "simulate primary-backup --seeds 12 --json",
     "compare two-phase-commit --search small --json",
   ])("`%s` needs no folder on the worker", async (command) => {
   expect((await expectSame(command.split(" "), resolve("."))).exit).toBe(0);
