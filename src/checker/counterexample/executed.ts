@@ -87,18 +87,19 @@ const ownersOf = ({ process }: Variable) => process?.members ?? [undefined];
  * the interpreter does not need.
  */
 function instrument(body: readonly Stmt[], note: Probe, log: Variable): readonly Stmt[] {
-  const untyped = { type: never, span: log.span };
-  const root = { variable: log, owner: log.process && { kind: "self" as const, ...untyped } };
   const noted = (statements: readonly Stmt[]): readonly Stmt[] =>
     statements.flatMap((statement): Stmt | readonly Stmt[] => {
       const items = note(statement);
       if (!items) return within(statement);
+      // The log has no span of its own in a model without variables.
+      const untyped = { type: never, span: statement.span };
+      const root = { variable: log, owner: log.process && { kind: "self" as const, ...untyped } };
       const parts: Expr[] = [
         { kind: "read", ...root, ...untyped },
         { kind: "tuple", items, ...untyped },
       ];
       const value: Expr = { kind: "builtin", name: "append", arguments: parts, ...untyped };
-      return [{ kind: "assign", place: { root, path: [], ...untyped }, value, span: log.span }, within(statement)];
+      return [{ kind: "assign", place: { root, path: [], ...untyped }, value, span: statement.span }, within(statement)];
     });
   const within = (statement: Stmt): Stmt => {
     switch (statement.kind) {
