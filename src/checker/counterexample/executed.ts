@@ -99,7 +99,10 @@ function instrument(body: readonly Stmt[], note: Probe, log: Variable): readonly
         { kind: "tuple", items, ...untyped },
       ];
       const value: Expr = { kind: "builtin", name: "append", arguments: parts, ...untyped };
-      return [{ kind: "assign", place: { root, path: [], ...untyped }, value, span: statement.span }, within(statement)];
+      return [
+        { kind: "assign", place: { root, path: [], ...untyped }, value, span: statement.span },
+        within(statement),
+      ];
     });
   const within = (statement: Stmt): Stmt => {
     switch (statement.kind) {

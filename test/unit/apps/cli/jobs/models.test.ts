@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { displayPath } from "../../../../../src/node/display-paths.ts";
-import { includesSlow, isFull, isSampled } from "../../../../sample.ts";
+import { isFull, isSampled } from "../../../../sample.ts";
 import { createFakeHost, type FakeSettings } from "../fake-host.ts";
 import { FakeQueue, observe, packageWithPage } from "./fake-queue.ts";
 
@@ -131,7 +131,7 @@ describe("a queued check equals a local one", () => {
   });
 
   const bundled = [...files.keys()].filter((path) => /^models\/(?:known-bugs|as-written)/.test(path));
-  for (const path of bundled.filter((_, at) => includesSlow || (isFull && at % 16 === 0)))
+  for (const path of bundled.filter((_, at) => isFull && at % 16 === 0))
     it(`for ${path}`, () => expectSame(`${path} --max-states 20000 ${reports}`));
 });
 

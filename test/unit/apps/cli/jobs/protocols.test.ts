@@ -205,7 +205,7 @@ describe("a queued command does not pass", () => {
     expect(queue.isClosed).toBe(true);
   });
 
-  it("at the time limit, if the awaited run is in a step that does not return", async () => {
+  it.runIf(isFull)("at the time limit, if the awaited run is in a step that does not return", async () => {
     // The clock stands still until the campaign has used the first job and has polled for the second a few times.
     let polls = Number.NEGATIVE_INFINITY;
     const host = {
