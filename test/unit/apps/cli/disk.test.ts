@@ -193,3 +193,15 @@ describe("the library", () => {
     [{ memory: "2GiB" as never }, "`memory` must be a number"],
   ])("rejects %j", (options, message) => expect(check(text, options)).rejects.toThrow(message));
 });
+
+test("a temporal property is decided after a search on disk, or is undecided if its graph does not fit", async () => {
+  const { session, run } = setUp();
+  session.files.set(
+    "m.spec",
+    "model Up\nstate x: 0..299 = 0\nstate y: 0..299 = 0\naction up when x < 299 { x += 1 }\naction right when y < 299 { y += 1 }\n" +
+      "fair weak up\nproperty Ends: ◇ (x = 299)\nterminal when True\n",
+  );
+  const { code, output } = await run("--memory", "1MiB");
+  expect([code, output]).toEqual([3, expect.stringMatching(/undecided: Ends\n.*need the state graph in memory/)]);
+  expect((await run("--resume")).code).toBe(0);
+});
