@@ -79,7 +79,7 @@ export class RecentTable {
 
   /** Empties the table, and resizes it for `capacity` entries or as many as possible. */
   reset(capacity: number): void {
-    this.#slots = Math.min(this.#maxSlots, Math.ceil(capacity / maxLoadFactor));
+    this.#slots = capacity >= this.maxCapacity ? this.#maxSlots : Math.ceil(capacity / maxLoadFactor);
     this.#words.fill(0, 0, this.end);
     this.#room = this.capacity;
   }

@@ -23,7 +23,7 @@ export interface SavedVisitedSet {
 const initialCapacity = 2 ** 15;
 const minBlockLength = 64;
 /** Runs are merged only while there are more than this. */
-const fewRuns = 3;
+const fewRuns = 8;
 
 export class VisitedSet {
   readonly #storage: SearchStorage;
@@ -97,7 +97,8 @@ export class VisitedSet {
     if (table.suspectCount > 0)
       for (const count of table.suspects(suspects)) {
         found.fill(0, 0, count);
-        for (const run of this.#runs) {
+        // A duplicate is most likely recent, and once it is found, older runs are not read for it.
+        for (const run of this.#runs.toReversed()) {
           run.find(suspects, count, found, this.#buffers[0]);
           yield;
         }
@@ -135,7 +136,9 @@ export class VisitedSet {
   *makeRoom(): Generator<void> {
     yield* this.save();
     const { capacity, maxCapacity } = this.#table;
-    if (capacity < maxCapacity) yield* this.#refill(capacity * (capacity < 2 ** 22 ? 4 : 2));
+    const larger = capacity * (capacity < 2 ** 22 ? 4 : 2);
+    // A last small step would not be worth reloading the table.
+    if (capacity < maxCapacity) yield* this.#refill(2 * larger > maxCapacity ? maxCapacity : larger);
     else yield* this.#evict();
   }
 
@@ -150,7 +153,7 @@ export class VisitedSet {
           obsolete = [run];
           yield;
         }
-        this.#runs = [...this.#runs.filter((other) => other !== left && other !== right), run];
+        this.#runs = this.#runs.filter((other) => other !== left).map((other) => (other === right ? run : other));
         obsolete = [left, right];
       } finally {
         for (const { name } of obsolete) this.#storage.remove(name);

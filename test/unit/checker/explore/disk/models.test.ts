@@ -6,8 +6,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
 import { type CompiledRequest, compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
 import type { CheckerEnvironment } from "../../../../../src/checker/checker/environment.ts";
+import { toPlain } from "../../../../../src/checker/checker/plain-states.ts";
 import type { SearchRequest } from "../../../../../src/checker/checker/request.ts";
-import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
+import { assemble, layOut } from "../../../../../src/checker/engine/index.ts";
+import { searchOnDisk } from "../../../../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type State } from "../../../../../src/checker/interpreter/index.ts";
 import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../../e2e/models/model.ts";
 import { findingsOf, interpret, limitsOf, modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -62,7 +65,7 @@ describe("bundled models", () => {
     ["bench/models/peterson.spec", undefined, false],
   ];
 
-  it.each(cases.filter((_case, at) => isSampled(at, 5)))("%s, %s, symmetry: %s", async (path, config, isReduced) => {
+  it.each(cases.filter((_case, at) => isSampled(at, 10)))("%s, %s, symmetry: %s", async (path, config, isReduced) => {
     const model = modelOf(path, { config });
     const options = { maxStates: includesSlow ? 50_000 : 5000, sorts: isReduced ? symmetryOf(model).sorts : undefined };
     if (isReduced) expect(options.sorts).not.toEqual([]);
@@ -72,8 +75,34 @@ describe("bundled models", () => {
   });
 });
 
+describe("a deep model whose steps lead back to old states", () => {
+  it("has the same results", async () => {
+    const model = modelOf("bench/models/sliding-window.spec", { settings: "Messages = 300, Window = 100" });
+    const expected = await searched(model, {});
+    expect(expected.depth).toBe(601);
+    expect(await searched(model, onDisk())).toEqual(expected);
+    expect(await resumed(model, {}, expected.states)).toEqual(expected);
+  });
+});
+
+describe("orbit fingerprints", () => {
+  it("tell orbits apart by their extra bits alone", async () => {
+    const model = modelOf("models/paxos.spec", {});
+    const { sorts } = symmetryOf(model);
+    const [machine, layout] = [createMachine(model), layOut(model)];
+    const assembly = assemble(model, layout, { sorts, wide: true, fingerprintMask: 0xfn << 60n });
+    expect(assembly.symmetric).toBe(false);
+    const encode = (state: State) => layout.encode(toPlain(layout, state));
+    const options = { now: () => 0, memoryBytes: tiny, seed: 1, workers: 1, maxStates: 500 };
+    const disk = { storage: new MemoryStorage(), attempt: { stage: "reduced", slots: [] } } as const;
+    const found = await searchOnDisk(asSearchable(machine), { assembly, encode }, { ...options, ...disk });
+    const { states, transitions } = await searched(model, { sorts, maxStates: 500 });
+    expect(found).toMatchObject({ outcome: { limit: "states", statistics: { states, transitions } } });
+  });
+});
+
 describe("random models", () => {
-  it.each([...new Array(includesSlow ? 150 : isFull ? 20 : 3).keys()])("model %i", async (run) => {
+  it.each([...new Array(includesSlow ? 150 : isFull ? 20 : 2).keys()])("model %i", async (run) => {
     const model = modelIn(randomModel(51, run));
     const limits = limitsOf(run, { maxStates: 3000 });
     const options = { ...limits, sorts: run % 4 === 1 ? symmetryOf(model).sorts : undefined };
