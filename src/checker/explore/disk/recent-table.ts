@@ -23,7 +23,8 @@ const maxLoadFactor = 0.75;
 /** The number of slots after the last home slot. The very last one stays empty. */
 const slackSlots = 64;
 /** The number of lookups whose cache misses overlap. */
-const batchSize = 32;
+const batchSize = 128;
+const cacheLineWords = 16;
 
 /** Records of `stride` words, each with a fingerprint at `offset`. */
 export interface Records {
@@ -45,13 +46,15 @@ export class RecentTable {
   readonly #words: Int32Array;
   /** The addresses of the suspects, if they are so few that finding them by a scan would be slow. */
   readonly #suspects: Int32Array;
-  readonly #inserted = new Int32Array(batchSize);
+  /** For the records of the current batch: their indices, and the addresses of their home slots. */
+  readonly #indices = new Int32Array(batchSize);
+  readonly #homes = new Int32Array(batchSize);
   #slots = 0;
   #room = 0;
 
   constructor(maxSlots: number) {
     this.#maxSlots = maxSlots;
-    this.#words = new Int32Array(4 * (maxSlots + slackSlots));
+    this.#words = new Int32Array(4 * (maxSlots + slackSlots) + cacheLineWords);
     this.#suspects = new Int32Array(Math.ceil(maxSlots / 64));
   }
 
@@ -89,44 +92,18 @@ export class RecentTable {
    * `absent`, and returns the index at which it stopped. `insertions` counts the absent ones.
    */
   insert(records: Records, from: number, to: number, absent: Int32Array, filter: BloomFilter | undefined): number {
-    const { words: source, stride, offset } = records;
-    const words = this.#words;
-    const inserted = this.#inserted;
-    const scale = this.#slots / 2 ** 32;
-    const last = this.end - 4;
+    const before = this.insertions;
     let index = from;
-    let total = 0;
-    let sink = 0;
     while (index < to && this.#room > 0) {
-      const end = Math.min(to, index + batchSize, index + this.#room);
-      for (let next = index; next < end; next++)
-        sink ^= words[(((source[next * stride + offset]! + 2 ** 31) * scale) << 2) + 3]!;
-      let count = 0;
-      let isOverflowing = false;
-      batch: for (; index < end; index++) {
-        const start = index * stride + offset;
-        const high = source[start]!;
-        const middle = source[start + 1]!;
-        const low = source[start + 2]!;
-        let at = ((high + 2 ** 31) * scale) << 2;
-        for (; words[at + 3] !== empty; at += 4)
-          if (words[at] === high && words[at + 1] === middle && words[at + 2] === low) continue batch;
-        isOverflowing = at === last;
-        if (isOverflowing) break;
-        words[at] = high;
-        words[at + 1] = middle;
-        words[at + 2] = low;
-        words[at + 3] = unsaved;
-        inserted[count] = at;
-        absent[total + count++] = index;
-      }
-      if (filter) sink ^= this.#markSuspects(count, filter);
-      total += count;
-      this.insertions += count;
-      this.unsavedCount += count;
-      this.#room = isOverflowing ? 0 : this.#room - count;
+      const length = Math.min(to - index, batchSize, this.#room);
+      const count = this.#screen(records, index, length);
+      const start = this.insertions - before;
+      const done = this.#probe(records, count, absent, start);
+      const inserted = this.insertions - before - start;
+      this.#classify(inserted, filter);
+      this.#room = done < count ? 0 : this.#room - inserted;
+      index = done < count ? this.#indices[done]! : index + length;
     }
-    this.sink = sink;
     return index;
   }
 
@@ -215,20 +192,93 @@ export class RecentTable {
     this.insertions = 0;
   }
 
-  #markSuspects(count: number, filter: BloomFilter): number {
+  /**
+   * Lists the records of a batch that are not in their home slots, in `#indices` and `#homes`, and returns their count.
+   * It does not branch on the table's content, and the loads come first, so the cache misses overlap.
+   */
+  #screen({ words: source, stride, offset }: Records, first: number, length: number): number {
     const words = this.#words;
-    const inserted = this.#inserted;
-    let sink = 0;
-    for (let index = 0; index < count; index++) sink ^= filter.prefetch(words[inserted[index]!]!);
-    for (let index = 0; index < count; index++) {
-      const at = inserted[index]!;
-      if (!filter.mayContain(words[at]!, words[at + 1]!, words[at + 2]!)) continue;
-      words[at + 3] = firstSuspect + this.insertions + index;
-      if (this.suspectCount < this.#suspects.length) this.#suspects[this.suspectCount] = at;
-      this.suspectCount++;
-      this.unsavedCount--;
+    const homes = this.#homes;
+    const indices = this.#indices;
+    const scale = this.#slots / 2 ** 32;
+    for (let at = 0, start = first * stride + offset; at < length; at++, start += stride)
+      homes[at] = ((source[start]! + 2 ** 31) * scale) << 2;
+    this.sink = prefetch(words, homes, length, 0);
+    let count = 0;
+    for (let at = 0, start = first * stride + offset; at < length; at++, start += stride) {
+      const home = homes[at]!;
+      // An empty slot never matches, because the first two words of a fingerprint are not both 0.
+      const difference =
+        (words[home]! ^ source[start]!) |
+        (words[home + 1]! ^ source[start + 1]!) |
+        (words[home + 2]! ^ source[start + 2]!);
+      homes[count] = home;
+      indices[count] = first + at;
+      count += (difference | (0 - difference)) >>> 31;
     }
-    return sink;
+    this.sink = prefetch(words, homes, count, cacheLineWords);
+    return count;
+  }
+
+  /**
+   * Inserts the first `count` listed records that are absent, as suspects, and leaves their addresses in `#homes`.
+   * Returns how many records it has handled, which is fewer only if a probe reached the end of the table.
+   */
+  #probe({ words: source, stride, offset }: Records, count: number, absent: Int32Array, from: number): number {
+    const words = this.#words;
+    const homes = this.#homes;
+    const indices = this.#indices;
+    const last = this.end - 4;
+    const firstTag = firstSuspect + this.insertions;
+    let inserted = 0;
+    let done = 0;
+    for (; done < count; done++) {
+      const start = indices[done]! * stride + offset;
+      const high = source[start]!;
+      const middle = source[start + 1]!;
+      const low = source[start + 2]!;
+      const home = homes[done]!;
+      let at = home;
+      while (words[at + 3] !== empty && (words[at] !== high || words[at + 1] !== middle || words[at + 2] !== low))
+        at += 4;
+      if (words[at + 3] !== empty) continue;
+      if (at === last) break;
+      // Most lookups are for recent states, so a new entry takes over its home slot. Suspects keep their addresses.
+      if (words[home + 3]! < firstSuspect) {
+        words[at] = words[home]!;
+        words[at + 1] = words[home + 1]!;
+        words[at + 2] = words[home + 2]!;
+        words[at + 3] = words[home + 3]!;
+        at = home;
+      }
+      words[at] = high;
+      words[at + 1] = middle;
+      words[at + 2] = low;
+      words[at + 3] = firstTag + inserted;
+      absent[from + inserted] = indices[done]!;
+      homes[inserted++] = at;
+    }
+    this.insertions += inserted;
+    return done;
+  }
+
+  /** Decides which of the `count` entries just inserted remain suspects. */
+  #classify(count: number, filter: BloomFilter | undefined): void {
+    const words = this.#words;
+    const addresses = this.#homes;
+    let sink = 0;
+    if (filter) for (let index = 0; index < count; index++) sink ^= filter.prefetch(words[addresses[index]!]!);
+    this.sink = sink;
+    for (let index = 0; index < count; index++) {
+      const at = addresses[index]!;
+      if (filter?.mayContain(words[at]!, words[at + 1]!, words[at + 2]!)) {
+        if (this.suspectCount < this.#suspects.length) this.#suspects[this.suspectCount] = at;
+        this.suspectCount++;
+      } else {
+        words[at + 3] = unsaved;
+        this.unsavedCount++;
+      }
+    }
   }
 
   /** Copies the next `count` suspects, starting at the address `from`. Returns the address after the last. */
@@ -251,4 +301,16 @@ export class RecentTable {
     into[gap + 2] = words[address + 2]!;
     into[gap + 3] = address;
   }
+}
+
+/** Loads the words at `addresses` plus `offset`, four at a time. It may load up to three more, which is harmless. */
+function prefetch(words: Int32Array, addresses: Int32Array, count: number, offset: number): number {
+  let sink = 0;
+  for (let at = 0; at < count; at += 4)
+    sink ^=
+      words[(addresses[at]! + offset) | 0]! ^
+      words[(addresses[at + 1]! + offset) | 0]! ^
+      words[(addresses[at + 2]! + offset) | 0]! ^
+      words[(addresses[at + 3]! + offset) | 0]!;
+  return sink;
 }
