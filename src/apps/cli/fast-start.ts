@@ -4,7 +4,7 @@
  */
 import { type CachedScript, loadCachedScript } from "../../node/startup/cached-script.ts";
 import { cacheFolders } from "../../node/startup/code-cache.ts";
-import { tuneForShortRun } from "../../node/startup/v8-flags.ts";
+import { tuneForShortRun, withShortRunFlags } from "../../node/startup/v8-flags.ts";
 import type * as PlainCheck from "./plain-check.ts";
 
 /** The options that the script supports. Any other needs the whole program. */
@@ -27,8 +27,9 @@ export async function tryPlainCheck(args: readonly string[], entry: string): Pro
   if (!looksPlain(args) || process.sourceMapsEnabled) return false;
   script ??= load(entry);
   if (!script?.exports.isPlainCheck(args)) return false;
-  await script.exports.runPlainCheck(args, entry);
-  script.updateCache(JSON.stringify([args, process.exitCode]));
+  const { exports, updateCache } = script;
+  await exports.runPlainCheck(args, entry);
+  withShortRunFlags(() => updateCache(JSON.stringify([args, process.exitCode])));
   return true;
 }
 
@@ -36,7 +37,7 @@ function load(entry: string): typeof script {
   const { dirname } = process.getBuiltinModule("node:path");
   const file = process.getBuiltinModule("node:url").fileURLToPath(new URL("./plain-check.js", entry));
   if (!process.getBuiltinModule("node:fs").existsSync(file)) return undefined;
-  // The script needs these, and they load more slowly once the flags have changed.
+  // The script needs these, and Node's own cached bytecode is valid only for the default flags.
   for (const name of ["node:os", "node:tty", "node:vm"]) process.getBuiltinModule(name);
   tuneForShortRun();
   return loadCachedScript(file, cacheFolders(dirname(dirname(file)), process.env));

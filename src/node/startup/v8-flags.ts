@@ -1,16 +1,49 @@
-/** Tunes V8 for a process that will probably end within a second. */
-
 /**
- * By default, the optimizing compiler starts on functions that have run for a millisecond or so. In a small check, that work takes
- * a quarter of the CPU time and is never repaid. With these flags it waits longer; WebAssembly is not affected. V8 prints an
- * error for a flag that it does not know, so they are listed by its major version.
+ * Tunes V8 for a process that will probably end within a second. With the defaults, a small check spends a quarter of its CPU time
+ * optimizing functions that will hardly run again, and a tenth collecting garbage in a heap that grows slowly. WebAssembly is not
+ * affected.
  */
-const flagsByVersion: Readonly<Record<string, readonly string[]>> = {
-  11: ["--interrupt-budget=2000000"],
+
+type Flag = readonly [name: string, forShortRun: number, byDefault: number];
+
+const growHeapAtOnce: Flag = ["semi-space-growth-factor", 16, 2];
+const delayTurbofan: Flag = ["invocation-count-for-turbofan", 60_000, 3000];
+
+/** V8 prints an error for a flag that it does not know, so they are listed by its major version. Others keep their defaults. */
+const flagsByVersion: Readonly<Record<number, readonly Flag[]>> = {
+  11: [growHeapAtOnce, ["interrupt-budget", 2_000_000, 67_584]],
+  12: [growHeapAtOnce, delayTurbofan],
+  13: [growHeapAtOnce, delayTurbofan, ["invocation-count-for-maglev", 8000, 400]],
 };
 
-/** Sets the flags. Node's cached bytecode is valid only for the default flags, so built-in modules should be loaded before. */
+/** The CPU time after which a run is no longer short, in microseconds. */
+const shortRun = 800_000;
+
+let isTuned = false;
+
+function setTuned(wanted: boolean): void {
+  if (wanted === isTuned) return;
+  isTuned = wanted;
+  // Node 21 has V8 11.8, whose flags differ from those of 11.3.
+  if (process.versions.node.startsWith("21.")) return;
+  for (const [name, forShortRun, byDefault] of flagsByVersion[Number.parseInt(process.versions.v8, 10)] ?? [])
+    process.getBuiltinModule("node:v8").setFlagsFromString(`--${name}=${wanted ? forShortRun : byDefault}`);
+}
+
+/** Sets the flags, and restores the defaults if the process lasts longer after all. */
 export function tuneForShortRun(): void {
-  const flags = flagsByVersion[Number.parseInt(process.versions.v8, 10)] ?? [];
-  for (const flag of flags) process.getBuiltinModule("node:v8").setFlagsFromString(flag);
+  setTuned(true);
+  const timer = setInterval(() => {
+    if (process.cpuUsage().user < shortRun) return;
+    setTuned(false);
+    clearInterval(timer);
+  }, 100).unref();
+}
+
+/** Runs `work` with the flags of a short run. Cached bytecode is valid only for the flags with which it was saved. */
+export function withShortRunFlags(work: () => void): void {
+  const before = isTuned;
+  setTuned(true);
+  work();
+  setTuned(before);
 }
