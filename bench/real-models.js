@@ -2,7 +2,7 @@
 // FOLDER has another build of this package, both builds check that build's models alternately and must find the same
 // numbers of states and transitions. Otherwise only this build is measured.
 import { join, resolve } from "node:path";
-import { measure } from "./measure.js";
+import { measure, median } from "./measure.js";
 
 const rounds = 3;
 
@@ -18,8 +18,6 @@ function check(build, path) {
   const [{ states, transitions }] = JSON.parse(stdout).results;
   return { counts: `${states} states, ${transitions} transitions`, cpu, wall };
 }
-
-const median = (numbers) => numbers.toSorted((left, right) => left - right)[Math.floor(numbers.length / 2)];
 
 const geometricMean = (numbers) => numbers.reduce((product, one) => product * one, 1) ** (1 / numbers.length);
 

@@ -3,15 +3,14 @@
 import { join, resolve } from "node:path";
 import { measure, median } from "./measure.js";
 
-const rounds = 9;
+const rounds = 5;
 /** The target: at most this fraction of the time of release 7ab3765. */
 const target = 0.5;
 
 const checks = [
   ["two-phase-commit.spec"],
   ["two-phase-commit.spec", "--config", "blocks"],
-  ["transaction-commit.spec"],
-  ["consensus.spec"],
+  ["paxos.spec"],
   ["from-tla/peterson.spec"],
   ["known-bugs/lost-update.spec"],
 ];

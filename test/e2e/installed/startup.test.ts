@@ -72,5 +72,13 @@ it("imports modules on demand only for what it leaves to the whole program", () 
   const withoutSubcommands = script.replace(/^\/\/ src\/apps\/cli\/commands\/index\.ts$.*?^\/\/ /ms, "");
   const imported = [...withoutSubcommands.matchAll(/\bimport\("(.*?)"\)/g)].map(([, path]) => basename(path!, ".ts"));
   // These imports would fail. Before you add one, make sure that no option listed in `fast-start.ts` reaches it.
-  expect([...new Set(imported)].sort()).toEqual(["disk", "dot", "queued", "result-renderer", "scenario", "snapshot", "watch"]);
+  expect([...new Set(imported)].sort()).toEqual([
+    "disk",
+    "dot",
+    "queued",
+    "result-renderer",
+    "scenario",
+    "snapshot",
+    "watch",
+  ]);
 });
