@@ -110,8 +110,19 @@ class LivenessChecker {
     const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
     return {
       ...verdict,
+      ...(this.#request.storage && { statistics: this.#withGraphCollisions(verdict.statistics, built) }),
       symmetry: verdict.symmetry && withLivenessSymmetry(verdict.symmetry, built.naming?.followed.sorts ?? []),
     };
+  }
+
+  /**
+   * A disk-backed search has wide fingerprints, but the graph is built with 64 bits. It has missed no state if it must
+   * have as many as the search found, and does. Otherwise its chance of a collision counts too.
+   */
+  #withGraphCollisions(statistics: Verdict["statistics"], { graph }: ImagedGraph): Verdict["statistics"] {
+    const hasSameStates = this.#machine.model.constraints.length === 0 && !this.#verdict.symmetry?.types.length;
+    if (hasSameStates && graph.size === statistics.states) return statistics;
+    return { ...statistics, collision: (statistics.collision ?? 0) + (graph.size * (graph.size - 1)) / 2 ** 65 };
   }
 
   async #decideAll({ graph, abstract, naming }: ImagedGraph, numbering: Numbering): Promise<Verdict> {

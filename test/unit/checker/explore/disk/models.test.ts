@@ -124,8 +124,10 @@ describe("a whole check", () => {
     cancellable: (work) => ({ value: work() }),
   };
 
+  const plain = { continue: false, deadlock: false, engine: "compiled", exact: false } as const;
+
   async function checked(model: Model, options: Partial<SearchRequest>) {
-    const request = { continue: false, deadlock: false, engine: "compiled", exact: false, ...options } as const;
+    const request = { ...plain, ...options };
     const { statistics, properties, limit, symmetry, findings } = await checkModel(
       createMachine(model),
       request,
@@ -143,6 +145,21 @@ describe("a whole check", () => {
     const short = await checked(model, { storage: new MemoryStorage(), memory: tiny });
     expect(short).toMatchObject({ states: expected.states, limit: "memory" });
     expect(new Set(short.properties.map(({ verdict }) => verdict))).toEqual(new Set(["holds", "unknown"]));
+  });
+
+  it("counts the graph's 64-bit fingerprints in P(missed), unless its size shows that it missed nothing", async () => {
+    const model = modelOf("bench/models/two-phase-commit-live.spec", { settings: "Managers = 3" });
+    const renaming = {
+      sorts: symmetryOf(model).sorts,
+      use: { types: ["ResourceManager"], refused: [], exact: true },
+      fewStates: 0,
+    };
+    const collision = async (options: Partial<SearchRequest>) => {
+      const request = { ...plain, storage: new MemoryStorage(), ...options };
+      return (await checkModel(createMachine(model), request, environment)).statistics.collision;
+    };
+    expect(await collision({})).toBeLessThan(2 ** -80);
+    expect(await collision({ renaming })).toBeGreaterThan(2 ** -65);
   });
 
   it("resumes with symmetry reduction, without repeating the first search for small models", async () => {
