@@ -74,7 +74,7 @@ const mutants: readonly {
   {
     name: "the fair core is computed with cut steps counted as enabled",
     rule: "a property that holds only because of a bound is reported, even if it has many cases",
-    changes: [["fair-core.ts", 'this.#conditions, stop, "loosely"', "this.#conditions, stop"]],
+    changes: [["fair-core.ts", "target !== outside && ", ""]],
   },
 ];
 
