@@ -84,6 +84,8 @@ const prelude = `
   -- Visits all keys of the batch, except those to which BullMQ gives an expiry of their own.
   local function eachKey(visit)
     for job in pairs(queuedJobs()) do visit(base .. job) end
+    -- A wanted job is in no list if the server has evicted the list.
+    for job in (call('HGET', batch, 'wanted') or ''):gmatch('%S+') do visit(base .. job) end
     for name in ('batch results workers wait active stalled failed marker meta events id'):gmatch('%S+') do
       visit(base .. name)
     end
@@ -172,6 +174,9 @@ const scripts = {
   leave: `
     call('HDEL', workers, ARGV[2])
     if call('EXISTS', batch) == 0 then deleteBatch() end`,
+
+  sweep: `
+    if call('EXISTS', batch) == 0 then call('DEL', base .. ARGV[2]) end`,
 };
 
 /** The ids of the batches that clients have opened. */
@@ -183,10 +188,11 @@ export const listBatches = async (redis: Redis): Promise<readonly string[]> =>
  * renewal, and remains if no worker outlived the client.
  */
 export async function deleteAbandonedBatches(redis: Redis): Promise<void> {
-  const ids = new Set<string>();
   for await (const keys of redis.scanStream({ match: `${keyPrefix}:*`, count: 1000 }))
-    for (const key of keys as string[]) ids.add(key.split(":")[1]!);
-  for (const id of ids) if (isBatchId(id)) await new BatchStore(redis, id).leave("");
+    for (const key of keys as string[]) {
+      const [, id = "", ...name] = key.split(":");
+      if (isBatchId(id)) await new BatchStore(redis, id).sweep(name.join(":"));
+    }
 }
 
 export class BatchStore {
@@ -250,5 +256,10 @@ export class BatchStore {
   /** Worker: withdraws its status, and deletes the keys if the client has gone. */
   async leave(worker: string): Promise<void> {
     await this.#run("leave", worker);
+  }
+
+  /** Worker: deletes the batch's key `name` if the client has gone. */
+  async sweep(name: string): Promise<void> {
+    await this.#run("sweep", name);
   }
 }

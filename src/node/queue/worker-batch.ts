@@ -135,12 +135,14 @@ export class WorkerBatch {
     return true;
   }
 
-  /** Starts the next job. Returns false if there is none. */
+  /** Takes the next job from the queue. Returns false if there is none. */
   async startJob(): Promise<boolean> {
     if (!this.#isOpen || this.#hasLeft || this.#refused !== undefined) return false;
     this.#queue ??= await this.#openQueue();
     const job: Job | undefined = await this.#queue.getNextJob(this.#context.id, { block: false });
     if (job?.id === undefined || this.#hasLeft) return false;
+    // The server has evicted the job and kept only its id. The client submits it again if it still wants it.
+    if (job.name === undefined) return true;
     const held = this.#tasks.get(job.id);
     // The job is still running here, and now has a lock again.
     if (held) held.job = job;

@@ -85,7 +85,7 @@ async function outcomesOf(batch: Batch, seen: JobOutcome[] = []): Promise<readon
 const numbered = (count: number) => Array.from({ length: count }, (_, value) => ({ value }));
 const resultsOf = (jobs: readonly { value: unknown }[]) => jobs.map(({ value }, index) => ({ index, result: value }));
 
-describe.skipIf(lacksRedis).concurrent("the queue", () => {
+describe.skipIf(lacksRedis).concurrent("the queue", { timeout: 300_000 }, () => {
   const restarts = [
     ["without persistence", []],
     ["with persistence", ["--appendonly", "yes", "--appendfsync", "always"]],
@@ -210,7 +210,8 @@ describe.skipIf(lacksRedis).concurrent("the queue", () => {
     "deletes keys that a killed client left without an expiry when a worker starts, and no others",
     withServer(async (bed) => {
       const foreign = ["bull:mail:id", "lockstep:notes"];
-      for (const key of [...foreign, "lockstep:0123456789abcdef:id"]) await bed.command(["SET", key, "1"]);
+      const abandoned = ["lockstep:0123456789abcdef:id", "lockstep:0123456789abcdef:job-7"];
+      for (const key of [...foreign, ...abandoned]) await bed.command(["SET", key, "1"]);
       await bed.worker();
       await until(async () => (await bed.keys()).length < 3);
       expect((await bed.keys()).toSorted()).toEqual(foreign);
@@ -280,6 +281,30 @@ describe.skipIf(lacksRedis).concurrent("the queue", () => {
       "--maxmemory-policy",
       "allkeys-lru",
     ),
+  );
+
+  it(
+    "does not run a job whose data was evicted before the client noticed",
+    withServer(async (bed) => {
+      const [first, last] = [bed.gate("first"), bed.gate("last")];
+      const jobs = [first.job, { value: "evicted" }, last.job];
+      await bed.worker();
+      const client = bed.script(["client", bed.url, JSON.stringify(jobs)]);
+      await first.started();
+      client.child.kill("SIGSTOP");
+      const keys = await bed.keys();
+      // The stopped client cannot renew its lease.
+      for (const key of keys) if (!/:(lock|stalled-check)$/.test(key)) await bed.command(["PERSIST", key]);
+      await bed.command(["DEL", keys.find((key) => key.endsWith(":job-1"))!]);
+      first.open();
+      await last.started();
+      last.open();
+      client.child.kill("SIGCONT");
+      expect(await client.exit).toBe(0);
+      const lines = client.output.trim().split("\n").toSorted();
+      expect(lines.map((line) => JSON.parse(line))).toEqual(resultsOf(jobs));
+      await until(async () => (await bed.keys()).length === 0);
+    }),
   );
 
   for (const hasWorker of isFull ? [true, false] : [])
