@@ -55,6 +55,8 @@ export class Snapshot {
     const bytes = this.#bytes;
     if (bytes) bytesOf(object)?.set(bytes);
     if (Array.isArray(object)) Reflect.set(object, "length", properties.get("length"));
+    // The inspector reads a weak collection slowly, so leave it only the entries that were added.
+    if (isWeakMap(object) || isWeakSet(object)) for (const [key] of entries) object.delete(key as object);
     const now = this.retake();
     for (const key of now.properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
     for (const [key, value] of properties) Reflect.set(object, key, value);
