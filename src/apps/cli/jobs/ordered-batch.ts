@@ -122,6 +122,7 @@ export class OrderedBatch {
 
   async #outcomeOf(key: string, watch: Supervisor): Promise<JobOutcome | undefined> {
     let polls = 0;
+    let hasEnded = false;
     for (;;) {
       const index = this.#indices.get(key);
       const outcome = index === undefined ? undefined : this.#finished.get(index);
@@ -130,10 +131,12 @@ export class OrderedBatch {
         this.skip(key);
         return outcome;
       }
+      // The last outcome may have arrived during the pause, so the end counts only after the lookup above.
+      if (hasEnded && !outcome) return undefined;
       watch.show(this.#progressText(index));
       if (await watch.pause()) throw new Cancelled(watch.limit!);
       const event = await this.#receive();
-      if (event === "end") return undefined;
+      hasEnded = event === "end";
       if (event === "timeout" && ++polls >= pollsBeforeCancelling) {
         for (const unwanted of this.#unwanted) this.#batch.cancel(unwanted);
         this.#unwanted.clear();
