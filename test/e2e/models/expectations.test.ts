@@ -26,6 +26,8 @@ const models = [...specs("models"), ...specs("models/as-written")];
 /** Whether to run a configuration: `default` always, `deep` with the slow tests, and the others in full mode. */
 const isRun = (name: string) => name === "default" || (name === "deep" ? includesSlow : isFull);
 
+const minDeepStates = 1_000_000;
+
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
   it.each(machine.model.runs.map((run) => [run.name, run] as const))("passes the scenario %s", (_, run) => {
@@ -41,7 +43,11 @@ describe.each(models)("%s", (path) => {
         const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
         expect(outcomes.length).toBeGreaterThan(0);
         expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
-        if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
+        if (name === "deep" && !family && verdict.statistics.states < minDeepStates) {
+          // That search may have counted orbits, each of which stands for several states.
+          const unreduced = await verdictOf(model, { only: checks, symmetry: false, maxStates: minDeepStates });
+          expect(unreduced.statistics.states).toBeGreaterThanOrEqual(minDeepStates);
+        }
       }
     });
   }

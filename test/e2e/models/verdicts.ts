@@ -15,6 +15,8 @@ export interface Limits {
   /** The properties to check, which may include `deadlock` (default: all). */
   readonly only?: readonly string[];
   readonly maxStates?: number;
+  /** Whether a large search may use symmetry reduction, and so count orbits instead of states (default: true). */
+  readonly symmetry?: boolean;
 }
 
 /** Restricts a model to the named properties. An axiom may be named without its theory. */
@@ -30,7 +32,7 @@ export function narrow(model: Model, only: readonly string[] | undefined): Model
   };
 }
 
-export async function verdictOf(whole: Model, { only, maxStates }: Limits = {}): Promise<Verdict> {
+export async function verdictOf(whole: Model, { only, maxStates, symmetry = true }: Limits = {}): Promise<Verdict> {
   const machine = createMachine(narrow(whole, only));
   const host = createFakeHost(new Map(), { tick: 1 });
   const request = {
@@ -43,7 +45,8 @@ export async function verdictOf(whole: Model, { only, maxStates }: Limits = {}):
     memory: 2 ** 31,
     maxStates,
     // No model's `expect states` clause exceeds this count.
-    renaming: needsGraph(machine.model) ? undefined : { ...allSymmetry(machine.model), fewStates: 500_000 },
+    renaming:
+      !symmetry || needsGraph(machine.model) ? undefined : { ...allSymmetry(machine.model), fewStates: 500_000 },
   } as const;
   return checkModel(machine, request, host);
 }
