@@ -1,5 +1,6 @@
 /** Tests networks: delivery order, capacity and overflow, on models small enough to count their states manually. */
 import { expect, test } from "vitest";
+import { compare, modelOfText } from "../engine/differential.ts";
 import { explore, verdict } from "./spec.ts";
 
 /** A sender that sends 0, 1, … and a receiver that stores the last number it received. */
@@ -131,6 +132,23 @@ test("a broadcast goes to every receiver except the sender, and a full network m
   expect(outcome).toMatchObject({
     violations: [{ path: { steps: [{ label: { picks: [{ name: "dropped" }] } }, {}] } }],
   });
+});
+
+test("a message that is already in a set needs no capacity when it is sent again", async () => {
+  const text = (capacity: number) => `model M
+    message Ping from A to P
+    network set capacity ${capacity} overflow drop
+    process A as a {
+      shared stage: 0..2 = 0
+      action one(p in P) when stage = 0 { stage := 1 send Ping to p }
+      action everyone when stage = 1 { stage := 2 broadcast Ping }
+    }
+    process P as p[1..2] { on Ping { } }
+    terminal when True
+    invariant Complete: a.stage = 2 => forall q in P: sent(Ping to q)`;
+  expect(await verdict(text(2))).toMatch(/^4 states/);
+  expect(await verdict(text(1))).toBe("Complete violated at depth 3");
+  for (const capacity of [1, 2]) expect(compare(modelOfText(text(capacity))).difference).toBeUndefined();
 });
 
 test("`sent` matches the given fields on a set network", async () => {
