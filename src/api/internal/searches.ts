@@ -1,7 +1,6 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
 import type { LegacyOptions, Stop } from "../../conformance/lockstep/index.ts";
-import { collectGarbage } from "../../node/memory-guard.ts";
 import type { SkippedSearch } from "../../output/report/conform/index.ts";
 import {
   type ComparedFile,
@@ -86,7 +85,6 @@ export async function compareSearches(request: SearchesRequest): Promise<NotComp
   let cause: SkippedSearch["cause"] | undefined;
   runner.limitMemory(maxMemory);
   for (const [at, search] of prepared.entries()) {
-    if (at > 0) collectGarbage();
     if (isOneOfSeveral) runner.beginPart(`search ${names[at]} (${at + 1} of ${names.length})`);
     else if (names.length === 1) runner.beginPart(`search ${names[0]}`);
     const one = await runSearch(search, questions[at]!, at);
