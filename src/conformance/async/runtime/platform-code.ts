@@ -3,9 +3,9 @@ import { builtinModules } from "node:module";
 
 type Scopes = readonly { readonly object: object }[];
 
-/** Node's own modules keep copies of the built-in functions under such names. */
+/** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
 const nodeVariable =
-  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE)$/;
+  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
 
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, and Chai's `assert`. */
 const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isNotOk"];

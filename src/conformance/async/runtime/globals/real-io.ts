@@ -93,6 +93,8 @@ export function hookRealIo(patches: Patches): void {
   const files = bindingOf("fs");
   for (const key of methodsOf(files, /^(?!internalModule|legacyMain|getFormat)[a-z]/))
     patches.hook(files, key, fileAccess(key));
+  // Node 26 reads, writes and copies whole files through job objects.
+  for (const name of methodsOf(files, /Job$/)) refuse(prototypeIn(files, name), ["run"], "uses the file system");
   for (const owner of [load("node:fs"), load("node:fs/promises")])
     refuse(owner, ["opendir", "opendirSync", "watch", "watchFile"], "uses the file system");
 

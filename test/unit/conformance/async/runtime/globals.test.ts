@@ -220,6 +220,7 @@ describe("real I/O", () => {
 
   it.each([
     ["uses the file system", line(), () => readFileSync(import.meta.filename)],
+    ["uses the file system", line(), () => fs.readFile(import.meta.filename, () => {})],
     ["uses the file system", line(), () => fs.writeFile(target(), "text", () => {})],
     ["uses the file system", line(), () => writeFile(target(), "text")],
     ["uses the file system", line(), () => fs.existsSync(target())],
