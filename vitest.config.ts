@@ -1,7 +1,14 @@
 import { configDefaults, defineConfig } from "vitest/config";
+import { nodeVersionTests, tierFolders } from "./test/tiers.ts";
 
 const sources = `${import.meta.dirname.replaceAll("\\", "/")}/src`;
 const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
+
+/** `npm run test:searches` and `npm run test:node` select files from several tiers by a mode. */
+function testFilesIn(folder: string, mode: string): readonly string[] {
+  if (mode === "node") return nodeVersionTests.filter((pattern) => pattern.startsWith(`${folder}/`));
+  return [`${folder}/${mode === "searches" ? "protocols" : "**"}/*.test.ts`];
+}
 
 export default defineConfig(({ mode }) => ({
   // Mirrors `paths` in tsconfig.json.
@@ -12,14 +19,21 @@ export default defineConfig(({ mode }) => ({
     ],
   },
   test: {
-    // `--mode full` lets an npm script set the variable on any system: cmd.exe rejects `NAME=1 command`.
-    env: { full: { LOCKSTEP_FULL: "1" }, slow: { LOCKSTEP_FULL: "1", LOCKSTEP_SLOW: "1" } }[mode] ?? {},
-    // Timeouts only catch hangs, so they leave room for a busy machine.
-    testTimeout: mode === "full" || mode === "slow" || process.env.LOCKSTEP_FULL !== undefined ? 1_200_000 : 300_000,
+    projects: Object.entries(tierFolders).map(([name, folders]) => ({
+      extends: true,
+      test: {
+        name,
+        include: folders.flatMap((folder) => testFilesIn(folder, mode)),
+        // Timeouts only catch hangs, so they leave room for a busy machine.
+        testTimeout: name === "extended" ? 1_800_000 : 300_000,
+      },
+    })),
     hookTimeout: 300_000,
+    // No test uses these certificates, and Node would load them at the start of every process.
+    env: { NODE_EXTRA_CA_CERTS: "" },
     maxWorkers: "100%",
-    // Templates for users, and fixtures made with earlier releases.
-    exclude: [...configDefaults.exclude, "examples/**", "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
+    // Fixtures made with earlier releases.
+    exclude: [...configDefaults.exclude, "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
     // Each worker imports the checker once for all its files, so tests must not leave state behind in modules.
     isolate: false,
     // Import packages as Node does, without a proxy.

@@ -1,9 +1,11 @@
 /** Node's module hooks for the TypeScript files in `src`. `test/loader.ts` registers them and says why. */
-import { readFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { transform } from "esbuild";
+import { transform, version } from "esbuild";
 
 const sources = new URL("../src/", import.meta.url).href;
+const cache = new URL("../node_modules/.cache/test-loader/", import.meta.url);
 const tsconfigRaw = readFileSync(new URL("../tsconfig.json", import.meta.url), "utf8");
 
 /** Mirrors `paths` in tsconfig.json. */
@@ -15,7 +17,25 @@ export function resolve(specifier, context, nextResolve) {
 export async function load(url, context, nextLoad) {
   if (!url.startsWith(sources) || !url.endsWith(".ts")) return nextLoad(url, context);
   const sourcefile = fileURLToPath(url);
-  const options = { loader: "ts", target: "node20.19", sourcemap: "inline", sourcefile, tsconfigRaw };
-  const { code } = await transform(readFileSync(sourcefile, "utf8"), options);
-  return { format: "module", source: code, shortCircuit: true };
+  const text = readFileSync(sourcefile, "utf8");
+  // The inspector sends every inline source map each time that a lock-step search enables the debugger.
+  const options = { loader: "ts", target: "node20.19", sourcemap: "external", sourcefile, tsconfigRaw };
+  const key = createHash("sha256")
+    .update(JSON.stringify([version, options, text]))
+    .digest("hex");
+  const [codeFile, mapFile] = [new URL(`${key}.js`, cache), new URL(`${key}.js.map`, cache)];
+  if (!existsSync(codeFile)) {
+    const { code, map } = await transform(text, options);
+    mkdirSync(cache, { recursive: true });
+    writeAtomically(mapFile, map);
+    writeAtomically(codeFile, `${code}//# sourceMappingURL=${mapFile}\n`);
+  }
+  return { format: "module", source: readFileSync(codeFile, "utf8"), shortCircuit: true };
+}
+
+/** Another worker may read the file at any time. */
+function writeAtomically(file, text) {
+  const temporary = new URL(`${file}.${process.pid}`);
+  writeFileSync(temporary, text);
+  renameSync(temporary, file);
 }

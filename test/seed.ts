@@ -3,5 +3,6 @@
  * to try other values.
  */
 import fc from "fast-check";
+import { runSeed } from "./sample.ts";
 
-fc.configureGlobal({ seed: Number(process.env.LOCKSTEP_SEED ?? 1) });
+fc.configureGlobal({ seed: runSeed });

@@ -17,7 +17,24 @@ jobs:
       image: node:20.19-bookworm
       # The cluster tests kill processes, and need an init process to reap them.
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - run: .ci/run
+
+  node:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci
+      - run: npm test
+      # `npm test` has run the others of these tests.
+      - run: npm run test:node -- --project integration

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
+import { requireProgram } from "../../programs.ts";
 import { createSession } from "../docs/session.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-adapters-"));
@@ -17,10 +17,13 @@ beforeAll(() => {
   cpSync("examples/election", inHome("examples/election"), { recursive: true });
 });
 
-const python = (file: string) => ["env", `PYTHONPATH=${inHome("adapters/python")}`, "python3", file];
+const python = (file: string) => ["env", `PYTHONPATH=${inHome("adapters/python")}`, requireProgram("python3"), file];
 
 function goBuild(name: string, cwd: string, env: object): string[] {
-  execFileSync("go", ["build", "-o", inHome(name), "."], { cwd, env: { ...process.env, GOFLAGS: "", ...env } });
+  execFileSync(requireProgram("go"), ["build", "-o", inHome(name), "."], {
+    cwd,
+    env: { ...process.env, GOFLAGS: "", ...env },
+  });
   return [inHome(name)];
 }
 
@@ -141,7 +144,7 @@ describe.each(languages)("the $name library", ({ example, probe, failure }) => {
       "--uncompared",
       "votes",
     ];
-    const nodes = isFull ? "3" : "2";
+    const nodes = "3";
     for (const args of [
       ["compare", ...code, "--set", `Nodes=${nodes}`],
       ["simulate", ...code, "--nodes", nodes, "--seeds", "3"],

@@ -5,12 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isFull } from "../../sample.ts";
 import { replayTranscript } from "./story.ts";
-
-/** Rewriting covers every transcript, as the full run does. */
-const isSampled = (at: number, oneOf: number): boolean =>
-  isFull || process.env.LOCKSTEP_REWRITE !== undefined || at % oneOf === 0;
 
 const golden = "test/fixtures/golden";
 const protocols = "src/protocols";
@@ -38,7 +33,7 @@ describe("stories", () => {
   const models = ["raft", "replicated-log", "two-phase-commit", "transaction-commit"];
   for (const path of [...specsIn("spec"), ...models.map((name) => `models/${name}.spec`)])
     given.set(join("package", path), readFileSync(path, "utf8"));
-  for (const path of storiesIn(golden).filter((_, at) => isSampled(at, 2))) testTranscript(path, given);
+  for (const path of storiesIn(golden)) testTranscript(path, given);
 });
 
 describe("stories of protocols", () => {
@@ -46,5 +41,5 @@ describe("stories of protocols", () => {
   const given = new Map<string, string>();
   for (const path of [...specsIn("spec"), ...specsIn("spec/objects"), ...specsIn("models")])
     for (const place of [relative(".", path), resolve(path)]) given.set(place, readFileSync(path, "utf8"));
-  for (const path of storiesIn(protocols).filter((_, at) => isSampled(at, 3))) testTranscript(path, given);
+  for (const path of storiesIn(protocols)) testTranscript(path, given);
 });

@@ -5,7 +5,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isSampled } from "../../sample.ts";
 import type { CommandBlock } from "./commands.ts";
 import { documentation } from "./documentation.ts";
 import { type ConsoleBlock, completed, type Page, readPage, type SpecBlock } from "./page.ts";
@@ -19,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => reader.end());
 
-for (const [at, path] of pages.entries()) {
+for (const path of pages) {
   describe(path, () => {
     const text = readFileSync(path, "utf8");
     const page = readPage(text);
@@ -32,8 +31,7 @@ for (const [at, path] of pages.entries()) {
       session = reader.open(path);
     });
     const updates: Update[] = [];
-    // Running all pages is slow, so only the full run covers every page.
-    for (const block of isSampled(at, 3) || process.env.UPDATE_DOCS ? page.blocks : []) {
+    for (const block of page.blocks) {
       it(`line ${block.line}`, async () => {
         if (block.kind === "file") session.write(block.file, block.text);
         else if (block.kind === "spec") await checkSpec(block, page, session);

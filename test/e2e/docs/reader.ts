@@ -51,7 +51,10 @@ export async function createReader(): Promise<Reader> {
             return { ...called, text: called.text.replaceAll("npx lockstep", "npx check") };
           }
           const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: folder, encoding: "utf8" });
-          if (error) throw new Error(`the examples need \`${command}\`; install it as .ci/run does: ${error.message}`);
+          if (error)
+            throw new Error(
+              `the examples need \`${command}\`; install it as .ci/install-programs does: ${error.message}`,
+            );
           return { code: status ?? -1, text: stdout + stderr, output: stdout };
         },
       };

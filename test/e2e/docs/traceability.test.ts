@@ -4,7 +4,6 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
 import { savedTraces } from "../models/model.ts";
 import { createSession } from "./session.ts";
 
@@ -12,7 +11,7 @@ const page = "spec/README.md";
 const begin = "<!-- theories -->\n";
 const end = "<!-- /theories -->";
 
-it.runIf(isFull)("the axiom coverage table is up to date", async () => {
+it("the axiom coverage table is up to date", async () => {
   const text = readFileSync(page, "utf8");
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);

@@ -15,7 +15,6 @@ import type {
   WorkspaceEdit,
 } from "vscode-languageserver";
 import { tokenLegend } from "../../../src/apps/lsp/kinds.ts";
-import { isFull } from "../../sample.ts";
 import { edited, startEditor } from "./client.ts";
 import { counter, large, program, project, variant } from "./project.ts";
 
@@ -61,7 +60,7 @@ it("answers requests while a document is edited, and exits on request", async ()
   expect(await editor.exit).toBe(0);
 });
 
-describe.runIf(isFull)("the server", () => {
+describe("the server", () => {
   it("tracks an imported file as it is edited, closed, deleted and rewritten by another program", async () => {
     const folder = project(files);
     const editor = await startEditor(folder);

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { unzipSync } from "fflate";
 import { expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
+import { requireProgram } from "../../programs.ts";
 import { startEditor } from "./client.ts";
 import { counter, program, project } from "./project.ts";
 
@@ -23,27 +23,24 @@ await(function() return vim.fn.winnr("$") == 2 and #diagnostics() > 0 end)
 io.write(table.concat(vim.fn.getbufline(vim.fn.winbufnr(2), 1, "$"), "\\n"))
 `;
 
-it.runIf(isFull)(
-  "Neovim shows an error, applies the fix, runs a check, and opens the counterexample in a split",
-  () => {
-    const [, lines = ""] = /```lua.*\n([^`]*)```/.exec(readFileSync("docs/editors.md", "utf8")) ?? [];
-    const cwd = project({ "init.lua": lines, "user.lua": user, "a.spec": counter.replace("count +=", "cuont +=") });
-    symlinkSync(program, join(cwd, "lockstep"));
-    const env = { PATH: cwd + delimiter + process.env.PATH, HOME: cwd };
-    const args = ["--headless", "-n", "-u", "init.lua", "a.spec", "+luafile user.lua", "+qall!"];
-    const { stdout, stderr, error } = spawnSync(process.env.NVIM_PROGRAM ?? "nvim", args, {
-      cwd,
-      env,
-      encoding: "utf8",
-    });
-    expect(error).toBeUndefined();
-    expect(stderr).not.toMatch(/error|deprecated/i);
-    expect(stdout).toContain("lockstep: `cuont` is not declared");
-    expect(stdout).toContain("count: 1 → 2");
-  },
-);
+it("Neovim shows an error, applies the fix, runs a check, and opens the counterexample in a split", () => {
+  const [, lines = ""] = /```lua.*\n([^`]*)```/.exec(readFileSync("docs/editors.md", "utf8")) ?? [];
+  const cwd = project({ "init.lua": lines, "user.lua": user, "a.spec": counter.replace("count +=", "cuont +=") });
+  symlinkSync(program, join(cwd, "lockstep"));
+  const env = { PATH: cwd + delimiter + process.env.PATH, HOME: cwd };
+  const args = ["--headless", "-n", "-u", "init.lua", "a.spec", "+luafile user.lua", "+qall!"];
+  const { stdout, stderr, error } = spawnSync(requireProgram(process.env.NVIM_PROGRAM ?? "nvim"), args, {
+    cwd,
+    env,
+    encoding: "utf8",
+  });
+  expect(error).toBeUndefined();
+  expect(stderr).not.toMatch(/error|deprecated/i);
+  expect(stdout).toContain("lockstep: `cuont` is not declared");
+  expect(stdout).toContain("count: 1 → 2");
+});
 
-it.runIf(isFull)("the VS Code extension bundles everything that its server needs", async () => {
+it("the VS Code extension bundles everything that its server needs", async () => {
   const folder = project({ "a.spec": `use "lockstep/consensus"\n${counter}` });
   execFileSync(process.execPath, ["editors/vsix.mjs", join(folder, "a.vsix")]);
   const files = unzipSync(readFileSync(join(folder, "a.vsix")));

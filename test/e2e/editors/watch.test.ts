@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { isFull } from "../../sample.ts";
 import { counter, eventually, large, program, project, variant } from "./project.ts";
 
 function watch(folder: string, ...args: readonly string[]) {
@@ -43,32 +42,26 @@ describe("--watch", () => {
     expect(await closed).toBe(130);
   });
 
-  it.runIf(isFull)(
-    "finds new files in a folder, cancels the search on a save, and leaves no process behind",
-    async () => {
-      const folder = project({});
-      const { child, prints, closed } = watch(folder, ".");
-      await prints("no .spec file", "Watching");
-      mkdirSync(join(folder, "new"));
-      writeFileSync(join(folder, "new/a.spec"), counter + large);
-      await prints("Small violated");
-      writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
-      await prints("Stopped", "Tiny violated");
-      child.kill("SIGKILL");
-      await closed;
-    },
-  );
+  it("finds new files in a folder, cancels the search on a save, and leaves no process behind", async () => {
+    const folder = project({});
+    const { child, prints, closed } = watch(folder, ".");
+    await prints("no .spec file", "Watching");
+    mkdirSync(join(folder, "new"));
+    writeFileSync(join(folder, "new/a.spec"), counter + large);
+    await prints("Small violated");
+    writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
+    await prints("Stopped", "Tiny violated");
+    child.kill("SIGKILL");
+    await closed;
+  });
 
-  it.runIf(isFull)("writes only the results of checks to stdout", async () => {
+  it("writes only the results of checks to stdout", async () => {
     const { prints, output } = watch(project({ "counter.spec": counter }), "counter.spec", "--json");
     await prints("Watching");
     await eventually(() => expect(JSON.parse(output()).results).toHaveLength(1));
   });
 
-  it.runIf(isFull).each([[["typo.spec"]], [[]]])(
-    "exits immediately on an error that editing a file cannot fix: %j",
-    async (args) => {
-      expect(await watch(project({}), ...args).closed).toBe(151);
-    },
-  );
+  it.each([[["typo.spec"]], [[]]])("exits immediately on an error that editing a file cannot fix: %j", async (args) => {
+    expect(await watch(project({}), ...args).closed).toBe(151);
+  });
 });

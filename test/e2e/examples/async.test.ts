@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { explore } from "lockstep";
 import { describe, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
 
 /** For each export, `true` if it holds, or else patterns that its report must contain. */
 const expectations = {
@@ -22,7 +21,6 @@ const expectations = {
     leftoverTimer: [/a timer of `using` fired after it had returned/, /extend\(/],
   },
 };
-const large = ["orderAsKey", "oneTrialWithSlowCalls", "oneHolder"];
 const readme = readFileSync("examples/async/README.md", "utf8");
 
 describe.each(Object.entries(expectations))("%s", (file, expected) => {
@@ -32,16 +30,13 @@ describe.each(Object.entries(expectations))("%s", (file, expected) => {
     expect(Object.keys(await load()).sort()).toEqual(Object.keys(expected).sort());
   });
 
-  it.each(Object.entries(expected).filter(([name]) => isFull || !large.includes(name)))(
-    "%s",
-    async (name, patterns) => {
-      const outcome = await explore((await load())[name]).catch((error) => error);
-      expect(outcome.verdict, outcome.message).toBe(patterns === true ? "holds" : "violated");
-      if (patterns !== true) for (const pattern of patterns) expect(outcome.message).toMatch(pattern);
-      if (file !== "payment")
-        expect(readme).toMatch(new RegExp(`\`${name}\` \\| ${patterns === true ? "(holds|passes)" : "fails"}`));
-    },
-  );
+  it.each(Object.entries(expected))("%s", async (name, patterns) => {
+    const outcome = await explore((await load())[name]).catch((error) => error);
+    expect(outcome.verdict, outcome.message).toBe(patterns === true ? "holds" : "violated");
+    if (patterns !== true) for (const pattern of patterns) expect(outcome.message).toMatch(pattern);
+    if (file !== "payment")
+      expect(readme).toMatch(new RegExp(`\`${name}\` \\| ${patterns === true ? "(holds|passes)" : "fails"}`));
+  });
 });
 
 it.each(["cockatiel", "async-mutex", "p-queue", "redlock"])("the README names the installed version of %s", (name) => {

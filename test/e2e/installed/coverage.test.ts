@@ -7,7 +7,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import path from "node:path";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
 import { installedProject } from "./package.ts";
 
 const model = `model Counter
@@ -138,7 +137,7 @@ it("reports the branches that no compared step took, in TypeScript, as JSON and 
   ]);
 });
 
-it.runIf(isFull).each([
+it.each([
   ["mjs", esm("mjs")],
   ["js", esm("js")],
   ["cjs", commonJs("cjs")],
@@ -149,7 +148,7 @@ it.runIf(isFull).each([
 });
 
 // Node loads the first itself. The loader compiles the second once more, because the package is not a module.
-it.runIf(isFull).each(["index.mjs", "index.js"])("follows the source map of a bundle, %s", async (file) => {
+it.each(["index.mjs", "index.js"])("follows the source map of a bundle, %s", async (file) => {
   write("sources", esm("ts"));
   buildSync({
     absWorkingDir: home,
@@ -164,7 +163,7 @@ it.runIf(isFull).each(["index.mjs", "index.js"])("follows the source map of a bu
   });
 });
 
-it.runIf(isFull)("accumulates over named searches", async () => {
+it("accumulates over named searches", async () => {
   const files = esm("mjs");
   const searches = "  searches: { large: { set: { Max: 3 } }, small: { set: { Max: 1 } } },\n  within:";
   write("searches", { ...files, "index.mjs": files["index.mjs"]!.replace("  within:", searches) });
@@ -177,7 +176,7 @@ it.runIf(isFull)("accumulates over named searches", async () => {
   );
 });
 
-it.runIf(isFull)("reports the methods of a class, and `shows`", async () => {
+it("reports the methods of a class, and `shows`", async () => {
   write("class", {
     "index.mjs": `class Counter {
   shows = { n: ({ count }) => (count < 0 ? 0 : count) };
@@ -201,7 +200,7 @@ export default { model: "counter.spec", processes: { P: { shows, recover, step: 
   ]);
 });
 
-it.runIf(isFull)("reports a bundled protocol in its sources, and marks a search that ended early", async () => {
+it("reports a bundled protocol in its sources, and marks a search that ended early", async () => {
   const coverage = await coverageOf("two-phase-commit", "--set", "Managers=1", "--max-pairs", "20", "--coverage");
   expect(coverage.partial).toBe(true);
   const folder = "../node_modules/lockstep/src/protocols/two-phase-commit";
@@ -210,7 +209,7 @@ it.runIf(isFull)("reports a bundled protocol in its sources, and marks a search 
   expect(coverage.branches.covered).toBeGreaterThan(0);
 });
 
-it.runIf(isFull)("counts the same calls as the reference search", async () => {
+it("counts the same calls as the reference search", async () => {
   const lcovOf = async (engine: string) => {
     await compare("two-phase-commit", "--set", "Managers=1", "--engine", engine, "--coverage", `${engine}.lcov`);
     return readFileSync(path.join(home, `${engine}.lcov`), "utf8");
@@ -218,7 +217,7 @@ it.runIf(isFull)("counts the same calls as the reference search", async () => {
   expect(await lcovOf("tables")).toBe(await lcovOf("interpreter"));
 });
 
-it.runIf(isFull)("rejects code that runs only in external programs", async () => {
+it("rejects code that runs only in external programs", async () => {
   expect(await compare("counter.spec", "--run", "P=node p.js", "--coverage")).toEqual({
     exit: 151,
     text: expect.stringContaining("all of this code runs in external programs"),

@@ -3,29 +3,21 @@
  * detect a missing file or a fault in the build.
  */
 import { spawnSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
+import { standardSample } from "../../sample.ts";
 import { readPage } from "../docs/page.ts";
+import { protocolCopyTests } from "./package.suite.ts";
 import { installedProject } from "./package.ts";
 import { type InstalledProgram, installedProgram } from "./program.ts";
 
-let project: string;
-let program: InstalledProgram;
 /** The installed package, relative to the project. */
 const home = "node_modules/lockstep";
+
+let project: string;
+let program: InstalledProgram;
 
 beforeAll(async () => {
   project = await installedProject();
@@ -177,13 +169,4 @@ it("writes tests that find the protocols in the package", async () => {
   expect(ran.stdout).toContain("✗ the code takes a step that the model does not allow");
 });
 
-const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
-
-it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", async (name) => {
-  const folder = folderWith({});
-  for (const one of ["models", "spec"]) symlinkSync(path.join(project, home, one), path.join(folder, one));
-  // A protocol may build on others.
-  for (const one of protocols) cpSync(path.join("src/protocols", one), path.join(folder, one), { recursive: true });
-  const { code, text } = await program.run(folder, ["simulate", `./${name}`, "--seeds", "1"]);
-  expect(code, text).toBe(0);
-});
+protocolCopyTests(standardSample);

@@ -4,7 +4,6 @@ import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node
 import path from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
 import { installedProject } from "./package.ts";
 
 const files = {
@@ -43,7 +42,7 @@ const runners = [
   ["Vitest's forks", `${vitest} forks`, /Tests +6 passed \(6\)/],
 ] as const;
 
-it.each(isFull ? runners : runners.slice(0, 1))("explore works in %s", async (_, command, summary) => {
+it.each(runners)("explore works in %s", async (_, command, summary) => {
   // Do not inherit the environment of the outer test runner.
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, NO_COLOR: "1" };
   const ran = promisify(execFile)(process.execPath, command.split(" "), { cwd: folder, env });

@@ -37,9 +37,10 @@ describe.each(saved)("counterexamples/%s", (name) => {
       expect(expected?.kind === "violates" && expected.properties.map(({ text }) => text)).toContain(origin.property);
   });
 
-  it.runIf(path.includes("as-written"))("does not reproduce on the corrected configuration", () => {
-    expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).toBe("stale");
-  });
+  if (path.includes("as-written"))
+    it("does not reproduce on the corrected configuration", () => {
+      expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).toBe("stale");
+    });
 });
 
 const sketches = readdirSync(join(root, "models/as-written")).filter((name) => name.endsWith(".spec"));
@@ -51,9 +52,10 @@ describe.each(sketches)("models/as-written/%s", (name) => {
   const [first] = configurationsOf(`models/as-written/${name}`);
   const isFlawed = first?.outcomes.some(({ kind }) => kind !== "holds");
 
-  it.runIf(isFlawed)("has its trace in counterexamples/", () => {
-    expect(savedTraces(name)).not.toEqual([]);
-  });
+  if (isFlawed)
+    it("has its trace in counterexamples/", () => {
+      expect(savedTraces(name)).not.toEqual([]);
+    });
 
   it("marks each line that the fix changes with a numbered comment above it", () => {
     const parameter = lines.map((line) => /^param (\w+) = False/.exec(line)?.[1]).find((found) => found !== undefined);

@@ -1,32 +1,18 @@
 /**
  * Checks the models' own expectations: each configuration has its expected verdict, the scenarios pass, and each theory
- * is satisfied by one model and violated by another.
+ * is satisfied by one model and violated by another. The `deep` configurations are in the extended tier.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { expectsAllToHold, expectsAxiomViolation } from "../../../src/apps/cli/check/examples.ts";
-import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { axiomsOf } from "../../../src/checker/checker/index.ts";
 import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
-import { expectationText } from "../../../src/output/report/index.ts";
-import { includesSlow, isFull } from "../../sample.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
-import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root, unitOf } from "./model.ts";
-import { verdictOf } from "./verdicts.ts";
-
-const specs = (folder: string) =>
-  readdirSync(join(root, folder))
-    .filter((name) => name.endsWith(".spec"))
-    .map((name) => `${folder}/${name}`);
-const models = [...specs("models"), ...specs("models/as-written")];
-
-/** Whether to run a configuration: `default` always, `deep` with the slow tests, and the others in full mode. */
-const isRun = (name: string) => name === "default" || (name === "deep" ? includesSlow : isFull);
-
-const minDeepStates = 1_000_000;
+import { expectVerdict, models, specs } from "./expectations.ts";
+import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
@@ -34,23 +20,8 @@ describe.each(models)("%s", (path) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
 
-  for (const own of configurationsOf(path)) {
-    const { name, checks, outcomes, family } = own;
-    it.runIf(isRun(name))(`${name}: has the expected verdict`, async () => {
-      for (const settings of membersOf(path, own)) {
-        const model = modelOf(path, { config: name, settings });
-        const verdict = await verdictOf(model, { only: checks });
-        const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
-        expect(outcomes.length).toBeGreaterThan(0);
-        expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
-        if (name === "deep" && !family && verdict.statistics.states < minDeepStates) {
-          // That search may have counted orbits, each of which stands for several states.
-          const unreduced = await verdictOf(model, { only: checks, symmetry: false, maxStates: minDeepStates });
-          expect(unreduced.statistics.states).toBeGreaterThanOrEqual(minDeepStates);
-        }
-      }
-    });
-  }
+  for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
+    it(`${own.name}: has the expected verdict`, () => expectVerdict(path, own));
 });
 
 describe("models/raft.spec default", () => {

@@ -9,7 +9,6 @@ import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { readDocument, replay, runScenario } from "../../../src/checker/counterexample/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
-import { isSampled } from "../../sample.ts";
 import {
   configurationsOf,
   machineOf,
@@ -26,7 +25,7 @@ import { verdictOf } from "./verdicts.ts";
 const folder = "models/known-bugs";
 const bugs = readdirSync(join(root, folder)).filter((name) => name.endsWith(".spec"));
 
-describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) => {
+describe.each(bugs)(`${folder}/%s`, (name) => {
   const path = `${folder}/${name}`;
   const [, correct = "no base"] = textsOf(path);
   const saved = join(root, savedTraces(name)[0] ?? "");

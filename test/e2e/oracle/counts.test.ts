@@ -4,35 +4,10 @@
  */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { isFull, isSampled } from "../../sample.ts";
-import { configurationsOf, edit, explore, folder, interpret, readSpec } from "./exploration.ts";
+import { standardSample } from "../../sample.ts";
+import { publishedCountTests } from "./counts.suite.ts";
+import { configurationsOf, edit, explore, folder, readSpec } from "./exploration.ts";
 import { published } from "./published.ts";
-
-/** The number of states that the interpreter explores in about a second. */
-const few = 5000;
-const cases = published.map((row) => [`${row.file}, ${row.config}`, row.module, row] as const);
-const chosen = cases.filter(([, , { large }], at) => isFull || (!large && isSampled(at, 3)));
-
-test.each(chosen)("%s: matches the state counts of %s", async (_file, module, row) => {
-  const text = readSpec(row.file);
-  const { model, statistics, verdict, configuration } = await explore(row.file, text, row.config);
-  const { states, depth = statistics.depth } = row;
-  const transitions = row.transitions ?? row.generated;
-  expect(model.name).toBe(module);
-  expect(verdict).toBe("holds");
-  expect(statistics).toMatchObject({ states, transitions, depth, cut: 0 });
-  // The model's own `expect` clause must list the same counts.
-  const expected = configuration.outcomes.map((outcome) => ("count" in outcome ? outcome.count : outcome.kind));
-  expect(["holds", states, transitions].slice(0, expected.length)).toEqual(expected);
-  expect(expected).toContain(states);
-  // A model may have a constraint only if the module has one.
-  expect(model.constraints.length).toBe(row.constrained ? 1 : 0);
-  expect(model.variables.filter(({ storage }) => storage === "ghost")).toEqual([]);
-  if (states > few) return;
-  const same = await interpret(row.file, text, row.config);
-  expect(same.verdict).toBe(verdict);
-  expect(same.statistics).toMatchObject({ states, transitions, depth, cut: 0 });
-});
 
 test("every model in the folder is compared", () => {
   const files = readdirSync(folder).filter((name) => name.endsWith(".spec"));
@@ -89,7 +64,7 @@ test("EWD840 matches TLC's generated states with one step per disjunct of a guar
   expect(statistics).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
-test.runIf(isFull)("EWD998 matches TLC's generated states with one step per disjunct of a guard", async () => {
+test("EWD998 matches TLC's generated states with one step per disjunct of a guard", async () => {
   const text = edit(
     readSpec("ewd998-small.spec"),
     "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
@@ -102,7 +77,7 @@ test.runIf(isFull)("EWD998 matches TLC's generated states with one step per disj
   expect(statistics).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
 });
 
-test.runIf(isFull)("PaxosCommit matches TLC's generated states with one step per witness of a decision", async () => {
+test("PaxosCommit matches TLC's generated states with one step per witness of a decision", async () => {
   let text = readSpec("paxos-commit.spec");
   text = edit(
     text,
@@ -128,3 +103,5 @@ test.runIf(isFull)("PaxosCommit matches TLC's generated states with one step per
   const { statistics } = await explore("paxos-commit.spec", text, "deep");
   expect(statistics).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
 });
+
+publishedCountTests(standardSample);

@@ -18,7 +18,7 @@ export interface Published {
   readonly depth?: number;
   /** Whether the module's configuration has a state constraint. */
   readonly constrained?: true;
-  /** Takes more than a few seconds, so only `npm run test:full` and `npm run oracle` run it. */
+  /** Takes more than a few seconds, so only the extended tier and `npm run oracle` run it. */
   readonly large?: true;
 }
 

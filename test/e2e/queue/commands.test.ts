@@ -13,9 +13,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isFull } from "../../sample.ts";
 import { installedProject } from "../installed/package.ts";
-import { lacksRedis, type Program, Testbed, until } from "./processes.ts";
+import { type Program, Testbed, until } from "./processes.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
 const folder = mkdtempSync(path.join(tmpdir(), "lockstep-queue-projects-"));
@@ -100,12 +99,12 @@ async function reportOf(program: Program) {
 
 const checkAll = ["counter.spec", "--all", "--seed", "1", "--json"];
 
-describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
+describe.concurrent("--queue and check worker", () => {
   const restarts = [
     ["with persistence", ["--appendonly", "yes"]],
     ["without persistence", []],
   ] as const;
-  for (const [name, settings] of restarts.slice(0, isFull ? 2 : 1))
+  for (const [name, settings] of restarts)
     it(
       `report what a local run does when a worker is killed, one joins late, and Redis restarts ${name}`,
       withServer(
@@ -147,7 +146,6 @@ describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
         const impatient = { LOCKSTEP_QUEUE_WAIT: "0.2" };
         await fails(bed.check([...checkAll, "--queue", url("hush")], impatient), /^error\[queue\] .* has no workers/);
         expect(await bed.keys({ password: "hush" })).toEqual([]);
-        if (!isFull) return;
         await fails(bed.check([...checkAll, "--queue", url("hush-wrong")]), /user name or password is wrong/);
         await fails(bed.check(["worker", bed.url]), /requires a password; set LOCKSTEP_QUEUE_PASSWORD/);
         await fails(bed.check(["worker", bed.url, "--protocols", "absent"]), /there is no folder `absent`/);
@@ -161,7 +159,7 @@ describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
     ),
   );
 
-  it.runIf(isFull)(
+  it(
     "report what a local run does for walks, searches and seeds, with the code in another folder",
     withServer(async (bed) => {
       const lock = readFileSync(path.join(root, "examples/lock/index.mjs"), "utf8").replace(
@@ -194,7 +192,7 @@ describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
     }),
   );
 
-  it.runIf(isFull)(
+  it(
     "leave no keys after Ctrl-C",
     withServer(async (bed) => {
       const worker = await bed.worker([], holdingJobs());
@@ -206,7 +204,7 @@ describe.skipIf(lacksRedis).concurrent("--queue and check worker", () => {
     }),
   );
 
-  it.runIf(isFull)(
+  it(
     "refuse another build with the same version number",
     withServer(async (bed) => {
       const other = await projectWithQueue("other-build");

@@ -7,12 +7,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis, type RedisOptions } from "ioredis";
+import { requireProgram } from "../../programs.ts";
 
 /** Set it to `valkey-server` to test Valkey. */
 const serverProgram = process.env.LOCKSTEP_REDIS_SERVER ?? "redis-server";
-
-/** Outside CI, the tests are skipped if the server is not installed. */
-export const lacksRedis = !process.env.CI && spawnSync(serverProgram, ["--version"]).status !== 0;
 
 /** Polls until `condition` holds. The test's timeout catches a hang. */
 export async function until(condition: () => unknown): Promise<void> {
@@ -21,7 +19,7 @@ export async function until(condition: () => unknown): Promise<void> {
 
 export function isRunning(pid: number): boolean {
   // In a container without an init process, an orphan that has exited remains a zombie.
-  const state = spawnSync("ps", ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" }).stdout.trim();
+  const state = spawnSync(requireProgram("ps"), ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" }).stdout.trim();
   return state !== "" && !state.startsWith("Z");
 }
 
@@ -99,7 +97,7 @@ export class Testbed {
   async restartServer(): Promise<void> {
     const args = ["--bind", "127.0.0.1", "--port", "PORT", "--dir", this.folder, "--save", "", ...this.#settings];
     this.server = this.start(
-      serverProgram,
+      requireProgram(serverProgram),
       args.map((arg) => (arg === "PORT" ? String(this.port) : arg)),
     );
     await this.server.prints(/Ready to accept connections/);
@@ -124,7 +122,9 @@ export class Testbed {
     const [certificate, key] = [path.join(this.folder, "cert.pem"), path.join(this.folder, "key.pem")];
     const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=test";
     const names = ["-addext", "subjectAltName=IP:127.0.0.1"];
-    execFileSync("openssl", [...request.split(" "), ...names, "-out", certificate, "-keyout", key], { stdio: "pipe" });
+    execFileSync(requireProgram("openssl"), [...request.split(" "), ...names, "-out", certificate, "-keyout", key], {
+      stdio: "pipe",
+    });
     return { certificate, key };
   }
 

@@ -5,8 +5,7 @@ import { buildSync } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connectToQueue } from "../../../src/node/queue/connect.ts";
 import type { Batch, BatchProgress, JobOutcome, JobQueue } from "../../../src/node/queue/job-queue.ts";
-import { isFull } from "../../sample.ts";
-import { isRunning, lacksRedis, type Program, Testbed, until } from "./processes.ts";
+import { isRunning, type Program, Testbed, until } from "./processes.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
 /** A package whose only code is the scripted process. */
@@ -85,12 +84,12 @@ async function outcomesOf(batch: Batch, seen: JobOutcome[] = []): Promise<readon
 const numbered = (count: number) => Array.from({ length: count }, (_, value) => ({ value }));
 const resultsOf = (jobs: readonly { value: unknown }[]) => jobs.map(({ value }, index) => ({ index, result: value }));
 
-describe.skipIf(lacksRedis).concurrent("the queue", { timeout: 300_000 }, () => {
+describe.concurrent("the queue", { timeout: 300_000 }, () => {
   const restarts = [
     ["without persistence", []],
     ["with persistence", ["--appendonly", "yes", "--appendfsync", "always"]],
   ] as const;
-  for (const [name, settings] of restarts.slice(0, isFull ? 2 : 1))
+  for (const [name, settings] of restarts)
     it(
       `counts each job once when a worker is killed, one joins late, and Redis restarts ${name}`,
       withServer(
@@ -191,7 +190,7 @@ describe.skipIf(lacksRedis).concurrent("the queue", { timeout: 300_000 }, () => 
     }),
   );
 
-  it.runIf(isFull)(
+  it(
     "reports a job that keeps losing its worker as a failure",
     withServer(async (bed) => {
       const gate = bed.gate("fatal");
@@ -206,7 +205,7 @@ describe.skipIf(lacksRedis).concurrent("the queue", { timeout: 300_000 }, () => 
     }),
   );
 
-  it.runIf(isFull)(
+  it(
     "deletes keys that a killed client left without an expiry when a worker starts, and no others",
     withServer(async (bed) => {
       const foreign = ["bull:mail:id", "lockstep:notes"];
@@ -307,7 +306,7 @@ describe.skipIf(lacksRedis).concurrent("the queue", { timeout: 300_000 }, () => 
     }),
   );
 
-  for (const hasWorker of isFull ? [true, false] : [])
+  for (const hasWorker of [true, false])
     it(
       `keeps no work or keys of a killed client, ${hasWorker ? "with" : "without"} a worker`,
       withServer(async (bed) => {

@@ -1,17 +1,10 @@
 /** Launches a real browser for the web UI tests: the installed Chromium, or the executable named by `CHROMIUM`. */
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { isFull } from "../../sample.ts";
+import { findProgram } from "../../programs.ts";
 
-const installed = (process.env.PATH ?? "")
-  .split(delimiter)
-  .flatMap((folder) => ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)));
-const executablePath = process.env.CHROMIUM ?? installed.find((path) => existsSync(path));
-
-/** Whether to run the browser smoke tests. `npm test` skips them if there is no Chromium; the full suite requires it. */
-export const runsSmokeTests = isFull || executablePath !== undefined;
+const executablePath =
+  process.env.CHROMIUM ?? ["chromium", "chromium-browser", "google-chrome"].map(findProgram).find(Boolean);
 
 export function launch(): Promise<Browser> {
   if (!executablePath) throw new Error("The web UI tests need Chromium. Install it, or set CHROMIUM to its path.");

@@ -5,11 +5,10 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { isolationHeaders } from "../../../src/output/view/index.ts";
-import { isFull } from "../../sample.ts";
 import { launch } from "./browser.ts";
 import { hostSite } from "./site.ts";
 
-describe.runIf(isFull)("on a static host", () => {
+describe("on a static host", () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch();

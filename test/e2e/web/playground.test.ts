@@ -3,8 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts, writeLink } from "../../../src/apps/web/app/link.ts";
-import { isFull } from "../../sample.ts";
-import { accessibilityViolations, launch, runsSmokeTests } from "./browser.ts";
+import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
 const small = "model Small\n/// <b>So far</b>\nstate total: 0..3 = 0\naction up when total < 3 { total += 1 }\n";
@@ -47,9 +46,7 @@ async function writeOwn(text: string) {
   await type(text);
 }
 
-const inFull = it.runIf(isFull);
-
-describe.runIf(runsSmokeTests)("the playground", () => {
+describe("the playground", () => {
   beforeAll(async () => {
     [browser, site] = await Promise.all([launch(), hostSite()]);
     page = await browser.newPage({ viewport: wide, permissions: ["clipboard-read", "clipboard-write"] });
@@ -72,7 +69,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  inFull("keeps its layout and always shows a verdict during an error and a check that never ends", async () => {
+  it("keeps its layout and always shows a verdict during an error and a check that never ends", async () => {
     const seen = await page.evaluateHandle(() => {
       const looks = new Set<string>();
       new MutationObserver(() => {
@@ -104,7 +101,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     expect(await seen.evaluate((looks) => [...looks])).toEqual([expect.stringMatching(/^\[1,/)]);
   });
 
-  inFull("has a splitter that works by pointer and keyboard, wraps long lines, and remembers the width", async () => {
+  it("has a splitter that works by pointer and keyboard, wraps long lines, and remembers the width", async () => {
     const splitter = page.getByRole("separator");
     const editorWidth = async () => Math.round((await page.locator(".editor").boundingBox())?.width ?? 0);
     await splitter.hover();
@@ -122,7 +119,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     await expect.poll(editorWidth).toBe(547);
   });
 
-  inFull("keeps edits across a switch of examples, a reload and Revert", async () => {
+  it("keeps edits across a switch of examples, a reload and Revert", async () => {
     await writeOwn(small);
     await choose("Model", "examples/retry.spec");
     await verdict("EverybodyHolds violated");
@@ -139,7 +136,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     expect(readFileSync(await download.path(), "utf8")).toBe(`${small}terminal when True`);
   });
 
-  inFull("shows the new version of a file that changed after it was edited, and keeps the draft", async () => {
+  it("shows the new version of a file that changed after it was edited, and keeps the draft", async () => {
     const path = `${site.folder}/site.json`;
     const { files } = JSON.parse(readFileSync(path, "utf8"));
     writeFileSync(path, JSON.stringify({ files: { ...files, "untitled.spec": small } }));
@@ -150,7 +147,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     await verdict("Small holds");
   });
 
-  inFull("supports completion, hover, formatting, quick fixes and leaving the editor by keyboard alone", async () => {
+  it("supports completion, hover, formatting, quick fixes and leaving the editor by keyboard alone", async () => {
     await writeOwn(`${small}invariant   Low: 2>totl`);
     await sees(".cm-lintRange-error", "totl");
     await press("Control+Home", "F8");
@@ -178,7 +175,7 @@ describe.runIf(runsSmokeTests)("the playground", () => {
     await sees(".verdict :focus");
   });
 
-  inFull("lists the models, checks, families and scenarios of a file", async () => {
+  it("lists the models, checks, families and scenarios of a file", async () => {
     await writeOwn(`${small}param Most = 3\ninvariant Low: total <= Most\nterminal when True
 check default { } expect holds\ncheck tight { Most = 1 } expect violates Low\ncheck every for Most in 3..5 { } expect holds\nrun Once { up }
 model Other\nstate b: Bool = True\n`);
@@ -196,21 +193,21 @@ model Other\nstate b: Bool = True\n`);
     }
   });
 
-  inFull("fails whenever the CLI does: on a failing scenario, and on an error in a theory", async () => {
+  it("fails whenever the CLI does: on a failing scenario, and on an error in a theory", async () => {
     await writeOwn(`${small}terminal when True\nrun TooOften { up; up; up; up }`);
     await verdict("✗ run TooOften failed");
     await type(`${small}terminal when True\ntheory Beside\ndefine a = missing`);
     await verdict("`missing` is not declared");
   });
 
-  inFull("skips the controls that a notice covers when F6 is pressed", async () => {
+  it("skips the controls that a notice covers when F6 is pressed", async () => {
     await type("theory Only\n");
     await verdict("Nothing to check");
     await press("F6");
     await sees(".steps :focus");
   });
 
-  inFull("follows a variant into its base file, and shares the edits and the current step in a link", async () => {
+  it("follows a variant into its base file, and shares the edits and the current step in a link", async () => {
     await choose("Model", "models/known-bugs/lost-update.spec");
     await sees(".within", "LostUpdate");
     await page.getByRole("listbox", { name: "Steps" }).focus();
@@ -229,56 +226,53 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-line", "from the sender");
   });
 
-  inFull(
-    "does not evaluate a linked model until asked, even after edits and a reload, and escapes its markup",
-    async () => {
-      await page.addInitScript(() => {
-        const { postMessage } = Worker.prototype;
-        const called = new Set<string>();
-        Object.assign(window, { called });
-        Worker.prototype.postMessage = function (...args: [{ path: string[] }]) {
-          called.add(args[0].path.join());
-          postMessage.apply(this, args);
-        };
-      });
-      await visit(await linkTo(`use "<img src=x>"\n${small}`, "<img src=y>"));
-      await button("Run this model").click();
-      await verdict("<img src=x>");
-      await page.waitForFunction(() => sessionStorage.getItem("lockstep address")?.includes('"path":"<img'));
-      await type("// mine", "Control+End");
-      await page.reload();
-      await sees(".comment", "// mine");
-      await type(" too", "Control+End");
-      await press("Control+Space", "Control+i", "F12");
-      await sees(".comment", "// mine too");
-      await verdict("opened from a link");
-      expect(await accessibilityViolations(page)).toEqual([]);
-      expect(await page.evaluate("[...called]")).toEqual(["colours"]);
-      expect(await page.locator("img[src], b").count()).toBe(0);
-    },
-  );
+  it("does not evaluate a linked model until asked, even after edits and a reload, and escapes its markup", async () => {
+    await page.addInitScript(() => {
+      const { postMessage } = Worker.prototype;
+      const called = new Set<string>();
+      Object.assign(window, { called });
+      Worker.prototype.postMessage = function (...args: [{ path: string[] }]) {
+        called.add(args[0].path.join());
+        postMessage.apply(this, args);
+      };
+    });
+    await visit(await linkTo(`use "<img src=x>"\n${small}`, "<img src=y>"));
+    await button("Run this model").click();
+    await verdict("<img src=x>");
+    await page.waitForFunction(() => sessionStorage.getItem("lockstep address")?.includes('"path":"<img'));
+    await type("// mine", "Control+End");
+    await page.reload();
+    await sees(".comment", "// mine");
+    await type(" too", "Control+End");
+    await press("Control+Space", "Control+i", "F12");
+    await sees(".comment", "// mine too");
+    await verdict("opened from a link");
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(await page.evaluate("[...called]")).toEqual(["colours"]);
+    expect(await page.locator("img[src], b").count()).toBe(0);
+  });
 
-  inFull("limits the memory of an untrusted model's search", async () => {
+  it("limits the memory of an untrusted model's search", async () => {
     await visit(await linkTo(largeStates));
     await button("Run this model").click();
     await verdict(/inconclusive.*memory/);
     await button("Run without limits").waitFor();
   });
 
-  inFull("shows the progress of a search, and stops it", async () => {
+  it("shows the progress of a search, and stops it", async () => {
     await writeOwn(endlessSearch);
     await sees(".progress", /checking · [\d,]+ states/);
     await press("Control+Enter");
     await verdict(/inconclusive|No verdict/);
   });
 
-  inFull("stops in the middle of a step", async () => {
+  it("stops in the middle of a step", async () => {
     await writeOwn(endlessStep);
     await button("Stop").click();
     await verdict(/No verdict|inconclusive/);
   });
 
-  inFull("times out while elaborating an untrusted model, and keeps working", async () => {
+  it("times out while elaborating an untrusted model, and keeps working", async () => {
     await visit(await linkTo(endlessSize));
     await button("Run this model").click();
     await sees(".said", "took more than 5 seconds");
@@ -287,19 +281,19 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-lintRange-error", "wrong");
   });
 
-  inFull("reports that an untrusted model is nested too deeply", async () => {
+  it("reports that an untrusted model is nested too deeply", async () => {
     const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
     await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
     await button("Run this model").click();
     await sees(".said", "nested too deeply");
   });
 
-  inFull("reports a truncated link", async () => {
+  it("reports a truncated link", async () => {
     await visit((await linkTo(small)).slice(0, -9));
     await sees(".said", "truncated in transit");
   });
 
-  inFull("shows either the model or the result on a phone", async () => {
+  it("shows either the model or the result on a phone", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await visit("#file=examples/retry.spec&at=2");
     await verdict("EverybodyHolds violated");

@@ -2,12 +2,11 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts } from "../../../src/apps/web/app/link.ts";
-import { isFull } from "../../sample.ts";
 import { flawed } from "../../unit/output/view/space-models.ts";
 import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
-describe.runIf(isFull)("the state space view", () => {
+describe("the state space view", () => {
   let browser: Browser;
   let site: HostedSite;
   let page: Page;

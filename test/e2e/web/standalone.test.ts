@@ -10,13 +10,10 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { pageAlone } from "../../../src/node/page-files.ts";
 import type { PageData } from "../../../src/output/view/run/index.ts";
-import { isFull } from "../../sample.ts";
-import { accessibilityViolations, launch, runsSmokeTests } from "./browser.ts";
+import { accessibilityViolations, launch } from "./browser.ts";
 import { message, result, run, step } from "./runs.ts";
 
-const inFull = it.runIf(isFull);
-
-describe.runIf(runsSmokeTests)("the standalone report", () => {
+describe("the standalone report", () => {
   let browser: Browser;
   let page: Page;
   let folder: string;
@@ -92,7 +89,7 @@ describe.runIf(runsSmokeTests)("the standalone report", () => {
     }
   });
 
-  inFull("watches variables, explains why other steps are disabled, and shows a summary", async () => {
+  it("watches variables, explains why other steps are disabled, and shows a summary", async () => {
     await open(weather, "6");
     await page.press("summary", "Enter");
     await page.locator(".blocked").getByText("paused").first().waitFor();
@@ -112,7 +109,7 @@ describe.runIf(runsSmokeTests)("the standalone report", () => {
     await page.locator("[role=listbox]:focus").waitFor();
   });
 
-  inFull("wraps around the loop of a lasso, and fits a phone screen", async () => {
+  it("wraps around the loop of a lasso, and fits a phone screen", async () => {
     await open(
       checked("--replay", "counterexamples/optimistic-transactions.starves.EveryoneCommits.itf.json"),
       "",
@@ -128,7 +125,7 @@ describe.runIf(runsSmokeTests)("the standalone report", () => {
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  inFull("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
+  it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
     const members = Array.from({ length: 60 }, (_, index) => `n${index}`);
     const steps = Array.from({ length: 5000 }, (_, index) => members[(index + 40) % 60]!);
     const messages = steps.slice(2).map((to, index) => message(steps[index]!, to, index + 1, index + 3));
@@ -141,7 +138,7 @@ describe.runIf(runsSmokeTests)("the standalone report", () => {
     expect(await page.locator(".sheet *").count()).toBeLessThan(1500);
   });
 
-  inFull("escapes untrusted text, also in the exported diagram", async () => {
+  it("escapes untrusted text, also in the exported diagram", async () => {
     const text = '</script><img src=x onerror="throw 1"><!-- ]]>&amp;\u0001\ud800';
     const place = { path: text, first: 1, last: 1 };
     const state = { groups: [{ owner: text, values: [{ name: text, value: text }] }], inFlight: [text] };

@@ -1,46 +1,4 @@
-/**
- * Compares the table-driven search with the plain one on random models and implementations. `LOCKSTEP_PAIRS=1000` runs
- * more of them.
- */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import path from "node:path";
-import { expect, it, onTestFinished } from "vitest";
-import { isFull } from "../../sample.ts";
-import { rolled } from "../soundness/dice.ts";
-import { outcomeOf } from "./outcome.ts";
-import { randomProtocol } from "./random-protocol.ts";
+import { standardSample } from "../../sample.ts";
+import { lockstepEngineTests } from "./engines.suite.ts";
 
-const count = Number(process.env.LOCKSTEP_PAIRS ?? (isFull ? 60 : 6));
-const pairs = 1000;
-
-/**
- * If a product state has several model states, the engines may visit the states of one depth in a different order. A
- * search that ends early then still has the same verdict and the same length of counterexample.
- */
-const headline = (error: string) => /\d+ steps?, shortest/.exec(error)?.[0];
-
-it("finds the same states, statistics and counterexamples as the plain search", async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), "lockstep-engines-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const endings = { conforms: 0, diverges: 0, states: 0 };
-  for (let seed = 1; seed <= count; seed++) {
-    const { text, definition, isNondeterministic } = rolled(randomProtocol, 1, seed);
-    const model = path.join(folder, `${seed}.spec`);
-    writeFileSync(model, text);
-    const protocol = { ...definition, model, pairs, partial: true };
-    const tables = await outcomeOf(protocol, {});
-    const plain = await outcomeOf(protocol, { engine: "interpreter" });
-    const context = `seed ${seed}\n${text}`;
-    expect(plain.error ?? "product state", context).toContain("product state");
-    const isComplete = plain.report && plain.report.pairs < pairs;
-    if (!isNondeterministic || isComplete) expect(tables, context).toEqual(plain);
-    else expect(headline(tables.error ?? ""), context).toBe(headline(plain.error ?? ""));
-    endings.conforms += Number(plain.report !== undefined);
-    endings.diverges += Number(headline(plain.error ?? "") !== undefined);
-    endings.states += plain.report?.pairs ?? 0;
-  }
-  expect(endings.conforms).toBeGreaterThan(count / 3);
-  expect(endings.diverges).toBeGreaterThanOrEqual(Math.floor(count / 30));
-  expect(endings.states).toBeGreaterThan(count * 100);
-});
+lockstepEngineTests(standardSample);

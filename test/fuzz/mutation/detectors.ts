@@ -102,7 +102,7 @@ const traces: Detector = {
 export function searchesOf(protocol: Protocol, name: string, includesNamed = true): readonly Protocol[] {
   const subject = subjects[name]!;
   const all = testSearchesOf(subject);
-  const applied = (some: typeof all) => some.flatMap(({ isSlow, applyTo }) => (isSlow ? [] : applyTo(protocol)));
+  const applied = (some: typeof all) => some.map(({ applyTo }) => applyTo(protocol));
   return [
     ...applied(all.slice(0, subject.searches.length)),
     ...(subject.further ?? []).map((set) => ({ ...protocol, set: { ...protocol.set, ...set } })),

@@ -4,7 +4,6 @@
  */
 import { lockstep, type Protocol } from "lockstep";
 import { describe, expect, it } from "vitest";
-import { isFull, isSampled } from "../../sample.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 import { searchesOf } from "./detectors.ts";
 import { type EffectMutant, effectMutantsOf } from "./effects.ts";
@@ -33,11 +32,10 @@ const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEvery
 describe.each(strict)("each effect of a step of %s", (name) => {
   it("is detected when it is omitted or added", async () => {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
-    const { mutationCount, survivors } = await effectMutantsOf(protocol, isFull ? 5 : 1);
+    const { mutationCount, survivors } = await effectMutantsOf(protocol, 5);
     expect(mutationCount).toBeGreaterThan(500);
     const findingOf = detectorOf(protocol, name);
-    for (const [at, slip] of survivors.entries())
-      if (isSampled(at + 1, 8))
-        expect(await findingOf(slip), slip.name).toContain("the code takes a step that the model does not allow");
+    for (const slip of survivors)
+      expect(await findingOf(slip), slip.name).toContain("the code takes a step that the model does not allow");
   });
 });

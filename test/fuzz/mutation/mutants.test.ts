@@ -2,19 +2,17 @@
  * Tests the parts of `npm run mutation`. Mutants must be numerous, uniquely named, deterministic and syntactically
  * valid. The detectors must accept the original code and report bugs.
  */
-import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { transformSync } from "esbuild";
 import { Project } from "ts-morph";
 import { afterAll, describe, expect, it } from "vitest";
-import { isSampled } from "../../sample.ts";
 import { firstViolationOf } from "../../unit/conformance/simulation/simulators.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
 import { detectors, type Effort } from "./detectors.ts";
 import { Ledger, partOf, UsageError } from "./ledger.ts";
 import { load } from "./load.ts";
-import { mutantsOf, mutated, protocolsFolder, sampleOf } from "./mutants.ts";
+import { mutantsOf, protocolsFolder, sampleOf } from "./mutants.ts";
 import { operators, runtimeNodes } from "./operators.ts";
 import { score, table } from "./score.ts";
 
@@ -74,15 +72,6 @@ describe("mutants of the protocols", () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     expect(new Set(mutants.map(({ operator }) => operator)).size).toBe(operators.length);
     expect(mutantsOf(root, "paxos")).toEqual(mutants.filter(({ protocol }) => protocol === "paxos"));
-  });
-
-  it("parse, and differ from the original", () => {
-    for (const mutant of mutants.filter((_, at) => isSampled(at, 20))) {
-      const text = readFileSync(path.join(root, protocolsFolder, mutant.file), "utf8");
-      const made = mutated(mutant, text);
-      expect(made, mutant.name).not.toBe(text);
-      expect(() => transformSync(made, { loader: "ts" }), mutant.name).not.toThrow();
-    }
   });
 
   it("are sampled deterministically from a seed", () => {

@@ -18,7 +18,7 @@
  */
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { scriptOptions } from "../../script-options.ts";
+import { scriptArguments } from "../../script-options.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
 import { defaultEffort, detectors } from "./detectors.ts";
 import { keyOf, Ledger, partOf, UsageError } from "./ledger.ts";
@@ -62,7 +62,7 @@ try {
 }
 
 async function run(): Promise<void> {
-  const values = scriptOptions("mutation", optionsOfRun);
+  const { values } = scriptArguments("mutation", optionsOfRun);
   const number = (name: "sample" | "seed" | "seeds" | "traces" | "pairs" | "threads" | "patience") => {
     const value = Number(values[name]);
     if (!Number.isInteger(value) || value < 0)

@@ -1,6 +1,7 @@
 /** Compares the checker's verdict on a loop's order dependence with the result of running every order. */
 import { deepStrictEqual } from "node:assert";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { NothingCompared } from "../../comparisons.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { inEveryOrder, outcomes } from "./orders.ts";
 
@@ -15,6 +16,7 @@ interface Judgement {
 export function judgements(text: string, most = 6): readonly Judgement[] {
   const machine = createMachine(modelIn(text));
   const { states } = machine.initialStates();
+  if (states.length === 0) throw new NothingCompared("the model has no initial state");
   const apart = Math.ceil(states.length / most);
   const positions = [...states.keys()].filter((at) => at % apart === 0);
   const orders = inEveryOrder(modelIn(text), positions);

@@ -204,7 +204,7 @@ export function handlers(gen: GenContext, message: Message, owner: Kind): readon
     offers: isStep,
     returns: true,
   };
-  const condition = dice.chance(45) ? truth(gen, scope, 1) : undefined;
+  const condition = dice.chance(gen.isAboutNetworks ? 80 : 45) ? truth(gen, scope, 1) : undefined;
   const polarities = condition && dice.chance(60) ? [true, dice.chance(25)] : [true];
   const name = `${owner.sort.name}.on ${message.name}`;
   const acts = polarities.map((wanted) => {

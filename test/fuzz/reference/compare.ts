@@ -6,18 +6,12 @@ import type { SearchRequest } from "../../../src/checker/checker/request.ts";
 import type { Job } from "../../../src/checker/checker/selection.ts";
 import { readDocument, replay, type Verdict, verdictKind } from "../../../src/checker/counterexample/index.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { NothingCompared } from "../../comparisons.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { allSymmetry } from "../../unit/checker/engine/symmetry/behaviours.ts";
 import { usualRequest } from "../../unit/checker/explore/liveness/check.ts";
 import { jobIn, NotAModel } from "../soundness/examine.ts";
 import { type Expected, expected, type TwinModel, textOf } from "./twin-model.ts";
-
-export interface Compared {
-  readonly kind: "compared" | "too large" | "refused";
-  readonly expected?: Expected;
-  /** One line per discrepancy. */
-  readonly differences: readonly string[];
-}
 
 /** A checker configuration. All of them must agree with the reference model. */
 export type Mode = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
@@ -32,9 +26,14 @@ const requests: Readonly<Record<Mode, Partial<SearchRequest>>> = {
   "few levels": { maxDepth: 2 },
 };
 
-export async function compareTwin(model: TwinModel, maxStates: number, modes: readonly Mode[]): Promise<Compared> {
+/** Returns one line per discrepancy. */
+export async function compareTwin(
+  model: TwinModel,
+  maxStates: number,
+  modes: readonly Mode[],
+): Promise<readonly string[]> {
   const wanted = expected(model, maxStates);
-  if (!wanted) return { kind: "too large", differences: [] };
+  if (!wanted) throw new NothingCompared("the model is too large for the reference search");
   let known: Job | undefined;
   const lowered = () => (known ??= jobIn(textOf(model), "Twin"));
   const differences: string[] = [];
@@ -42,11 +41,9 @@ export async function compareTwin(model: TwinModel, maxStates: number, modes: re
     const found = await check(lowered, mode).catch((problem: unknown) => problem as Error);
     if (found instanceof NotAModel) {
       const refusal = found.message.split("\n")[0]!;
-      return {
-        kind: "refused",
-        expected: wanted,
-        differences: mayRefuse(model, wanted, refusal) ? [] : [`refused: ${refusal}`],
-      };
+      if (mustRefuse(model)) return [];
+      if (mayRefuse(model, wanted, refusal)) throw new NothingCompared(`the model is refused: ${refusal}`);
+      return [`refused: ${refusal}`];
     }
     if (mustRefuse(model)) differences.push("a fault that can never occur is accepted without an error");
     if (!(found instanceof Error)) differences.push(...replayDifferences(found, lowered()));
@@ -54,7 +51,7 @@ export async function compareTwin(model: TwinModel, maxStates: number, modes: re
       differences.push(`${mode}: ${found.name}: ${found.message.split("\n").slice(0, 2).join("; ")}`);
     else differences.push(...differing(wanted, found, mode).map((line) => `${mode}: ${line}`));
   }
-  return { kind: "compared", expected: wanted, differences };
+  return differences;
 }
 
 /** Checks that every reported trace can be saved and replayed, and that an invariant violation needs its last state. */
@@ -105,7 +102,7 @@ function mustRefuse({ twin }: TwinModel): boolean {
 
 /** Whether the checker may reject the model instead of checking it. */
 const mayRefuse = (model: TwinModel, { isEmpty }: Expected, refusal: string): boolean =>
-  isEmpty || model.twin.gen.world.isAmbiguous || mustRefuse(model) || /^(taken-position|temporal-size)/.test(refusal);
+  isEmpty || model.twin.gen.world.isAmbiguous || /^(taken-position|temporal-size)/.test(refusal);
 
 function differing(wanted: Expected, verdict: Verdict, mode: Mode): readonly string[] {
   const { findings, statistics, properties } = verdict;

@@ -2,6 +2,8 @@
  * Generates the declarations of a reference model: sorts, types, processes (with fields, timers and tasks), messages,
  * networks and faults.
  */
+
+import type { Dice } from "../soundness/dice.ts";
 import { declareNotice, isAnyConnected } from "./connections.ts";
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
 import {
@@ -27,7 +29,8 @@ export interface Profile {
   readonly lean: boolean;
 }
 
-export function profile({ dice, isLarge }: GenContext): Profile {
+export function profile({ dice, isLarge, isAboutNetworks }: GenContext): Profile {
+  if (isAboutNetworks) return { messages: true, rounds: false, faults: true, timers: false, tasks: false, lean: true };
   if (isLarge) {
     const messages = dice.chance(70);
     const rounds = messages && dice.chance(25);
@@ -50,10 +53,11 @@ const aliases = ["n", "s", "c"];
 
 export function declareSorts(gen: GenContext, { timers, tasks, lean }: Profile): void {
   const { dice, world, fresh } = gen;
-  for (let at = dice.one(gen.isLarge ? [0, 1, 1, 2] : [0, 1]); at >= 0; at--) {
+  const sizes = gen.isAboutNetworks ? [3, 3, 4] : lean ? [1, 2, 2, 3] : [1, 2, 2, 3, 3, 3, 4];
+  for (let at = dice.one(gen.isLarge && !lean ? [0, 1, 1, 2] : [0, 1]); at >= 0; at--) {
     const alias = aliases[at]!;
     const single = at > 0 && dice.chance(40);
-    const size = at === 0 ? dice.one(lean ? [1, 2, 2, 3] : [1, 2, 2, 3, 3, 3, 4]) : dice.one([1, 2, 2]);
+    const size = at === 0 ? dice.one(sizes) : dice.one([1, 2, 2]);
     const first = dice.one([0, 1, 1, 3]);
     const members = single ? [alias] : Array.from({ length: size }, (_none, number) => `${alias}${first + number}`);
     const ordered = !single && dice.chance(35);
@@ -184,6 +188,10 @@ export function declareFields(gen: GenContext, { lean }: Profile): void {
     type: someType(gen, most),
     storage,
   });
+  if (gen.isAboutNetworks) {
+    world.state.push({ name: fresh("f"), type: int(0, 2), storage: "state" });
+    return;
+  }
   if (lean) {
     dice.one(world.kinds).fields.push(field(dice.one(["durable", "volatile", "shared"]), 3));
     return;
@@ -208,10 +216,16 @@ export function declareFields(gen: GenContext, { lean }: Profile): void {
 /** The default capacity, which is omitted from the text. */
 const usualCapacity = 8;
 
+const handshakeNetwork = (dice: Dice): Network => ({
+  discipline: dice.one(["unordered", "fifo"]),
+  capacity: 0,
+  each: false,
+  overflow: "error",
+});
+
 const networkOf = ({ dice, isLarge }: GenContext, rounds: boolean): Network => {
   if (rounds) return { discipline: "synchronous", capacity: undefined, each: false, overflow: "error" };
-  if (dice.chance(12))
-    return { discipline: dice.one(["unordered", "fifo"]), capacity: 0, each: false, overflow: "error" };
+  if (dice.chance(12)) return handshakeNetwork(dice);
   const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set", "set"] as const);
   if (isLarge && discipline !== "set" && dice.chance(10))
     return { discipline, capacity: usualCapacity, each: false, overflow: "error" };
@@ -229,6 +243,17 @@ const networkOf = ({ dice, isLarge }: GenContext, rounds: boolean): Network => {
     ] as const),
   };
 };
+
+/** A network that a few sends fill. */
+function smallNetwork({ dice }: GenContext): Network {
+  if (dice.chance(25)) return handshakeNetwork(dice);
+  return {
+    discipline: dice.one(["unordered", "fifo", "fifo", "set", "set"]),
+    capacity: dice.between(2, 4),
+    each: dice.chance(30),
+    overflow: dice.one(["drop", "drop", "drop", "block", "bound", "error"]),
+  };
+}
 
 /** At least one process type, in declaration order. */
 function someKinds({ dice, world }: GenContext): readonly Kind[] {
@@ -248,18 +273,18 @@ export function messageText({ world }: GenContext, { name, fields, from, to }: M
   return `message ${name}${from.length < world.kinds.length ? ` from ${list(from)}` : ""}`;
 }
 
-export function declareMessages(gen: GenContext, { messages, rounds }: Profile): void {
+export function declareMessages(gen: GenContext, { messages, rounds, lean }: Profile): void {
   const { dice, world, fresh } = gen;
   if (!messages) return;
   if (rounds) world.rounds = dice.between(1, 2);
-  const count = dice.chance(gen.isLarge ? 40 : 20) ? 2 : 1;
+  const count = !gen.isAboutNetworks && dice.chance(gen.isLarge ? 40 : 20) ? 2 : 1;
   for (let network = 0; network < count; network++) {
-    world.networks.push(networkOf(gen, rounds && network === 0));
+    world.networks.push(gen.isAboutNetworks ? smallNetwork(gen) : networkOf(gen, rounds && network === 0));
     for (let left = network === 0 ? dice.between(1, 2) : 1; left > 0; left--) {
       const needsField = rounds && network === 0;
       const name = fresh("M");
       const type = () => (dice.chance(30) ? memberOf(dice.one(world.kinds)) : someType(gen, 3));
-      const length = needsField ? 1 : dice.between(0, gen.isLarge ? 2 : 1);
+      const length = needsField ? 1 : dice.between(0, gen.isLarge && !lean ? 2 : 1);
       const fields = Object.fromEntries(Array.from({ length }, () => [fresh("m", name), type()]));
       world.messages.push({ name, fields, from: someKinds(gen), to: someKinds(gen), network });
     }
@@ -296,9 +321,10 @@ export function declareFaults(gen: GenContext, { faults }: Profile): void {
     ...(world.rounds !== undefined ? (["byzantine", "byzantine", "byzantine"] as const) : []),
     ...(timed ? (["drift", "drift", "drift", "drift"] as const) : []),
   ];
-  for (const kind of new Set(
-    Array.from({ length: dice.one(gen.isLarge ? [1, 2, 3, 5] : [1, 1, 2]) }, () => dice.one(possible)),
-  )) {
+  const chosen = gen.isAboutNetworks
+    ? dice.some<FaultKind>(["loss", "duplication", dice.one(possible)], 50)
+    : Array.from({ length: dice.one(gen.isLarge ? [1, 2, 3, 5] : [1, 1, 2]) }, () => dice.one(possible));
+  for (const kind of new Set(chosen)) {
     const onMessages = kind === "loss" || kind === "duplication";
     const few = world.messages.length > 1 && dice.chance(30);
     // The checker rejects loss and duplication on a `set` network, so generate them there only occasionally.

@@ -33,13 +33,13 @@ export const fuzzMaze = (seed: number, run: number, print = false) => fuzzModel(
 async function fuzzModel(model: TwinModel, run: number, print: boolean) {
   const compare = () => compareTwin(model, statesOf(model, run), modesOf(run));
   if (print) console.log(textOf(model));
-  const { differences } = await compare();
+  const differences = await compare();
   if (differences.length === 0) return undefined;
   const wrong = new Set(differences.map(causeOf));
   return {
     differences,
     shrunk: async (seconds: number) => {
-      const keeps = async () => (await compare()).differences.some((line) => wrong.has(causeOf(line)));
+      const keeps = async () => (await compare()).some((line) => wrong.has(causeOf(line)));
       await shrinkTwin(model, keeps, seconds, () => performance.now());
       return textOf(model);
     },

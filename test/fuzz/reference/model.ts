@@ -27,13 +27,14 @@ import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
 import { allStarts, declareGuardedStart, declareStarts, restored, type Starts } from "./starts.ts";
 import { type Expr, envIn, having, type Notes, type Run, type State, type Value } from "./state.ts";
-import { block, braced, doing, type Statement, textOf, timing } from "./statements.ts";
+import { block, braced, change, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
 import {
   abbreviationsOf,
   type GenContext,
   hasFault,
   type Kind,
+  type ModelStyle,
   newGenContext,
   piece,
   type Scope,
@@ -58,8 +59,8 @@ export interface Twin {
 
 const everything = (gen: GenContext, self?: Kind): Scope => scopeOf(gen, "formula", self);
 
-export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
-  const gen = newGenContext(dice, isRoomy);
+export function makeTwin(dice: Dice, style: ModelStyle): Twin {
+  const gen = newGenContext(dice, style);
   const { world } = gen;
   const kinds = profile(gen);
   declareSorts(gen, kinds);
@@ -173,13 +174,14 @@ function counter(gen: GenContext): { readonly field: string; readonly act: Act }
   };
 }
 
-/** Actions that only send or set a timer. Random code rarely exercises networks, clocks and faults. */
+/** Actions that do little but send or set a timer. Random code rarely exercises networks, clocks and faults. */
 function driverActions(gen: GenContext, kind: Kind): readonly Act[] {
   const sends = gen.world.messages.some(({ from }) => from.includes(kind));
   return [...(sends ? [sending, sending] : []), ...kind.timers.map(() => timing)].map((make) =>
     action(gen, kind, false, (scope) => {
-      const made = make(gen, scope);
-      return made ? [piece<Statement>(gen, made)] : [];
+      // The receiver of a handshake sees what the sender has changed in the same step.
+      const first = gen.isAboutNetworks ? change(gen, scope, 0) : undefined;
+      return [first, make(gen, scope)].flatMap((made) => (made ? [piece<Statement>(gen, made)] : []));
     }),
   );
 }

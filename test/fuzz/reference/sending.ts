@@ -31,7 +31,7 @@ export function sending(gen: GenContext, scope: Scope): Made | undefined {
   return dice.made<Made | undefined>(
     [
       [
-        many ? 0 : 5,
+        many && !gen.isAboutNetworks ? 0 : 5,
         () => {
           const name = gen.fresh("x");
           return {
@@ -41,7 +41,7 @@ export function sending(gen: GenContext, scope: Scope): Made | undefined {
         },
       ],
       [
-        4 * many,
+        (gen.isAboutNetworks ? 10 : 4) * many,
         () => to(`broadcast ${message.name}${text}`, (env) => members.filter((member) => member !== env.self)),
       ],
       [

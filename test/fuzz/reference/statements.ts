@@ -148,7 +148,8 @@ function partsOf(gen: GenContext, scope: Scope, whole: Target): readonly Target[
   return key ? [part(`${whole.text}[${key.text}]`, type.item, (env) => key.of(env) as string)] : [];
 }
 
-function change(gen: GenContext, scope: Scope, depth: number): Made | undefined {
+/** An assignment, or an update of a counter or collection. */
+export function change(gen: GenContext, scope: Scope, depth: number): Made | undefined {
   const { dice } = gen;
   const all = targets(gen, scope);
   if (all.length === 0) return undefined;

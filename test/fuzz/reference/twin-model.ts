@@ -8,7 +8,7 @@ import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
 import { makeTwin, type Twin } from "./model.ts";
 import { type Expr, envIn, ifDecided, type Notes, type State } from "./state.ts";
-import { abbreviationsOf, hasFault, piece, type Switch, scopeOf } from "./world.ts";
+import { abbreviationsOf, hasFault, type ModelStyle, piece, type Switch, scopeOf } from "./world.ts";
 
 interface Formula extends Expr, Switch {}
 
@@ -21,11 +21,12 @@ export interface TwinModel {
   readonly abstractions: readonly Abstraction[];
 }
 
-export function makeModel(dice: Dice, isRoomy = false): TwinModel {
-  if (dice.chance(60)) dice.swarm();
-  const twin = makeTwin(dice, isRoomy);
+function makeModel(dice: Dice, style: ModelStyle): TwinModel {
+  if (style !== "networks" && dice.chance(60)) dice.swarm();
+  const twin = makeTwin(dice, style);
   const { gen } = twin;
-  const isAboutBehaviours = !isRoomy && dice.chance(50);
+  if (gen.isAboutNetworks) return { twin, claims: [], fair: [], terminal: [], abstractions: [], constraints: [] };
+  const isAboutBehaviours = !gen.isLarge && dice.chance(50);
   const formula = () => {
     const parts = [truth(gen, scopeOf(gen, "formula"), 1), truth(gen, scopeOf(gen, "formula"), 1)];
     return piece<Formula>(gen, {
@@ -39,10 +40,10 @@ export function makeModel(dice: Dice, isRoomy = false): TwinModel {
     claims: [
       ...someClaims(gen, isAboutBehaviours),
       ...(isAboutBehaviours ? progressClaims(gen, twin) : []),
-      ...(isRoomy ? someClaims(gen, false) : []),
+      ...(gen.isLarge ? someClaims(gen, false) : []),
     ],
     fair:
-      isAboutBehaviours || isRoomy || dice.chance(15)
+      isAboutBehaviours || gen.isLarge || dice.chance(15)
         ? declareFairness(
             gen,
             twin.acts.filter(({ takes }) => !takes),
@@ -51,13 +52,14 @@ export function makeModel(dice: Dice, isRoomy = false): TwinModel {
     // A forged message does not prevent a deadlock. Use fewer `terminal` clauses with Byzantine faults, so that this is
     // tested.
     terminal: formulas(hasFault(gen.world, "byzantine") ? 10 : 40),
-    abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(gen)),
+    abstractions: dice.some([satisfied, refined], gen.isLarge ? 30 : 12).map((make) => make(gen)),
     constraints: formulas(isAboutBehaviours ? 20 : 10),
   };
 }
 
 /** The reference model for the given seed and run number. */
-export const twinOf = (seed: number, run: number): TwinModel => rolled(makeModel, seed, run);
+export const twinOf = (seed: number, run: number, style: ModelStyle = "small"): TwinModel =>
+  rolled((dice) => makeModel(dice, style), seed, run);
 
 export function textOf({ twin, claims, fair, terminal, constraints, abstractions }: TwinModel): string {
   return `${[

@@ -146,6 +146,8 @@ export interface GenContext {
   readonly fresh: (prefix: string, owner?: string) => string;
   /** The model is for random walks, not exhaustive search, so its state space may be large. */
   readonly isLarge: boolean;
+  /** The model has little data, and keeps one small network busy. */
+  readonly isAboutNetworks: boolean;
   /** Overrides the generator of Boolean expressions. */
   readonly condition?: (scope: Scope) => Expr;
 }
@@ -168,7 +170,10 @@ export interface Scope {
   readonly steps?: { readonly task: string; readonly names: readonly string[] };
 }
 
-export function newGenContext(dice: Dice, isLarge = false): GenContext {
+/** `small` models are searched exhaustively. The others are for random walks. */
+export type ModelStyle = "small" | "large" | "networks";
+
+export function newGenContext(dice: Dice, style: ModelStyle = "small"): GenContext {
   const counts = new Map<string, number>();
   const fresh: GenContext["fresh"] = (prefix, owner) => {
     const key = owner ? `${owner} ${prefix}` : "";
@@ -193,7 +198,7 @@ export function newGenContext(dice: Dice, isLarge = false): GenContext {
     isAmbiguous: false,
     enabled: () => false,
   };
-  return { dice, world, switches: [], fresh, isLarge };
+  return { dice, world, switches: [], fresh, isLarge: style !== "small", isAboutNetworks: style === "networks" };
 }
 
 export const withKnown = (scope: Scope, ...known: readonly Known[]): Scope => ({

@@ -2,6 +2,8 @@
  * Checks one random model with several evaluators that must agree: the interpreter, the interpreter on the formatted
  * text, and the compiled engine.
  */
+
+import { NothingCompared } from "../../comparisons.ts";
 import { type Findings, formatted, interpret, type Limits, modelIn } from "./examine.ts";
 import type { Sample } from "./statistics.ts";
 
@@ -47,10 +49,10 @@ async function attempted(examine: Examiner, text: string, limits: Limits): Promi
   }
 }
 
-/** Lists the differences, one per line. Searches that timed out are not compared. */
+/** Lists the differences, one per line. Throws `NothingCompared` if a search timed out. */
 export function differences(expected: Findings, found: Findings | Error): string[] {
   if (found instanceof Error) return [`${found.name}: ${found.message.split("\n").slice(0, 3).join("; ")}`];
-  if (expected.isCutShort || found.isCutShort) return [];
+  if (expected.isCutShort || found.isCutShort) throw new NothingCompared("a search reached its time limit");
   const fields = [
     "states",
     "transitions",

@@ -20,7 +20,7 @@ import { fuzzMaze, fuzzTwin } from "../reference/examine.ts";
 import { fuzzEachValue } from "../sum-types/each-value.ts";
 import { fuzzStores } from "../sum-types/stores.ts";
 import { fuzzSums } from "../sum-types/sums.ts";
-import { fuzzWalk } from "../walks/walk.ts";
+import { fuzzNetworks, fuzzWalk } from "../walks/walk.ts";
 import { compare, differences as differing, type Examiner, interpreted } from "./compare.ts";
 import { exact, evaluators as usual, withWorkers } from "./evaluators.ts";
 import { type Limits, limitsOf, modelIn } from "./examine.ts";
@@ -38,6 +38,9 @@ export interface Examination {
   readonly name: string;
   /** Percentage of the CPU time. */
   readonly share: number;
+  /** The number of inputs that one test compares. */
+  readonly batchSize: number;
+  /** Checks one generated input. Throws `NothingCompared` if the input is unsuitable. */
   readonly look: (seed: number, run: number, print?: boolean) => Promise<Finding | undefined>;
 }
 
@@ -46,7 +49,11 @@ const now = () => performance.now();
 
 /** Created on first use. */
 let workerPool: Awaited<ReturnType<typeof withWorkers>> | undefined;
-export const endWorkers = (): void => workerPool?.end();
+
+export function endWorkers(): void {
+  workerPool?.end();
+  workerPool = undefined;
+}
 
 async function fuzzEvaluators(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const text = modelOf(seed, run);
@@ -117,17 +124,14 @@ async function fuzzGrids(seed: number, run: number, print = false): Promise<Find
 async function fuzzBehaviours(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const text = (run % 4 === 0 ? livenessModel : edgeModel)(seed, run);
   if (print) console.log(text);
-  const look = async (candidate: string) => {
-    const result = await compareBehaviour(candidate, 0);
-    return result.kind === "compared" ? result.differences : [];
-  };
+  const look = async (candidate: string) => (await compareBehaviour(candidate, 0)).differences;
   return findingFor(text, await look(text), look);
 }
 
 async function fuzzSymmetry(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const text = (run % 4 === 0 ? modelOf : relationModel)(seed, run);
   if (print) console.log(text);
-  const look = async (candidate: string) => (await compareReduced(modelIn(candidate), 3000, 1500, true)).differences;
+  const look = async (candidate: string) => (await compareReduced(modelIn(candidate), 3000, 1500)).differences;
   return findingFor(text, await look(text), look);
 }
 
@@ -158,20 +162,21 @@ async function fuzzLoops(seed: number, run: number, print = false): Promise<Find
 
 /** See docs/soundness.md for what each one tests. */
 export const examinations: readonly Examination[] = [
-  { name: "walks", share: 24, look: fuzzWalk },
-  { name: "twins", share: 12, look: fuzzTwin },
-  { name: "mazes", share: 13, look: fuzzMaze },
-  { name: "formulas", share: 4, look: checkRandomFormulas },
-  { name: "sums", share: 3, look: fuzzSums },
-  { name: "stores", share: 8, look: fuzzStores },
-  { name: "values", share: 1, look: fuzzEachValue },
-  { name: "ladders", share: 2, look: checkLadder },
-  { name: "histories", share: 2, look: fuzzHistories },
-  { name: "steps", share: 5, look: fuzzSteps },
-  { name: "evaluators", share: 3, look: fuzzEvaluators },
-  { name: "behaviours", share: 3, look: fuzzBehaviours },
-  { name: "symmetry", share: 6, look: fuzzSymmetry },
-  { name: "crowds", share: 7, look: fuzzCrowds },
-  { name: "loops", share: 3, look: fuzzLoops },
-  { name: "grids", share: 4, look: fuzzGrids },
+  { name: "walks", share: 18, batchSize: 30, look: fuzzWalk },
+  { name: "networks", share: 8, batchSize: 40, look: fuzzNetworks },
+  { name: "twins", share: 12, batchSize: 40, look: fuzzTwin },
+  { name: "mazes", share: 12, batchSize: 40, look: fuzzMaze },
+  { name: "formulas", share: 4, batchSize: 300, look: checkRandomFormulas },
+  { name: "sums", share: 3, batchSize: 15, look: fuzzSums },
+  { name: "stores", share: 7, batchSize: 15, look: fuzzStores },
+  { name: "values", share: 1, batchSize: 10, look: fuzzEachValue },
+  { name: "ladders", share: 2, batchSize: 30, look: checkLadder },
+  { name: "histories", share: 2, batchSize: 6, look: fuzzHistories },
+  { name: "steps", share: 5, batchSize: 15, look: fuzzSteps },
+  { name: "evaluators", share: 3, batchSize: 2, look: fuzzEvaluators },
+  { name: "behaviours", share: 3, batchSize: 10, look: fuzzBehaviours },
+  { name: "symmetry", share: 6, batchSize: 15, look: fuzzSymmetry },
+  { name: "crowds", share: 7, batchSize: 20, look: fuzzCrowds },
+  { name: "loops", share: 3, batchSize: 10, look: fuzzLoops },
+  { name: "grids", share: 4, batchSize: 2, look: fuzzGrids },
 ];

@@ -1,13 +1,15 @@
 /**
  * `npm run soundness`: generates random models, checks them, and compares the verdicts with independent oracles. Each
- * discrepancy is shrunk and printed with the command that reproduces it, and makes the exit code 1.
+ * discrepancy is shrunk and printed with the command that reproduces it, and makes the exit code 1. The exit code is 3
+ * if a fuzzer compared nothing.
  */
 import { spawnSync } from "node:child_process";
-import { scriptOptions } from "../../script-options.ts";
+import { NothingCompared } from "../../comparisons.ts";
+import { scriptArguments } from "../../script-options.ts";
 import { type Examination, endWorkers, examinations, type Finding } from "./examinations.ts";
 import { tryPlanted } from "./planted-run.ts";
 
-const values = scriptOptions("soundness", {
+const { values } = scriptArguments("soundness", {
   /** CPU time limit. */
   minutes: { type: "string", default: "10" },
   /** Maximum number of models. */
@@ -66,13 +68,18 @@ function cpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** Runs one case. An exception also counts as a finding. */
-async function attempt({ look }: Examination, run: number, print = false): Promise<Finding | undefined> {
+/** Runs one case. An unexpected exception also counts as a finding. */
+async function attempt(
+  { look }: Examination,
+  run: number,
+  print = false,
+): Promise<Finding | NothingCompared | undefined> {
   try {
     const finding = await look(seed, run, print);
     const isKnown = (line: string) => values.known !== undefined && line.includes(values.known);
     return finding?.differences.every(isKnown) ? undefined : finding;
   } catch (problem) {
+    if (problem instanceof NothingCompared) return problem;
     const text = problem instanceof Error ? `${problem.stack}` : String(problem);
     return { differences: [text.split("\n").slice(0, 4).join("\n  ")], shrunk: () => Promise.resolve("") };
   }
@@ -80,12 +87,16 @@ async function attempt({ look }: Examination, run: number, print = false): Promi
 
 async function again(examination: Examination, run: number): Promise<number> {
   const finding = await attempt(examination, run, true);
+  if (finding instanceof NothingCompared) {
+    console.log(finding.message);
+    return 3;
+  }
   console.log(finding ? finding.differences.join("\n") : "no differences");
   return finding ? 1 : 0;
 }
 
 async function fuzz(): Promise<number> {
-  const used = new Map(chosen.map((examination) => [examination, { seconds: 0, runs: 0 }]));
+  const used = new Map(chosen.map((examination) => [examination, { seconds: 0, runs: 0, compared: 0 }]));
   const known = new Set<string>();
   let lastProgress = cpuSeconds();
   console.log(`seed ${seed}, ${minutes} minutes of CPU time`);
@@ -97,7 +108,10 @@ async function fuzz(): Promise<number> {
     const from = cpuSeconds();
     const finding = await attempt(next, usage.runs);
     usage.seconds += cpuSeconds() - from;
-    if (finding) await report(next, usage.runs, finding, known);
+    if (!(finding instanceof NothingCompared)) {
+      usage.compared += 1;
+      if (finding) await report(next, usage.runs, finding, known);
+    }
     usage.runs += 1;
     if (cpuSeconds() - lastProgress < 30) continue;
     lastProgress = cpuSeconds();
@@ -105,11 +119,13 @@ async function fuzz(): Promise<number> {
   }
   console.log(progress(used));
   if (known.size > 0) console.log(`${known.size} findings`);
-  return known.size > 0 ? 1 : 0;
+  const empty = [...used].filter(([, { compared }]) => compared === 0).map(([{ name }]) => name);
+  if (empty.length > 0) console.log(`nothing was compared by: ${empty.join(", ")}`);
+  return known.size > 0 ? 1 : empty.length > 0 ? 3 : 0;
 }
 
-function progress(used: ReadonlyMap<Examination, { readonly runs: number }>): string {
-  return `${Math.round(cpuSeconds())} s: ${[...used].map(([{ name }, { runs }]) => `${runs} ${name}`).join(", ")}`;
+function progress(used: ReadonlyMap<Examination, { readonly compared: number }>): string {
+  return `${Math.round(cpuSeconds())} s: ${[...used].map(([{ name }, { compared }]) => `${compared} ${name}`).join(", ")}`;
 }
 
 /** Prints a finding, unless a similar one was already printed. */

@@ -6,13 +6,13 @@
 
 import { runScenario } from "../../../src/checker/counterexample/index.ts";
 import * as checker from "../../../src/checker/interpreter/index.ts";
+import { NothingCompared } from "../../comparisons.ts";
 import { differenceIn } from "../../unit/checker/engine/differential.ts";
 import type { Label } from "../reference/actions.ts";
 import type { Graph } from "../reference/explore.ts";
 import { allFair } from "../reference/fairness.ts";
 import { envIn, ifDecided, keyOf, type Notes, type State } from "../reference/state.ts";
-import { makeModel, rulesOutDeadlock, type TwinModel, textOf } from "../reference/twin-model.ts";
-import { rolled } from "../soundness/dice.ts";
+import { rulesOutDeadlock, type TwinModel, textOf, twinOf } from "../reference/twin-model.ts";
 import { jobIn } from "../soundness/examine.ts";
 import { rewritten } from "./rewrites.ts";
 import { scenarios } from "./scenarios.ts";
@@ -25,10 +25,13 @@ const maxBranches = 120;
 
 const newNotes = (): Notes => ({ orderShows: false, budget: { left: 500 } });
 
-export async function fuzzWalk(seed: number, run: number, print = false) {
-  const model = rolled((dice) => makeModel(dice, true), seed, run);
+export const fuzzWalk = (seed: number, run: number, print = false) => walkThrough(twinOf(seed, run, "large"), print);
+export const fuzzNetworks = (seed: number, run: number, print = false) =>
+  walkThrough(twinOf(seed, run, "networks"), print);
+
+async function walkThrough(model: TwinModel, print: boolean) {
   const { dice } = model.twin.gen;
-  if (model.twin.starts().length > maxBranches) return undefined;
+  if (model.twin.starts().length > maxBranches) throw new NothingCompared("there are too many initial states");
   const runs = (dice.chance(25) && ifDecided(() => scenarios(model.twin, newNotes()))) || [];
   const text = rewritten(dice, textOf(model)).replace(/^model Twin.*/m, (head) =>
     [head, ...runs.map((one) => one.text)].join("\n"),
@@ -95,8 +98,9 @@ class Walk {
       here = onward.length > 0 && dice.chance(92) ? dice.one(onward) : undefined;
     }
     this.#compareFairness();
+    if (this.#lines.length > 0) return this.#lines;
     const ofEngine = differenceIn(machine.model, [...this.#visited.values()]);
-    return ofEngine ? [`engine: ${ofEngine}`] : this.#lines;
+    return ofEngine ? [`engine: ${ofEngine}`] : [];
   }
 
   #text(state: checker.State): string {

@@ -11,19 +11,19 @@ export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
-   * The number of product states of each of the definition's named `searches`. `npm run test:full` runs them, except
-   * those marked as `{ pairs, isSlow: true }`, which are too slow for CI. `npm run test:searches` runs them all.
+   * The number of product states of each of the definition's named `searches`. The integration tier runs them, except
+   * those marked as `{ pairs, isSlow: true }`, which belong to the extended tier.
    */
   readonly named: { readonly [search: string]: number | { readonly pairs: number; readonly isSlow: true } };
   /**
    * Small, complete lock-step searches for the planted bugs: either the name of a named search, or settings with their
-   * number of product states and an optional `within`. `npm test` runs only the first. Together with the named searches
+   * number of product states and an optional `within`. Together with the named searches
    * that are not slow, they take every action and handler.
    */
   readonly searches: readonly (string | readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
   /** Additional searches, used only for mutants. They are cut off at a limit. */
   readonly further?: readonly Settings[];
-  /** The number of simulated runs, at least 100. */
+  /** The number of simulated runs in the extended tier, at least 100. The integration tier makes a fifth as many. */
   readonly seeds: number;
   /** Settings for additional simulated clusters. Each gets a tenth of the seeds. */
   readonly runs?: readonly Settings[];
@@ -44,7 +44,7 @@ export interface Subject {
     readonly exit?: number;
     readonly bounds?: Bounds;
   };
-  /** The planted bugs, by description. `npm test` runs only the first. */
+  /** The planted bugs, by description. */
   readonly bugs: { readonly [what: string]: PlantedBug };
   /** The mutants that survive all detectors, by name without the protocol prefix. */
   readonly explained?: { readonly [mutant: string]: Explained };
@@ -74,7 +74,7 @@ export interface PlantedBug {
   readonly isUndecided?: boolean;
   /**
    * A search that finds the bug, which avoids trying the earlier ones: an index in `searches`, or the name of a named
-   * search. If that one is slow, only `npm run test:searches` looks for the bug in lock-step.
+   * search. If that one is slow, only the extended tier looks for the bug.
    */
   readonly search?: number | string;
   /** A seed that finds the bug, which is tried first. */

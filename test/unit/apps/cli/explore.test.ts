@@ -6,7 +6,6 @@ import { afterAll, describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { dataOfPage } from "../../../../src/node/page-files.ts";
-import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-explore-"));
@@ -144,7 +143,7 @@ it("writes JSON, JUnit and SARIF from the same checks", async () => {
   expect(result.locations[0].physicalLocation.region.startLine).toBe(9);
 });
 
-it.runIf(isFull)("saves a page with the calls as messages, and the source of the code", async () => {
+it("saves a page with the calls as messages, and the source of the code", async () => {
   await run([racy, "--html", inFolder("out.html")]);
   const { results, files } = dataOfPage(readFileSync(inFolder("out.html"), "utf8"));
   const [{ lanes, steps, messages }] = results[0].runs;
@@ -179,14 +178,14 @@ describe("finds the system", () => {
     expect(text.match(/^. \w+ (holds|fails)/gm)).toEqual(["✓ one holds", "✗ two fails"]);
   });
 
-  it.runIf(isFull)("in TypeScript, with the lines of the source", async () => {
+  it("in TypeScript, with the lines of the source", async () => {
     const types = "interface Unused {\n  readonly a: number;\n}\n";
     const { text } = await run([write("typed.ts", `${types}${counter}export default two as object;\n`)]);
     expect(text).toMatch(/starts +typed\.ts:5 /);
     expect(text).toContain("at     typed.ts:12\n");
   });
 
-  it.runIf(isFull).each([
+  it.each([
     ["await", "await explore(one);\nawait explore(two);\nawait explore(one);"],
     ["then", "explore(one).then(() => explore(two));"],
   ])("in a script that calls explore, with %s", async (name, calls) => {

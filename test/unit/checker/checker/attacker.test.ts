@@ -66,15 +66,16 @@ describe.each(["compiled", "interpreter"] as const)("%s", (engine) => {
     expect(checked.verdict.statistics.cut).toBeGreaterThan(0);
   });
 
-  it.runIf(engine === "compiled")("keeps nonces and processes interchangeable", async () => {
-    const model = modelOf(nonces);
-    const [plain, reduced] = [
-      await check(model),
-      await check(model, { renaming: { ...allSymmetry(model), fewStates: 0 } }),
-    ];
-    expect(summary(reduced)).toBe(summary(plain));
-    expect(reduced.verdict.statistics.states).toBeLessThan(plain.verdict.statistics.states / 6);
-  });
+  if (engine === "compiled")
+    it("keeps nonces and processes interchangeable", async () => {
+      const model = modelOf(nonces);
+      const [plain, reduced] = [
+        await check(model),
+        await check(model, { renaming: { ...allSymmetry(model), fewStates: 0 } }),
+      ];
+      expect(summary(reduced)).toBe(summary(plain));
+      expect(reduced.verdict.statistics.states).toBeLessThan(plain.verdict.statistics.states / 6);
+    });
 
   it("reports a model error if the attacker overhears more than it can remember", async () => {
     const text = (memory: number) => `model M

@@ -20,6 +20,7 @@ import {
 } from "../../../../src/checker/interpreter/index.ts";
 import { configurations, type Library, link, lower, type Model } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
+import { NothingCompared } from "../../../comparisons.ts";
 
 export interface Comparison {
   readonly states: number;
@@ -72,6 +73,8 @@ type Event =
   | { readonly kind: "step"; readonly action: number; readonly words: Uint32Array; readonly step: readonly number[] }
   | { readonly kind: "fail"; readonly action: number; readonly site: number };
 
+const maxPages = 2048;
+
 /** Instantiates a compiled model and records the events that it reports. */
 export class Harness {
   readonly layout: Layout;
@@ -94,7 +97,7 @@ export class Harness {
   constructor(model: Model, slots?: readonly (number | undefined)[], memoEntries = 64) {
     this.layout = layOut(model, { slots });
     const module = new ModuleBuilder();
-    module.importMemory({ module: "test", name: "memory", initial: 2048, maximum: 2048, shared: false });
+    module.importMemory({ module: "test", name: "memory", initial: 1, maximum: maxPages, shared: false });
     const one = (name: string) => module.importFunction("test", name, ["i32"], []);
     const functions = {
       emit: one("emit"),
@@ -131,8 +134,9 @@ export class Harness {
     module.exportGlobal(compiled.cut, "cut");
     this.#cur = frame + compiled.curOffset;
     this.privateBytes = compiled.privateBytes;
-    this.#memory = new WebAssembly.Memory({ initial: 2048, maximum: 2048 });
-    if (frame + compiled.privateBytes > 2048 * 65536) throw new Error(`${compiled.privateBytes} bytes of private area`);
+    // A large allocation makes V8 run a full garbage collection, so the memory is no larger than necessary.
+    const initial = Math.ceil((frame + compiled.privateBytes) / 65536) + 1;
+    this.#memory = new WebAssembly.Memory({ initial, maximum: maxPages });
     this.wasm = module.bytes();
     const instance = new WebAssembly.Instance(new WebAssembly.Module(this.wasm as Uint8Array<ArrayBuffer>), {
       test: {
@@ -281,6 +285,7 @@ class Comparing {
       if ("value" in inside && !inside.value) continue;
       for (const { target } of expansion.steps) enter(target);
     }
+    if (expanded === 0) throw new NothingCompared("there is no state to start from");
     return { states: expanded, steps: this.#steps, difference: undefined };
   }
 

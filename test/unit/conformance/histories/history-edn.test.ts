@@ -2,16 +2,11 @@
  * Tests the EDN reader on every form that Clojure prints, on malformed forms and at its limits, and fuzzes the EDN and
  * text readers with fixed seeds.
  */
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EdnError, EdnReader } from "../../../../src/conformance/histories/edn.ts";
+import { EdnError } from "../../../../src/conformance/histories/edn.ts";
 import { type Datum, readHistory } from "../../../../src/conformance/histories/index.ts";
-import { InputError, inputLimits, readLines } from "../../../../src/conformance/input/index.ts";
-import { isFull } from "../../../sample.ts";
-
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const read = (text: string): Datum => new EdnReader(readLines(() => [bytes(text)])).read();
-const fuzzing = { numRuns: isFull ? 20_000 : 600 };
+import { standardSample } from "../../../sample.ts";
+import { bytes, ednTests, read } from "./history-edn.suite.ts";
 
 describe("EDN", () => {
   it.each<[string, Datum]>([
@@ -62,58 +57,6 @@ describe("EDN", () => {
       "08",
     ].concat(["1/0", "2r12", "1e99999", '"\\q"', "\\word", "[1 2 ...]", "^:a"]),
   )("refuses %s", (text) => expect(() => read(text)).toThrow(EdnError));
-
-  it("limits the nesting and the length of a form", () => {
-    const { depth, recordLength } = inputLimits;
-    expect(read(`${"[".repeat(depth)}1${"]".repeat(depth)}`)).toHaveLength(1);
-    for (const opening of ["[", "{:a ", "#{", "#_", "^", "'", "#t "])
-      expect(() => read(opening.repeat(100_000)), opening).toThrow(InputError);
-    const line = { number: 1, text: "x".repeat(recordLength / 8), terminated: true };
-    const endless = function* () {
-      yield { ...line, text: '"' };
-      for (;;) yield line;
-    };
-    expect(() => new EdnReader(endless()).read()).toThrow(/longer than the limit/);
-    const long = { ...line, text: `[\\] "]" ${"1 ".repeat(recordLength / 2)}]` };
-    expect(() => new EdnReader([long]).read()).toThrow(/longer than the limit/);
-  });
-
-  it("round-trips any value, with any whitespace", () => {
-    const space = fc.constantFrom(" ", ", ", "\n", "\r\n", " ; ] comment\n", " #_[1 {2 3}] ");
-    const integer = fc.bigInt().chain((value) => {
-      const digits = (radix: number) => (value < 0n ? -value : value).toString(radix);
-      const sign = value < 0n ? "-" : "";
-      const texts = [
-        `${value}`,
-        `${value}N`,
-        `${sign}0x${digits(16)}`,
-        `${sign}0${digits(8)}`,
-        `${sign}7r${digits(7)}`,
-        `${3n * value}/3`,
-      ];
-      return fc
-        .constantFrom(...texts)
-        .map((text) => ({ text, value: Number.isSafeInteger(Number(value)) ? Number(value) : value }));
-    });
-    const { form } = fc.letrec<{ form: { text: string; value: Datum } }>((tie) => ({
-      form: fc.oneof(
-        { maxDepth: 3 },
-        integer,
-        fc.string({ unit: "grapheme" }).map((value) => ({ text: JSON.stringify(value), value })),
-        fc.tuple(fc.array(tie("form"), { maxLength: 4 }), space).map(([items, gap]) => ({
-          text: `[${items.map(({ text }) => text + gap).join("")}]`,
-          value: items.map(({ value }) => value),
-        })),
-        fc
-          .tuple(tie("form"), space)
-          .map(([{ text, value }, gap]) => ({ text: `#a.B{:k${gap}${text}}`, value: { k: value } })),
-      ),
-    }));
-    fc.assert(
-      fc.property(form, ({ text, value }) => void expect(read(text)).toEqual(value)),
-      fuzzing,
-    );
-  });
 });
 
 describe.each([
@@ -126,29 +69,6 @@ describe.each([
     'INFO  jepsen.util - 0\t:invoke\t:write\t12\nINFO  jepsen.util - :nemesis\t:info\t:start\t#{"n1"}\nINFO  jepsen.util - 0\t:ok\t:write\t12\n',
   ],
 ])("a damaged history in %s", (_, whole) => {
-  const pieces = [...'[]{}()"\\#^;: \t\n\0', "#_", "##", "#:", "nil", "0x", ":ok", "\ufffd", "1e", whole.slice(0, 45)];
-  const edits = fc.array(fc.tuple(fc.nat(whole.length), fc.nat(6), fc.constantFrom("", ...pieces)), {
-    minLength: 1,
-    maxLength: 4,
-  });
-
-  it("never throws, and without an error every line is accounted for", () => {
-    fc.assert(
-      fc.property(edits, (changes) => {
-        const text = changes.reduce(
-          (text, [at, cut, piece]) => text.slice(0, at) + piece + text.slice(at + cut),
-          whole,
-        );
-        const { diagnostics, input, cutAt } = readHistory("h", bytes(text), {});
-        expect(cutAt === undefined).toBe(diagnostics.length === 0);
-        for (const { span } of diagnostics) expect(span?.end ?? 0).toBeLessThanOrEqual(span?.source.text.length ?? 0);
-        if (diagnostics.length > 0) return;
-        expect((input?.used ?? 0) + (input?.skipped ?? 0)).toBe([...readLines(() => [bytes(text)])].length);
-      }),
-      fuzzing,
-    );
-  });
-
   it("is rejected when truncated anywhere inside a line", () => {
     for (let length = 1; length < whole.length - 1; length++) {
       const text = whole.slice(0, length);
@@ -158,3 +78,5 @@ describe.each([
     }
   });
 });
+
+ednTests(standardSample);

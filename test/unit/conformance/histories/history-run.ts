@@ -15,11 +15,11 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { guessObject, loadObject } from "../../../../src/api/internal/objects.ts";
 import { checkHistory, type Operation, prepareHistory } from "../../../../src/conformance/histories/index.ts";
-import { scriptOptions } from "../../../script-options.ts";
+import { scriptArguments } from "../../../script-options.ts";
 import { expectations } from "./history-expectations.ts";
 import { packageFiles } from "./objects.ts";
 
-const values = scriptOptions("histories", {
+const { values } = scriptArguments("histories", {
   dir: { type: "string" },
   object: { type: "string" },
   initial: { type: "string" },

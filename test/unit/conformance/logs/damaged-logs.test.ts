@@ -6,16 +6,9 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { readLines } from "../../../../src/conformance/input/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
-import { isFull } from "../../../sample.ts";
+import { header, model } from "./counter-log.ts";
 import { checkLog, requestOf, verdictOf } from "./logs.ts";
 
-const model = `model Counter
-param Step = 1
-process Counter as c[1..2] { durable value: 0..1000 = 0
-  action add { value += Step } }
-`;
-const header =
-  '{"trace":"lockstep/1","model":"Counter","constants":{"Step":1},"nodes":["c1","c2"],"logged":{"variables":["value"],"args":true,"msg":true,"pre":false,"faults":true},"order":["vc"]}';
 const event = (node: string, i: number, more = "") =>
   `{"node":"${node}","i":${i},"action":"add","set":{"value":${i}},"vc":{"${node}":${i}${more}}}`;
 const intact = [header, event("c1", 1), event("c2", 1), event("c1", 2, ',"c2":1'), '{"end":{"c1":2,"c2":1}}'];
@@ -198,22 +191,5 @@ describe("reading in chunks", () => {
       for (let count = 0; count < 300; count++) yield piece;
     }
     expect(() => [...readLines(pieces)]).toThrow("line 2 is longer than the limit of 256 MB");
-  });
-
-  it.runIf(isFull)("handles a log of one gigabyte", () => {
-    const filler = " ".repeat(2000);
-    const events = 500_000;
-    const encoder = new TextEncoder();
-    function* pieces(): Iterable<Uint8Array> {
-      yield encoder.encode(`${header.replace('"value"', "")}\n`);
-      for (let i = 1; i <= events; i++)
-        yield encoder.encode(`{"node":"c1","i":${i},"action":"add",${filler}"vc":{"c1":${i}}}\n`);
-      yield encoder.encode(`{"end":{"c1":${events},"c2":0}}\n`);
-    }
-    const before = process.memoryUsage().heapUsed;
-    const wrapping = model.replace("value += Step", "value := (value + Step) mod 7");
-    const outcome = conform({ ...requestOf(wrapping, ""), open: pieces });
-    expect(outcome.kind === "held" && outcome.conformance.result.verdict).toBe("accepted");
-    expect(process.memoryUsage().heapUsed - before).toBeLessThan(500 * 1024 * 1024);
   });
 });

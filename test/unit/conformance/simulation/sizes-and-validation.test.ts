@@ -15,7 +15,6 @@ import { ValidationSample } from "../../../../src/conformance/simulation/validat
 import { disk } from "../../../../src/node/host.ts";
 import { simulatedChecks } from "../../../../src/output/report/conform/index.ts";
 import { loadEdited } from "../../../fuzz/mutation/load.ts";
-import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 import { ballot, majorities } from "./ballot.mjs";
 import { lease } from "./lease.ts";
@@ -211,14 +210,14 @@ describe("validation", () => {
     ]);
   });
 
-  it.runIf(isFull)("rejects a run of Zab whose leader picks the longest history of any epoch", async () => {
+  it("rejects a run of Zab whose leader picks the longest history of any epoch", async () => {
     const edit = ["discovery.ts", "currentEpoch - best.currentEpoch || ", ""];
     const wrong = await loadEdited(path.resolve("."), "zab", [edit]);
     expect(await messageOf(simulate(wrong, { seed: 24, seeds: 1, validate: "none" }))).toBe("passed");
     expect(await messageOf(simulate(wrong, { seed: 24, seeds: 1 }))).toContain("a step that Zab does not allow");
   });
 
-  it.runIf(isFull)("finds a bug in Zab that only its model notices", async () => {
+  it("finds a bug in Zab that only its model notices", async () => {
     // Skipping an epoch violates no property, contract or history.
     const edit = [
       "discovery.ts",

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { isFull } from "../../../sample.ts";
 import { server, workload } from "../lockstep/lock.ts";
 import { checkLog, verdictOf } from "../logs/logs.ts";
 import { register, replica } from "./register.ts";
@@ -19,7 +18,7 @@ function verdicts(protocol: Protocol, seeds: readonly number[]): readonly string
 }
 
 it("the traces of runs with faults are behaviours of the model", () => {
-  expect(new Set(verdicts(register, isFull ? [1, 2, 3, 4, 5, 6] : [3, 5, 8]))).toEqual(new Set(["accepted"]));
+  expect(new Set(verdicts(register, [1, 2, 3, 4, 5, 6]))).toEqual(new Set(["accepted"]));
 });
 
 const forgetful = (code: Process): Process => ({

@@ -2,12 +2,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { positionAt, type Source } from "../../../../src/base/source/index.ts";
 import { type File, parse } from "../../../../src/language/syntax/index.ts";
-import { isFull } from "../../../sample.ts";
+import type { Sample } from "../../../sample.ts";
 
 export const source = (text: string): Source => ({ path: "test.spec", text });
 
-/** Random tests run a few times by default and often in the full run; the seed is fixed so that failures repeat. */
-export const runs = (few: number) => ({ numRuns: isFull ? few * 8 : few, seed: 20260711 });
+/** The fast-check settings for `few` runs, or for more in the extended sample. */
+export const runs = (sample: Sample, few: number) => ({
+  numRuns: sample.isExtended ? few * 8 : few,
+  seed: sample.seed(711),
+});
 
 const folder = new URL("../../../fixtures/models/", import.meta.url);
 export const examples = readdirSync(folder)

@@ -128,7 +128,9 @@ class LayoutWriter {
   /** Writes an operator at the end of a line, within it, or at the start of a new line in column `start` or later. */
   #sign(sign: string, start: number, around: ListContext, operator?: string): void {
     // An `∨` must not be indented further than an `∧` that it continues.
-    const free = operator === undefined || operator !== around.list;
+    const indentOfAnd = [...this.text.matchAll(/^ *(?=∧|and)/gm)].at(-1)?.[0].length ?? start;
+    const isMisleading = operator === "or" && indentOfAnd >= around.floor && indentOfAnd < start;
+    const free = (operator === undefined || operator !== around.list) && !isMisleading;
     if (free && this.#breaks(start, 25, operator === "or" ? 0 : 4)) this.#put(sign, " ");
     else {
       this.#put(" ", sign);

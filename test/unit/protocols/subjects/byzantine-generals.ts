@@ -2,23 +2,16 @@
 import { plantedBugs } from "../../../../src/protocols/byzantine-generals/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
-const four = { Generals: 4, "restart.total": 0 };
-
 export const byzantineGenerals: Subject = {
   code: ["calls.ts", "general.ts"],
   named: {
     small: 704,
-    "four-generals": { pairs: 554, isSlow: true },
-    "traitorous-commander": { pairs: 5172, isSlow: true },
+    "four-generals": 554,
+    "traitorous-commander": 5172,
     "nested-calls": { pairs: 502, isSlow: true },
-    "five-generals": { pairs: 150, isSlow: true },
+    "five-generals": 150,
   },
-  searches: [
-    [{ "byzantine.who": "{g3}" }, 78],
-    "small",
-    [{ ...four, M: 2, "byzantine.who": "{g1, g3, g4}", "byzantine.forges": "{Oral}" }, 502],
-    [{ ...four, "byzantine.who": "{g4}" }, 554],
-  ],
+  searches: [[{ "byzantine.who": "{g3}" }, 78], "small", "nested-calls", "four-generals"],
   seeds: 600,
   runs: [{ Generals: 7, M: 2 }],
   cluster: {

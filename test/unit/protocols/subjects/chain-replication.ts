@@ -8,12 +8,12 @@ export const chainReplication: Subject = {
     small: 1762,
     sessions: 70,
     "master-restart": 636,
-    rejoin: { pairs: 1643, isSlow: true },
-    "two-failures": { pairs: 7927, isSlow: true },
-    "repeated-crashes": { pairs: 5252, isSlow: true },
+    rejoin: 1643,
+    "two-failures": 7927,
+    "repeated-crashes": 5252,
     "two-joins": 4252,
-    "updates-during-join": { pairs: 5266, isSlow: true },
-    "interrupted-join": { pairs: 15_684, isSlow: true },
+    "updates-during-join": 5266,
+    "interrupted-join": 15_684,
   },
   // In order: a new server and a master restart; head or tail failure; two updates; middle failure; failure during a
   // copy; two new servers.

@@ -7,7 +7,7 @@ export const failureDetector: Subject = {
   named: {
     small: 1534,
     epochs: 22619,
-    "long-timeouts": { pairs: 23205, isSlow: true },
+    "long-timeouts": 23205,
     "three-nodes": 47665,
     "separate-timeouts": 8553,
   },

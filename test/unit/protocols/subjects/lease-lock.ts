@@ -9,9 +9,9 @@ export const leaseLock: Subject = {
   named: {
     small: 1282,
     crash: 6302,
-    reordering: { pairs: 16097, isSlow: true },
-    "three-requests": { pairs: 7594, isSlow: true },
-    "slow-clock": { pairs: 6446, isSlow: true },
+    reordering: 16097,
+    "three-requests": 7594,
+    "slow-clock": 6446,
     "two-applications": 2285,
   },
   searches: [

@@ -8,18 +8,18 @@ export const multiPaxos: Subject = {
   code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
   named: {
     small: 2796,
-    pipeline: { pairs: 1583, isSlow: true },
-    restarts: { pairs: 772, isSlow: true },
-    "four-acceptors": { pairs: 697, isSlow: true },
+    pipeline: 1583,
+    restarts: 772,
+    "four-acceptors": 697,
     takeovers: 65,
-    "five-servers": { pairs: 48, isSlow: true },
+    "five-servers": 48,
   },
   // In order: majorities; crashes; competing proposers and catching up; gaps in the log.
   searches: [
     [{ ...noFaults, Servers: 1, Acceptors: 3 }, 171],
     [{ Servers: 1, Rounds: 2 }, 125],
     [noFaults, 224],
-    [{ ...noFaults, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
+    "pipeline",
   ],
   seeds: 150,
   runs: [

@@ -7,11 +7,11 @@ export const multiPrimary: Subject = {
   named: {
     small: 2033,
     operations: 195,
-    "stable-results": { pairs: 924, isSlow: true },
+    "stable-results": 924,
     "late-messages": 2896,
-    "three-primaries": { pairs: 35_065, isSlow: true },
+    "three-primaries": 35_065,
   },
-  searches: [[{ Writes: 1 }, 81], [{ Writes: 1, Waits: true, "restart.total": 1 }, 924], "small"],
+  searches: [[{ Writes: 1 }, 81], "stable-results", "small"],
   seeds: 100,
   runs: [{ Waits: true }],
   cluster: {

@@ -8,11 +8,11 @@ export const optimisticTransactions: Subject = {
   code: ["coordinator.ts", "store.ts", "transaction.ts", "pages.ts"],
   named: {
     small: 4829,
-    retries: { pairs: 2128, isSlow: true },
-    recovery: { pairs: 3078, isSlow: true },
+    retries: 2128,
+    recovery: 3078,
     "write-conflict": 1840,
-    queue: { pairs: 2394, isSlow: true },
-    "three-coordinators": { pairs: 15209, isSlow: true },
+    queue: 2394,
+    "three-coordinators": 15209,
   },
   searches: [
     [{ Coordinators: 1, Stores: 1, Pages: 1 }, 200],

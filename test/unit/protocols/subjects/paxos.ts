@@ -8,10 +8,10 @@ export const paxos: Subject = {
   code: ["node.ts"],
   named: {
     small: 3491,
-    retries: { pairs: 713, isSlow: true },
+    retries: 713,
     "conflicting-values": 323,
-    "four-acceptors": { pairs: 689, isSlow: true },
-    "five-acceptors": { pairs: 731, isSlow: true },
+    "four-acceptors": 689,
+    "five-acceptors": 731,
   },
   searches: [
     [noFaults, 298],

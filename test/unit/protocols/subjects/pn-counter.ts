@@ -9,7 +9,7 @@ export const pnCounter: Subject = {
     amounts: 93,
     guarded: 500,
     "late-messages": 2699,
-    "three-replicas": { pairs: 13_476, isSlow: true },
+    "three-replicas": 13_476,
   },
   searches: [[{ MaxCount: 1 }, 228], "small"],
   further: [{ Replicas: 3, MaxCount: 1, "restart.total": 0 }],

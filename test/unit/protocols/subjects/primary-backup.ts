@@ -10,11 +10,11 @@ export const primaryBackup: Subject = {
   named: {
     small: 667,
     sessions: 352,
-    "diverging-lists": { pairs: 7971, isSlow: true },
-    candidate: { pairs: 5243, isSlow: true },
+    "diverging-lists": 7971,
+    candidate: 5243,
     "second-backup": 2732,
-    "three-replicas": { pairs: 7739, isSlow: true },
-    "uneven-backups": { pairs: 3096, isSlow: true },
+    "three-replicas": 7739,
+    "uneven-backups": 3096,
   },
   // In order: two requests; failover and rejoining; a candidate and restarts; diverging prepared lists; a backup with a
   // new primary.

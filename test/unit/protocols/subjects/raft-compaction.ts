@@ -14,12 +14,12 @@ export const raftCompaction: Subject = {
   code: ["snapshots.ts", "../raft/log.ts"],
   named: {
     small: 944,
-    "two-terms": { pairs: 1928, isSlow: true },
-    restart: { pairs: 12143, isSlow: true },
+    "two-terms": 1928,
+    restart: 12143,
     "follower-ahead": 1639,
-    reordering: { pairs: 2773, isSlow: true },
-    "stale-snapshot": { pairs: 2977, isSlow: true },
-    conflicts: { pairs: 11407, isSlow: true },
+    reordering: 2773,
+    "stale-snapshot": 2977,
+    conflicts: 11407,
     "four-servers": 1586,
   },
   searches: [

@@ -18,12 +18,12 @@ export const raftMembership: Subject = {
   named: {
     small: 740,
     "sole-member": 192,
-    "second-leader": { pairs: 444, isSlow: true },
-    restart: { pairs: 290, isSlow: true },
-    "two-changes": { pairs: 1331, isSlow: true },
+    "second-leader": 444,
+    restart: 290,
+    "two-changes": 1331,
     "joint-commit": 216,
-    "joint-election": { pairs: 2819, isSlow: true },
-    "four-servers": { pairs: 606, isSlow: true },
+    "joint-election": 2819,
+    "four-servers": 606,
   },
   searches: [
     [{ MaxLog: 1 }, 112, s2ElectsS1],

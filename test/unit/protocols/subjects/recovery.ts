@@ -7,13 +7,13 @@ export const recovery: Subject = {
   named: {
     small: 306,
     "lost-standby": 994,
-    "lost-primary": { pairs: 1046, isSlow: true },
-    restarts: { pairs: 1908, isSlow: true },
+    "lost-primary": 1046,
+    restarts: 1908,
     "second-checkpoint": 348,
-    "old-primary": { pairs: 1564, isSlow: true },
-    joining: { pairs: 1704, isSlow: true },
+    "old-primary": 1564,
+    joining: 1704,
     "source-dies": 212,
-    "three-replicas": { pairs: 2021, isSlow: true },
+    "three-replicas": 2021,
   },
   // The second has restarts around a checkpoint.
   searches: ["small", [{ Epochs: 1, "restart.total": 1 }, 147]],

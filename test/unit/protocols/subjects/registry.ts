@@ -7,13 +7,13 @@ export const registry: Subject = {
   code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
   named: {
     small: 213,
-    registrations: { pairs: 7971, isSlow: true },
-    "two-agents": { pairs: 460, isSlow: true },
+    registrations: 7971,
+    "two-agents": 460,
     "new-leader": 662,
     settings: 136,
     rights: 319,
-    watches: { pairs: 21_572, isSlow: true },
-    restart: { pairs: 23832, isSlow: true },
+    watches: 21_572,
+    restart: 23832,
     snapshots: 620,
   },
   // The second is `watches` without duplicates.

@@ -8,7 +8,7 @@ export const saga: Subject = {
     small: 15168,
     "three-steps": 18721,
     "two-crashes": 11475,
-    "two-seats": { pairs: 31618, isSlow: true },
+    "two-seats": 31618,
   },
   searches: [[{ Sagas: 1 }, 265], [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595], "small"],
   seeds: 2000,

@@ -7,7 +7,7 @@ export const threePhaseCommit: Subject = {
   named: {
     small: 5272,
     "two-sites": 963,
-    "four-sites": { pairs: 26236, isSlow: true },
+    "four-sites": 26236,
   },
   searches: [[{ Sites: 2 }, 502], "small"],
   seeds: 2500,

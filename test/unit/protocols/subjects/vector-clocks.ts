@@ -6,9 +6,9 @@ export const vectorClocks: Subject = {
   code: ["site.ts", "vector.ts"],
   named: {
     small: 919,
-    restart: { pairs: 412, isSlow: true },
-    duplicates: { pairs: 404, isSlow: true },
-    "three-sites": { pairs: 1816, isSlow: true },
+    restart: 412,
+    duplicates: 404,
+    "three-sites": 1816,
     reconciliation: 382,
     rivals: 388,
   },

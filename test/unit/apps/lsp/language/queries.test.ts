@@ -4,7 +4,6 @@ import { builtIn, keywordEntries } from "../../../../../src/apps/lsp/language/gl
 import { classify, type OutlineItem, openDocument } from "../../../../../src/apps/lsp/language/index.ts";
 import { builtinNames } from "../../../../../src/language/ir/expressions/calls.ts";
 import { allKeywords } from "../../../../../src/language/syntax/lexer/tokens.ts";
-import { isFull } from "../../../../sample.ts";
 import { libraryOf, opened } from "./files.ts";
 
 const model = (code = "", claims = "") => `model M
@@ -174,7 +173,7 @@ it("every prefix of a source survives every query", () => {
     "\r\n",
   );
   const { file } = opened("");
-  for (let end = 0; end <= text.length; end += isFull ? 1 : 97) {
+  for (let end = 0; end <= text.length; end += 1) {
     file.update(text.slice(0, end));
     for (const question of ["completions", "hover", "definition", "references", "renamable"] as const)
       file[question](end);

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { symmetryOf, TrackedMembers } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
-import { isFull } from "../../../../sample.ts";
+import { standardSample } from "../../../../sample.ts";
 import { check, summary } from "../../explore/liveness/check.ts";
-import { allSymmetry, compareBehaviours } from "./behaviours.ts";
-import { symmetricModel } from "./random-symmetric-models.ts";
+import { symmetricBehaviourTests } from "./behaviours.suite.ts";
+import { allSymmetry } from "./behaviours.ts";
 
 const mutex = (count: number, rest: string) => `model Mutex
 process Node as n[1..${count}] {
@@ -95,9 +95,4 @@ model Door state open: Bool = True action swing { open := ¬open } fair weak swi
     expect(summary(checked)).toBe("Door: holds, Back: holds");
 });
 
-it("random models get the same verdicts with and without symmetry reduction", async () => {
-  for (let run = 0; run < (isFull ? 200 : 6); run++) {
-    const again = `npm run soundness -- --only crowds --seed 1 --run ${run}`;
-    expect(await compareBehaviours(symmetricModel(1, run), run % 10 === 9), again).toEqual([]);
-  }
-});
+symmetricBehaviourTests(standardSample);

@@ -4,6 +4,7 @@
  */
 import type { SymmetryPlan } from "../../../../../src/checker/checker/request.ts";
 import { type Model, symmetryOf } from "../../../../../src/language/ir/index.ts";
+import { NothingCompared } from "../../../../comparisons.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { type Checked, check } from "../../explore/liveness/check.ts";
 
@@ -26,7 +27,10 @@ export async function compareBehaviours(text: string, exact = false, renames = t
   // Even without reduction, the checker examines only one of several symmetric cases. Ordering the members turns that
   // off.
   const ordered = text.replace(/(?:symmetric )?(\b\w\[1\.\.\d\])/g, "$1 ordered");
-  const all = said(await check(ordered, { memory }));
+  const unreduced = await check(ordered, { memory });
+  if (unreduced.verdict.properties.every(({ verdict }) => verdict === "unknown"))
+    throw new NothingCompared("no property is decided");
+  const all = said(unreduced);
   const orbits = said(await check(model, { memory, exact, renaming: renames ? allSymmetry(model) : undefined }));
   return all.flatMap((line, at) =>
     line === orbits[at] ? [] : [`without symmetry: ${line}; with symmetry: ${orbits[at]}`],

@@ -16,12 +16,11 @@ import {
   type Step,
 } from "../../../../../src/checker/interpreter/index.ts";
 import { type Model, type Sort, symmetryOf } from "../../../../../src/language/ir/index.ts";
+import { NothingCompared } from "../../../../comparisons.ts";
 import type { Found } from "../../../../fuzz/soundness/examine.ts";
-import { isFull } from "../../../../sample.ts";
 import { countOrbits } from "./orbits.ts";
 
 export interface Compared {
-  readonly sorts: readonly Sort[];
   /** One line per difference. */
   readonly differences: readonly string[];
   readonly verdict: string;
@@ -32,27 +31,27 @@ export interface Compared {
 
 const options = { now: () => performance.now(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
 
+/** Temporal properties need the state graph, and would prevent the reduction. */
+export const withoutTemporalProperties = (model: Model): Model => ({
+  ...model,
+  behaviours: { ...model.behaviours, properties: [], timelock: undefined },
+});
+
 /**
- * `maxStates` limits the search. Orbits are counted by brute force only for models with at most `maxCounted` states.
+ * Throws `NothingCompared` if the model cannot be reduced or has more than `maxStates` states. Orbits are counted by
+ * brute force only for models with at most `maxCounted` states.
  */
-export async function compareReduced(
-  whole: Model,
-  maxStates: number,
-  maxCounted = maxStates,
-  alsoExact = isFull,
-): Promise<Compared> {
-  // Drop the temporal properties, which need the state graph and would prevent the reduction.
-  const model: Model = { ...whole, behaviours: { ...whole.behaviours, properties: [], timelock: undefined } };
+export async function compareReduced(whole: Model, maxStates: number, maxCounted = maxStates): Promise<Compared> {
+  const model = withoutTemporalProperties(whole);
   const { sorts } = symmetryOf(model);
-  if (sorts.length === 0) return { sorts, differences: [], verdict: "", states: 0 };
+  if (sorts.length === 0) throw new NothingCompared("the model has no symmetric type");
   const machine = createMachine(model);
   const full = await exploreReduced(machine, [], { maxStates });
   const verdict = verdictOf(full);
-  const compared = { sorts, verdict, states: full.statistics.states };
-  if (full.kind === "inconclusive") return { ...compared, differences: [] };
+  const compared = { verdict, states: full.statistics.states };
+  if (full.kind === "inconclusive") throw new NothingCompared(`the search reached its limit of ${full.limit}`);
   const { outcome: reduced, resources } = await compileAndSearch(machine, { ...options, sorts, maxStates });
-  // In this case the checker falls back to a search without symmetry.
-  if (resources.orderShows) return { ...compared, differences: [] };
+  if (resources.orderShows) throw new NothingCompared("the order of members matters, so the checker does not reduce");
   const differences = [
     ...differing("verdict", verdict, verdictOf(reduced)),
     ...differing("properties", propertiesOf(full), propertiesOf(reduced)),
@@ -69,10 +68,8 @@ export async function compareReduced(
   );
   differences.push(...differing("orbits", count, reduced.statistics.states));
   if (unreachableImages > 0) differences.push(`${unreachableImages} permuted states are unreachable`);
-  if (alsoExact) {
-    const { statistics } = await exploreReduced(machine, sorts, { exact: true });
-    differences.push(...differing("representatives", count, statistics.states));
-  }
+  const { statistics } = await exploreReduced(machine, sorts, { exact: true });
+  differences.push(...differing("representatives", count, statistics.states));
   return { ...compared, differences, orbits: count };
 }
 

@@ -6,7 +6,6 @@ import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../../e2e/models/model.ts";
-import { isFull } from "../../../../sample.ts";
 import { exploreReduced } from "./comparison.ts";
 
 const counts: readonly (readonly [number, number])[] = [
@@ -18,7 +17,7 @@ const counts: readonly (readonly [number, number])[] = [
   [8, 1461],
   [9, 2232],
   [10, 3300],
-  ...(isFull ? ([[20, 54_922]] as const) : []),
+  ...([[20, 54_922]] as const),
 ];
 
 describe("two-phase commit with symmetry reduction", () => {

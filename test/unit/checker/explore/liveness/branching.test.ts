@@ -3,11 +3,9 @@
  * an interpreter search from every state, and `possible` with the negated property.
  */
 import { describe, expect, it } from "vitest";
-import { holdsOn, reachingBySearch, type Trace } from "../../../../../src/checker/counterexample/index.ts";
-import { isFull } from "../../../../sample.ts";
-import { type Checked, check, summary } from "./check.ts";
-import { livenessModel } from "./random.ts";
-import { graphOf } from "./reference-graph.ts";
+import { standardSample } from "../../../../sample.ts";
+import { branchingTests } from "./branching.suite.ts";
+import { check, summary } from "./check.ts";
 
 const small = (claims: string, more = "") => `model Small
 param N = 3
@@ -86,73 +84,4 @@ describe("possible", () => {
   });
 });
 
-const runs = isFull ? 60 : 10;
-
-/** Properties over the variables of the random models: `flag`, `level` and each node's `x`. */
-const reaching = [
-  "invariant R0: canReach(flag and level > 0)",
-  "invariant R1: level = 0 or canReach(level = 0)",
-  "invariant R2: ∀ p ∈ Node: (p.x = 0 => canReach(p.x > 0))",
-  "invariant R3: canReach(not canReach(flag))",
-];
-
-async function compareReaching(text: string): Promise<"left out" | number> {
-  const whole = `${text.replace(/^property Wanted:.*$/m, "")}${reaching.join("\n")}\n`;
-  const found: readonly Checked[] = [
-    await check(whole, { engine: "interpreter", maxStates: 500 }),
-    await check(whole, {}),
-  ];
-  const [{ machine, verdict }] = found as [Checked, Checked];
-  if (verdict.limit !== undefined && verdict.limit !== "bounds") return "left out";
-  if (verdict.findings.some(({ kind }) => kind === "error" || kind === "deadlock")) return "left out";
-  const graph = graphOf(machine, 500);
-  if (!graph) return "left out";
-  expect(found.map(({ verdict: { properties: list } }) => list)).toEqual([verdict.properties, verdict.properties]);
-  const bySearch = reachingBySearch(machine, 1000);
-  const { behaviours } = machine.model;
-  let open = 0;
-  for (const { name, formula } of behaviours.properties) {
-    // Evaluate the formula in each state, as a trace without steps.
-    const isFalse = (doubt: boolean) =>
-      graph.places.some(({ state, isInside }) => {
-        // In a state just outside the constraints, only definite results count.
-        if (!doubt && !isInside) return false;
-        const trace: Trace = { model: machine.model, initial: state, steps: [] };
-        return holdsOn(trace, formula, behaviours, machine, bySearch, doubt) === false;
-      });
-    const expected = isFalse(true) ? "violated" : isFalse(false) ? "unknown" : "holds";
-    const said = verdict.properties.find((item) => item.name === name)?.verdict;
-    expect(said, `${name}\n${text}`).toBe(expected);
-    if (said === "unknown") open += 1;
-  }
-  return open;
-}
-
-describe("random models", () => {
-  it("agree on `canReach` with a search from every state, with both engines", async () => {
-    let [compared, open] = [0, 0];
-    for (let run = 0; compared < runs; run++) {
-      const result = await compareReaching(livenessModel(77, run, "small"));
-      if (result === "left out") continue;
-      compared += 1;
-      open += result;
-    }
-    expect(open).toBeGreaterThan(0);
-  });
-
-  it("satisfy `possible ¬P` exactly when they violate `property P`", async () => {
-    let compared = 0;
-    for (let run = 0; compared < runs; run++) {
-      const text = livenessModel(78, run);
-      const [, wanted = ""] = /^property Wanted: (.*)$/m.exec(text) ?? [];
-      const { verdict } = await check(`${text}possible Otherwise: ¬(${wanted})\n`, { maxStates: 500 });
-      if (verdict.limit !== undefined && verdict.limit !== "bounds") continue;
-      if (verdict.findings.some(({ kind }) => kind === "error")) continue;
-      compared += 1;
-      const [first, second] = verdict.properties.map((item) => item.verdict);
-      const isCut = verdict.statistics.cut > 0;
-      const expected = first === "violated" ? "holds" : isCut ? "unknown" : "violated";
-      expect(second, `model ${run}\n${text}`).toBe(expected);
-    }
-  });
-});
+branchingTests(standardSample);

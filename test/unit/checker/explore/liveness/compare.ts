@@ -4,6 +4,8 @@
  * automata. They must agree on the verdict and on whether it depends on bounds. The checker has already validated each
  * counterexample.
  */
+
+import { NothingCompared } from "../../../../comparisons.ts";
 import { check, summary } from "./check.ts";
 import { decideByReference, temporalParts } from "./reference.ts";
 import { graphOf } from "./reference-graph.ts";
@@ -23,10 +25,10 @@ export interface Sample {
   readonly has: readonly string[];
 }
 
-export type Comparison =
-  | { readonly kind: "compared"; readonly sample: Sample; readonly differences: readonly string[] }
-  /** The model is too small to be interesting, too large for the reference procedure, or invalid. */
-  | { readonly kind: "left out" };
+export interface Comparison {
+  readonly sample: Sample;
+  readonly differences: readonly string[];
+}
 
 const maxStates = 2500;
 /** The reference procedure is exponential in this number. */
@@ -44,15 +46,18 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   const { fairness, properties } = model.behaviours;
   const [property] = properties;
   if (!property || verdict.limit !== undefined || verdict.findings.some(({ kind }) => kind === "error"))
-    return { kind: "left out" };
-  if (verdict.statistics.states < fewStates && run % smallOnesToo !== 0) return { kind: "left out" };
+    throw new NothingCompared("the search is incomplete");
+  if (verdict.statistics.states < fewStates && run % smallOnesToo !== 0)
+    throw new NothingCompared("the model is small");
   const operators = temporalParts(property.formula);
   const graph = operators > maxOperators ? undefined : graphOf(machine, maxStates);
   const lasting = graph ? decideByReference(graph, property.formula, fairness, false) : "too large";
-  if (!graph || lasting === "too large") return { kind: "left out" };
+  if (!graph || lasting === "too large")
+    throw new NothingCompared("the model is too large for the reference procedure");
   // If steps are cut, a finite prefix may refute the formula although no lasso does.
   const isRefutedByPrefix = lasting === "holds" && graph.isCut && hasRefutingPrefix(graph, property.formula);
-  if (isRefutedByPrefix === "too large") return { kind: "left out" };
+  if (isRefutedByPrefix === "too large")
+    throw new NothingCompared("the model is too large for the reference procedure");
   const reference = isRefutedByPrefix ? "violated" : lasting;
   const found = verdict.properties.find(({ name }) => name === property.name);
   const differences: string[] = [];
@@ -87,5 +92,5 @@ export async function compare(text: string, run: number): Promise<Comparison> {
     isRefutedByPrefix: isRefutedByPrefix === true,
     has: [...(model.messages.length > 0 ? ["messages"] : []), ...(model.faults.length > 0 ? ["faults"] : [])],
   };
-  return { kind: "compared", sample, differences };
+  return { sample, differences };
 }

@@ -1,10 +1,9 @@
 /** Tests formulas that a finite prefix refutes at the boundary of the explored states, regardless of fairness. */
 import { describe, expect, it } from "vitest";
 import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
-import { isFull } from "../../../../sample.ts";
+import { standardSample } from "../../../../sample.ts";
 import { check, summary } from "./check.ts";
-import { compare, type Sample } from "./compare.ts";
-import { edgeModel } from "./random-edges.ts";
+import { finitePrefixTests } from "./finite-prefix.suite.ts";
 
 /**
  * `x` counts up to 9 and `y` flips, but exploration stops at x = 3. Both actions are fair, so no behaviour can stop
@@ -56,16 +55,4 @@ it("a refinement that holds only because of a bound is reported like any other p
   expect(warningsOf(machine, verdict).map(({ rule }) => rule)).toEqual(["held-up"]);
 });
 
-const runs = isFull ? 1000 : 40;
-
-it("random formulas at random boundaries agree with the reference procedure", async () => {
-  const samples: Sample[] = [];
-  for (let run = 0; samples.length < runs; run++) {
-    const text = edgeModel(2026, run);
-    const result = await compare(text, 0);
-    if (result.kind === "left out") continue;
-    expect(result.differences, `model ${run}\n${text}`).toEqual([]);
-    samples.push(result.sample);
-  }
-  expect(samples.filter(({ isRefutedByPrefix }) => isRefutedByPrefix).length / samples.length).toBeGreaterThan(0.1);
-});
+finitePrefixTests(standardSample);

@@ -3,6 +3,7 @@
  * single behaviour exercise each rewrite rule. Small formulas run on graphs with fairness, events and cut steps.
  */
 import { type Formula, findBehaviour, GraphDraft } from "../../../../../src/checker/explore/index.ts";
+import { NothingCompared } from "../../../../comparisons.ts";
 import { range } from "../../../../fuzz/reference/types.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
@@ -112,14 +113,18 @@ function onGraph(dice: Dice): readonly Question[] {
 }
 
 export async function checkRandomFormulas(seed: number, run: number, print = false) {
+  let compared = 0;
   for (const { graph, holds, ...question } of rolled(run % 2 === 0 ? onLines : onGraph, seed, run)) {
     if (print) console.log(JSON.stringify(question));
     const { kind } = await findBehaviour(graph, question.formula, true, question.fairness, async () => false);
-    if (kind !== "large" && (kind === "none") !== holds)
+    if (kind === "large") continue;
+    compared += 1;
+    if ((kind === "none") !== holds)
       return {
         differences: [`the reference says ${holds ? "holds" : "violated"}, but the automata disagree`],
         shrunk: async () => JSON.stringify(question),
       };
   }
+  if (compared === 0) throw new NothingCompared("every formula is too large");
   return undefined;
 }

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { LassoValues } from "../../../../../src/checker/counterexample/behaviours/lasso-values.ts";
 import { whyViolated } from "../../../../../src/checker/counterexample/temporal-reason.ts";
-import { isFull } from "../../../../sample.ts";
 import { check } from "./check.ts";
 import { livenessModel } from "./random.ts";
 
@@ -67,7 +66,7 @@ describe("why a temporal property is violated", () => {
 
   it("evaluates the written formula as the checker does the lowered one, on random models", async () => {
     let explained = 0;
-    const wanted = isFull ? 60 : 6;
+    const wanted = 60;
     for (let run = 0; explained < wanted; run++) {
       const { machine, verdict } = await check(livenessModel(77, run), { maxStates: 3000 });
       for (const finding of verdict.findings) {

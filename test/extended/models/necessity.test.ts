@@ -1,0 +1,56 @@
+/**
+ * Checks that every part of every model is needed. If an action is disabled or a variable keeps its initial value, some
+ * configuration must no longer have its expected verdict.
+ */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { expectationText } from "../../../src/output/report/index.ts";
+import {
+  configurationsOf,
+  membersOf,
+  modelOfUnit,
+  quickCheckOf,
+  root,
+  settingsOf,
+  unitOf,
+} from "../../e2e/models/model.ts";
+import { verdictOf } from "../../e2e/models/verdicts.ts";
+import { type Reduced, reductions } from "./necessity.ts";
+
+const models = readdirSync(join(root, "models"))
+  .filter((name) => name.endsWith(".spec"))
+  .map((name) => `models/${name}`);
+
+/** The state limit for each configuration. If it is reached, the next configuration is tried. */
+const maxStates = 400_000;
+
+/** The configurations in the order to try them: the quick check first, a larger `default` last, and `deep` never. */
+function cheapFirst(path: string) {
+  const rank = ({ name }: { readonly name: string }) => (name === quickCheckOf(path) ? 0 : name === "default" ? 2 : 1);
+  return configurationsOf(path)
+    .filter(({ name }) => name !== "deep")
+    .sort((a, b) => rank(a) - rank(b));
+}
+
+/** The first configuration whose verdict is unexpected, and that verdict. */
+async function difference(path: string, { unit }: Reduced): Promise<string | undefined> {
+  for (const own of cheapFirst(path)) {
+    const { name, settings, checks, outcomes } = own;
+    const endings = outcomes.filter(({ kind }) => kind !== "states" && kind !== "transitions");
+    for (const member of membersOf(path, own)) {
+      const model = modelOfUnit(path, unit, [...settings, ...settingsOf(member)]);
+      const verdict = await verdictOf(model, { only: checks, maxStates });
+      const { met, found } = expectationText(checkExpectation(endings, verdict), verdict);
+      if (met === false) return `${name}: ${found}`;
+    }
+  }
+  return undefined;
+}
+
+describe.each(models)("%s", (path) => {
+  for (const reduced of reductions(unitOf(path))) {
+    it(`${reduced.what}: changes a verdict`, async () => expect(await difference(path, reduced)).toBeDefined());
+  }
+});

@@ -1,0 +1,69 @@
+/**
+ * The extended tests of every protocol: its slow searches, many simulated runs, comparisons with the plain search, and
+ * mutants. Each protocol calls them from its own test file, so that they run in parallel.
+ */
+
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { transformSync } from "esbuild";
+import { Range } from "immutable";
+import { describe, expect, it } from "vitest";
+import { isDetected } from "../../fuzz/mutation/detectors.ts";
+import { load } from "../../fuzz/mutation/load.ts";
+import { mutantsOf, mutated, protocolsFolder, sampleOf } from "../../fuzz/mutation/mutants.ts";
+import { protocolChecks, root } from "../../integration/protocols/protocol-checks.ts";
+import { extendedSample } from "../../sample.ts";
+import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
+import { explained } from "../../unit/protocols/subjects.ts";
+
+/** Every search up to this size is repeated with the plain search. */
+const maxPlainStates = 20_000;
+
+export async function extendedProtocolTests(name: string): Promise<void> {
+  const { subject, protocol, searches, ...checks } = await protocolChecks(name);
+
+  // The title lets `npm run test:extended -- MODEL` find these tests.
+  describe(`${name}, against ${path.basename(modelPathOf(protocol))}`, () => {
+    it("passes many simulated runs", () => checks.expectRunsToPass(subject.seeds, extendedSample.seed(1)));
+
+    for (const search of searches.filter(({ isSlow }) => isSlow))
+      it(`conforms to its model in lock-step: ${search.title}`, async () => {
+        expect((await checks.reportOf(search)).pairs).toBe(search.pairs);
+      });
+
+    for (const search of searches.slice(1).filter(({ pairs }) => pairs <= maxPlainStates))
+      it(`gives the same results in lock-step with the plain search: ${search.title}`, () =>
+        checks.expectSameWithPlainSearch(search));
+
+    for (const [what, bug] of Object.entries(subject.bugs)) {
+      if (bug.by !== "simulation")
+        it(`has its planted bug reported identically by the plain search: ${what}`, async () => {
+          expect(await checks.findInLockstep(bug, { engine: "interpreter" })).toBe(await checks.findInLockstep(bug));
+        });
+      if (bug.by === "both" || (bug.by === "simulation" && checks.needsSlowSearch(bug)))
+        it(`has its planted bug detected in simulation: ${what}`, () => checks.findInSimulation(bug));
+      if (bug.lacks !== undefined)
+        it(`has its planted bug detected without the contract: ${what}`, () => checks.findWithoutContract(bug));
+    }
+
+    it("has mutants that parse, and differ from the original", () => {
+      expect.hasAssertions();
+      for (const mutant of mutantsOf(root, name)) {
+        const text = readFileSync(path.join(root, protocolsFolder, mutant.file), "utf8");
+        const made = mutated(mutant, text);
+        expect(made, mutant.name).not.toBe(text);
+        expect(() => transformSync(made, { loader: "ts" }), mutant.name).not.toThrow();
+      }
+    });
+
+    it("has five sampled mutants detected", async () => {
+      const hundred = sampleOf(mutantsOf(root, name), 100, 1);
+      // Sampled this way, the five mutants stay the same when an unrelated mutant gets an explanation.
+      const five = Range(5, 101)
+        .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
+        .find(({ length }) => length === 5);
+      for (const mutant of five!)
+        expect(await isDetected(() => load(root, name, mutant), name), mutant.name).toBe(true);
+    });
+  });
+}

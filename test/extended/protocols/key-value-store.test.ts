@@ -1,0 +1,3 @@
+import { extendedProtocolTests } from "./extended-tests.ts";
+
+await extendedProtocolTests("key-value-store");

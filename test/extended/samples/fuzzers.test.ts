@@ -1,0 +1,4 @@
+import { fuzzerTests } from "../../fuzz/soundness/fuzzers.suite.ts";
+import { extendedSample } from "../../sample.ts";
+
+fuzzerTests(extendedSample);

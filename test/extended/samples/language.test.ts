@@ -1,0 +1,18 @@
+/** The extended samples of the tests of the language and its tools. */
+import { describe } from "vitest";
+import { mutatedInputTests } from "../../integration/apps/cli/mutated-input.suite.ts";
+import { modelAnalysisTests } from "../../integration/apps/lsp/language/models.suite.ts";
+import { monitorTests } from "../../integration/language/ir/histories/monitor.suite.ts";
+import { extendedSample } from "../../sample.ts";
+import { patternTests } from "../../unit/language/ir/patterns.suite.ts";
+import { listLayoutTests } from "../../unit/language/syntax/lists.suite.ts";
+import { randomTextTests } from "../../unit/language/syntax/robustness.suite.ts";
+import { roundTripTests } from "../../unit/language/syntax/round-trip.suite.ts";
+
+describe("syntax/lists", () => listLayoutTests(extendedSample));
+describe("syntax/robustness", () => randomTextTests(extendedSample));
+describe("syntax/round-trip", () => roundTripTests(extendedSample));
+describe("ir/patterns", () => patternTests(extendedSample));
+describe("histories/monitor", () => monitorTests(extendedSample));
+describe("cli/mutated-input", () => mutatedInputTests(extendedSample));
+describe("language/models", () => modelAnalysisTests(extendedSample));

@@ -1,0 +1,18 @@
+/** The extended samples of the tests of logs and histories. */
+import { describe } from "vitest";
+import { fanInTests } from "../../integration/conformance/logs/fan-in.suite.ts";
+import { logMutantTests } from "../../integration/conformance/logs/log-mutants.suite.ts";
+import { generatedLogTests } from "../../integration/conformance/logs/traces.suite.ts";
+import { extendedSample } from "../../sample.ts";
+import { ednTests } from "../../unit/conformance/histories/history-edn.suite.ts";
+import { historySearchTests } from "../../unit/conformance/histories/history-search.suite.ts";
+import { setHistoryTests } from "../../unit/conformance/histories/history-sets.suite.ts";
+import { inputReaderTests } from "../../unit/conformance/input/fuzz.suite.ts";
+
+describe("histories/history-edn", () => ednTests(extendedSample));
+describe("histories/history-search", () => historySearchTests(extendedSample));
+describe("histories/history-sets", () => setHistoryTests(extendedSample));
+describe("input/fuzz", () => inputReaderTests(extendedSample));
+describe("logs/fan-in", () => fanInTests(extendedSample));
+describe("logs/traces", () => generatedLogTests(extendedSample));
+describe("logs/log-mutants", () => logMutantTests(extendedSample));

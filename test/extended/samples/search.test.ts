@@ -1,0 +1,16 @@
+/** The extended samples of the tests of the searches. */
+import { describe } from "vitest";
+import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
+import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
+import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
+import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
+import { diskSearchTests } from "../../integration/checker/explore/disk/models.suite.ts";
+import { extendedSample } from "../../sample.ts";
+import { incrementalTests } from "../../unit/checker/interpreter/incremental.suite.ts";
+
+describe("disk/models", () => diskSearchTests(extendedSample));
+describe("interpreter/incremental", () => incrementalTests(extendedSample));
+describe("symmetry/random", () => symmetryTests(extendedSample));
+describe("soundness/soundness", () => evaluatorTests(extendedSample));
+describe("oracle/counts", () => publishedCountTests(extendedSample));
+describe("symmetry/models", () => symmetricModelTests(extendedSample));

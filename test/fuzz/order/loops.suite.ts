@@ -1,0 +1,71 @@
+/**
+ * Checks that a loop over unordered members is a model error exactly when two iteration orders give different results.
+ */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import type { Sample } from "../../sample.ts";
+import { compare } from "../soundness/compare.ts";
+import { evaluators } from "../soundness/evaluators.ts";
+import { modelIn } from "../soundness/examine.ts";
+import { bodies, globalsWith, modelWith, networks, roundWith } from "./bodies.ts";
+import { judgements } from "./judgements.ts";
+
+export function loopOrderTests(sample: Sample): void {
+  const runs = sample.isExtended ? 300 : 60;
+
+  describe("random loops", () => {
+    it.each([3, 4, 5])("over %i members are rejected exactly when the order matters", (members) => {
+      const of = { 3: runs, 4: runs / 4, 5: runs / 20 }[members] ?? 0;
+      fc.assert(
+        fc.property(bodies, networks, (body, network) => {
+          const found = judgements(modelWith(members, network, `for p in Node { ${body} }`));
+          expect(found.map(({ said }) => said)).toEqual(found.map((judgement) => judgement.true));
+        }),
+        { numRuns: of, seed: sample.seed(11) },
+      );
+    });
+
+    it("that are nested are accepted only if the order of neither loop matters", () => {
+      fc.assert(
+        fc.property(bodies, bodies, networks, (outer, inner, network) => {
+          const nested = `for p in Node { ${outer}\nfor q in Node { ${inner.replaceAll(/\bp\b/g, "q")} } }`;
+          for (const judgement of judgements(modelWith(3, network, nested), 2))
+            expect(judgement).not.toMatchObject({ fails: false, true: true });
+        }),
+        { numRuns: runs / 6, seed: sample.seed(13) },
+      );
+    });
+
+    it("give the same results in the compiled engine", async () => {
+      await fc.assert(
+        fc.asyncProperty(bodies, networks, fc.integer({ min: 3, max: 4 }), async (body, network, members) => {
+          const text = modelWith(members, network, `for p in Node { ${body} }`);
+          const { engine } = evaluators;
+          const { disagreements } = await compare(text, { maxStates: 5000 }, engine ? { engine } : {});
+          expect(disagreements).toEqual([]);
+        }),
+        { numRuns: runs / 3, seed: sample.seed(12) },
+      );
+    });
+
+    // A round without messages is equivalent to a loop over all members.
+    it("get the same verdict as the equivalent rounds", () => {
+      const alike = bodies.filter((body) => !/send|mark|return/.test(body));
+      const judged = (text: string) => {
+        const machine = createMachine(modelIn(text));
+        return machine
+          .initialStates()
+          .states.map((state) => machine.expand(state).failures.some(({ failure }) => failure.rule === "order"));
+      };
+      fc.assert(
+        fc.property(alike, fc.integer({ min: 3, max: 4 }), (body, members) => {
+          expect(judged(roundWith(members, body.replaceAll(/\bp\b/g, "self")))).toEqual(
+            judged(globalsWith(members, "", `action go when ¬done { done := True for p in Node { ${body} } }`)),
+          );
+        }),
+        { numRuns: runs / 2, seed: sample.seed(14) },
+      );
+    });
+  });
+}

@@ -1,0 +1,87 @@
+/**
+ * Tests families of configurations beyond `families.story`: reuse of counterexamples across members, parameters of
+ * every type, reports and limits.
+ */
+import { describe, expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { createFakeHost, type FakeSettings } from "../../../unit/apps/cli/fake-host.ts";
+
+interface Report {
+  readonly exit: number;
+  readonly diagnostics: readonly object[];
+  readonly results: readonly { member: string[]; retraced?: true; expectation: { met: unknown } }[];
+  readonly families: readonly { members: number; checked: number; met: unknown; limit?: string }[];
+}
+
+async function check(text: string, options: readonly string[] = [], settings: FakeSettings = {}) {
+  const files = new Map<string, string | Uint8Array>([["m.spec", text]]);
+  const host = createFakeHost(files, settings);
+  await main(["m.spec", "--all", "--json", "--junit", "m.xml", ...options], host);
+  const output = host.written.flatMap((piece) => (piece.stream === "output" ? [piece.text] : []));
+  return { ...(JSON.parse(output.join("")) as Report), junit: String(files.get("m.xml")) };
+}
+
+const walk = (more: string) => `model Walk
+  type Table = Map<0..2, 0..2>
+  param next: Table = { p: 0 for p in 0..2 }
+  state here: 0..2 = 0
+  state isOut: Bool = False
+  action go when ¬isOut { here := next[here] }
+  action leave when here = 2 { isOut := True }
+  ${more}
+  check all for next in Table { } expect violates P`;
+
+describe("reusing another member's counterexample gives the same verdict as a full search", () => {
+  it.each([
+    "fair weak go  fair strong leave  property P: ◇ isOut",
+    "constraint here ≠ next[2] ∨ here = 0  invariant P: ¬isOut",
+    "fair weak go, leave  property P: □ ◇ here = 0",
+    "step invariant P: here > old(here) ∨ isOut",
+    "fair weak go  property P: ◇ here = 1 ∨ □ canReach(isOut)",
+    "initially next[0] ≠ 1 ∨ x  state x: Bool in Bool  invariant P: x ∨ here ≠ 2",
+  ])("%s", async (more) => {
+    const [quick, slow] = [await check(walk(more)), await check(walk(more), ["--continue", "--engine", "interpreter"])];
+    const met = ({ results }: Report) => results.map(({ expectation }) => expectation.met);
+    expect(met(quick)).toEqual(met(slow));
+    expect(new Set(met(quick))).toEqual(new Set([true, false]));
+    expect(quick.results.some(({ retraced }) => retraced)).toBe(!more.includes("canReach"));
+    expect(slow.results.some(({ retraced }) => retraced)).toBe(false);
+  });
+});
+
+it.each([
+  ["-1..0", "0", 2],
+  ["Option<Level>", "None", 3],
+  ["Seq<Bool, 1>", "[]", 3],
+  ["Bag<Bool, 2>", "{}", 6],
+  ["Set<Node>", "{}", 4],
+  ["{ pair: (Bool, 0..0), kind: Kind }", "{ pair: (True, 0), kind: Plain }", 6],
+  ["Map<Node, Map<0..0, Set<0..0>>>", "{ n: { [0]: {} } for n in Node }", 4],
+])("members range over %s", async (type, value, members) => {
+  const text = `model Values
+    process Node as n[1..2] ordered { }
+    type Level = l[0..1] ordered
+    type Kind = Plain | With(flag: Bool)
+    type T = ${type}
+    param valueOf: T = ${value}
+    terminal when True
+    check all for valueOf in T { } expect holds`;
+  const { diagnostics, families } = await check(text, ["--engine", "interpreter"]);
+  expect(diagnostics).toEqual([]);
+  expect(families).toMatchObject([{ members, checked: members, met: true }]);
+});
+
+describe("a family's expectation is unchecked if it is stopped", () => {
+  const text = "model M  param N = 1  invariant P: N = 0  check all for N in 1..99 { } expect violates P";
+
+  it("by the time limit, which all members share", async () => {
+    const { exit, families, junit } = await check(text, ["--max-time", "1"], { tick: 10 });
+    expect([exit, families]).toMatchObject([3, [{ met: "unchecked", limit: "time" }]]);
+    expect(junit).toContain("expect violates P for N=1");
+    expect(junit).toContain("members not checked");
+  });
+
+  it("by the user", async () => {
+    expect(await check(text, [], { interruptAfter: 5 })).toMatchObject({ exit: 130, families: [{ met: "unchecked" }] });
+  });
+});

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { mutatedInputTests } from "./mutated-input.suite.ts";
+
+mutatedInputTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../../sample.ts";
+import { modelAnalysisTests } from "./models.suite.ts";
+
+modelAnalysisTests(standardSample);

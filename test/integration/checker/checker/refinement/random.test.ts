@@ -1,0 +1,4 @@
+import { standardSample } from "../../../../sample.ts";
+import { refinementTests } from "./random.suite.ts";
+
+refinementTests(standardSample);

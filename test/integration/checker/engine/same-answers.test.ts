@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { sameAnswerTests } from "./same-answers.suite.ts";
+
+sameAnswerTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../../sample.ts";
+import { symmetricModelTests } from "./models.suite.ts";
+
+symmetricModelTests(standardSample);

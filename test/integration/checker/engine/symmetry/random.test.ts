@@ -1,0 +1,4 @@
+import { standardSample } from "../../../../sample.ts";
+import { symmetryTests } from "./random.suite.ts";
+
+symmetryTests(standardSample);

@@ -1,0 +1,57 @@
+/** Tests the shell command `verify`, and the snapshots of states that it reads. */
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { stateOfText, textOfState } from "../../../../src/conformance/protocol/runtime/index.ts";
+import { persistentMap } from "../../../../src/index.ts";
+import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
+
+it("preserves the collections and values that JSON would lose", () => {
+  const state = {
+    lists: [[], ["array"], [undefined, null]],
+    set: new Set([1, "a"]),
+    map: new Map([[1, { large: 2n ** 70n }]]),
+    store: persistentMap([["x", Number.POSITIVE_INFINITY]]),
+    words: Object.fromEntries([["__proto__", 1]]),
+  };
+  expect(stateOfText(textOfState(state))).toStrictEqual(state);
+});
+
+/** The node forgets its count in a crash. Its state takes several frames. */
+const definition = `export default {
+  model: "count.spec",
+  runs: { Nodes: 1 },
+  processes: { Node: {
+    recover: ({ count = 0 }) => ({ count, asked: new Set(), padding: "é\\n".repeat(100000) }),
+    step: (state, { type, from }) => type === "up"
+      ? { state: { ...state, count: 1, asked: new Set([from]) }, store: { count: 1 }, send: { type: "ok", to: from } }
+      : undefined,
+  } },
+  goal: { missing: (states) => (states.get("n1").count === 1 ? undefined : "n1 has not counted") },
+  output: {
+    "is complete": ({ states, requests, hasAllMessages }) =>
+      states.get("n1").padding.length === 200000 && requests[0].type === "up" && hasAllMessages ? undefined : "it is not",
+    "remembers its client": ({ states, responses }) => (states.get("n1").asked.has(responses[0].to) ? undefined : "n1 forgot"),
+  },
+};`;
+
+it("is undecided before the goal, and then passes or fails each check", async () => {
+  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-verify-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  copyFileSync(
+    path.join(import.meta.dirname, "../../../unit/conformance/simulation/count.spec"),
+    path.join(cwd, "count.spec"),
+  );
+  writeFileSync(path.join(cwd, "count.mjs"), definition);
+  const script = "verify; up n1; verify; kill n1; start n1; verify";
+  const { exit, output } = await runProgram(["cluster", "count.mjs", "--answer-timeout", "3", "--do", script], { cwd });
+  expect(output.split("\n").filter((line) => line.includes("final output"))).toEqual([
+    "the final output is undecided, because the run has not finished: n1 has not counted",
+    "✓ final output: is complete",
+    "✓ final output: remembers its client",
+    "✓ final output: is complete",
+    "✗ final output: remembers its client: n1 forgot",
+  ]);
+  expect(exit).toBe(12);
+});

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { nodeViewTests } from "./view.suite.ts";
+
+nodeViewTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { fanInTests } from "./fan-in.suite.ts";
+
+fanInTests(standardSample);

@@ -1,0 +1,3 @@
+import { protocolTests } from "./protocol-tests.ts";
+
+await protocolTests("failure-detector");

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { protocolProcessTests } from "./processes.suite.ts";
+
+protocolProcessTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { streamClusterTests } from "./stream-processes.suite.ts";
+
+streamClusterTests(standardSample);

@@ -1,0 +1,15 @@
+/** The test tiers, which are Vitest projects, and the folders of each. CONTRIBUTING.md says what belongs where. */
+export const tierFolders = {
+  unit: ["test/unit", "test/smoke", "src"],
+  integration: ["test/integration", "test/e2e", "test/compat", "test/fuzz"],
+  extended: ["test/extended"],
+} as const;
+
+/** The tests that depend on Node's internals: interception, start-up, and the smoke tests. */
+export const nodeVersionTests = [
+  "test/smoke/*.test.ts",
+  "test/unit/apps/cli/code-cache.test.ts",
+  "test/unit/conformance/async/**/*.test.ts",
+  "test/unit/conformance/lockstep/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
+  "test/e2e/installed/{runners,startup}.test.ts",
+];

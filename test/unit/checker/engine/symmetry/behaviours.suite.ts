@@ -1,0 +1,16 @@
+/** Compares temporal verdicts with and without symmetry reduction, on random models. */
+import { expect, it } from "vitest";
+import { compareGenerated } from "../../../../comparisons.ts";
+import type { Sample } from "../../../../sample.ts";
+import { compareBehaviours } from "./behaviours.ts";
+import { symmetricModel } from "./random-symmetric-models.ts";
+
+export function symmetricBehaviourTests(sample: Sample): void {
+  it("random models get the same verdicts with and without symmetry reduction", async () => {
+    const seed = sample.seed(1);
+    await compareGenerated(sample.isExtended ? 200 : 6, async (run) => {
+      const again = `npm run soundness -- --only crowds --seed ${seed} --run ${run}`;
+      expect(await compareBehaviours(symmetricModel(seed, run), run % 10 === 9), again).toEqual([]);
+    });
+  });
+}

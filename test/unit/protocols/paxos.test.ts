@@ -1,3 +1,0 @@
-import { trial } from "./trial.ts";
-
-await trial("paxos");
