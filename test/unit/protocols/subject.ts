@@ -50,7 +50,7 @@ export interface Subject {
   readonly explained?: { readonly [mutant: string]: Explained };
   /**
    * Whether every omitted or added effect of a step is detected, even a harmless one. See
-   * `test/fuzz/mutation/effects.test.ts`.
+   * `test/extended/mutation/effects.test.ts`.
    */
   readonly mindsEveryEffect?: boolean;
 }

@@ -4,9 +4,9 @@
  */
 import { lockstep, type Protocol } from "lockstep";
 import { describe, expect, it } from "vitest";
+import { searchesOf } from "../../fuzz/mutation/detectors.ts";
+import { type EffectMutant, effectMutantsOf } from "../../fuzz/mutation/effects.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
-import { searchesOf } from "./detectors.ts";
-import { type EffectMutant, effectMutantsOf } from "./effects.ts";
 
 /**
  * Returns a function that runs the protocol's small searches on a mutant, and returns the first error message. Similar
