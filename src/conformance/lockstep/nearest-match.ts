@@ -37,7 +37,7 @@ export const nearestTo = (event: CodeEvent, from: ProductState, model: ModelSide
   cached(known, event, () => ({ nearest: findNearest(event, from, model) })).nearest;
 
 function findNearest(
-  { node, opening, effects }: CodeEvent,
+  { node, input, opening, effects }: CodeEvent,
   { states }: ProductState,
   model: ModelSide,
 ): Nearest | undefined {
@@ -48,9 +48,11 @@ function findNearest(
   const beyond = larger
     ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects))
     : [];
-  const best =
-    closest(beyond.filter((one) => !bounded || (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)))) ??
-    bounded;
+  const isBetter = (one: Candidate) =>
+    !bounded ||
+    (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)) ||
+    isCutActionOf(input.type, one, bounded);
+  const best = closest(beyond.filter(isBetter)) ?? bounded;
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);
@@ -61,6 +63,12 @@ const closest = (candidates: readonly Candidate[]): Candidate | undefined =>
   candidates.toSorted(({ rank: one }, { rank: other }) =>
     one.reduce((by, value, at) => by || value - other[at]!, 0),
   )[0];
+
+/** Whether `one` takes the action that the input names, and removes every difference of a path that takes no step. */
+const isCutActionOf = (inputType: string, one: Candidate, bounded: Candidate): boolean =>
+  bounded.explained.steps.length === 0 &&
+  one.explained.steps[0]?.label.action.name === inputType &&
+  one.differences.every(({ what }) => !bounded.differences.some((difference) => difference.what === what));
 
 /** Whether `one` lacks a difference of `other` and has no further one. */
 const hasFewerDifferences = ({ differences: one }: Candidate, { differences: other }: Candidate): boolean =>

@@ -20,7 +20,7 @@ export const plantedBugs = {
   "the map output of a dead worker still counts": {
     rule: "§3.3: completed map tasks are re-executed",
     edits: [["master.ts", "locations: locations.filter(isOther)", "locations"]],
-    shows: "7 master input suspect",
+    shows: "master.locations",
     search: "lost-output",
   },
   "a restarted worker serves an empty block for output that it has lost": {

@@ -34,10 +34,13 @@ export function evaluatorTests(sample: Sample): void {
       if (!sample.isExtended) return;
       const statistics = statisticsOf(samples);
       console.log(showStatistics(statistics));
-      expect(statistics.medianStates).toBeGreaterThanOrEqual(500);
-      expect(statistics.distributed).toBeGreaterThanOrEqual(0.5);
-      expect(statistics.violated).toBeGreaterThanOrEqual(0.25);
-      expect(statistics.errors).toBeLessThanOrEqual(0.2);
+      // The seed varies, so a share may differ from the generator's probability by four standard errors.
+      const margin = (share: number) => 4 * Math.sqrt((share * (1 - share)) / samples.length);
+      const large = samples.filter(({ findings }) => findings.states >= 500).length / samples.length;
+      expect(large).toBeGreaterThanOrEqual(0.5 - margin(0.5));
+      expect(statistics.distributed).toBeGreaterThanOrEqual(0.5 - margin(0.5));
+      expect(statistics.violated).toBeGreaterThanOrEqual(0.25 - margin(0.25));
+      expect(statistics.errors).toBeLessThanOrEqual(0.2 + margin(0.2));
     });
 
     it("lower without a diagnostic, and are the same for the same seed", () => {

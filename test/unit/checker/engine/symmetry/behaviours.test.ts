@@ -28,6 +28,7 @@ it.each([
   ["property P: ∀ p, q ∈ Node: p.inside ⇝ q.inside", 2],
   ["property P: (∀ p ∈ Node: ◇ p.inside) ∨ (∀ p ∈ Node: □ ¬p.inside)", 2],
   ["property P: ∃ p ∈ Node: □ ◇ p.inside", "all"],
+  ["property P: ◇ ∀ p ∈ Node: p.inside until free", "all"],
   ["possible P: ∃ p ∈ Node: □ ◇ p.inside", 1],
   ["possible P: ∀ p ∈ Node: □ ◇ p.inside", "all"],
   ["invariant P: ∀ p ∈ Node: canReach(p.inside)", 1],
@@ -93,6 +94,13 @@ model Door state open: Bool = True action swing { open := ¬open } fair weak swi
   );
   for (const checked of [await check(text), await onOrbits(text)])
     expect(summary(checked)).toBe("Door: holds, Back: holds");
+});
+
+it("a refinement's fairness sees a step between two states of one orbit", async () => {
+  const token = `process Node as n[1..2] { } state holder: Node in Node
+    action pass(next in Node) when next ≠ holder { holder := next } fair weak pass`;
+  const text = `model Ring ${token} refines Token with { holder = holder } model Token ${token}`;
+  for (const checked of [await check(text), await onOrbits(text)]) expect(summary(checked)).toBe("Token: holds");
 });
 
 symmetricBehaviourTests(standardSample);
