@@ -10,6 +10,7 @@ export {
   type ExploreOptions,
   type ExploreResult,
   explore,
+  type Load,
   type NodeHandles,
   type Remote,
 } from "./api/explore.ts";

@@ -23,16 +23,25 @@ export type RemoteResult<Result, Store> = 0 extends 1 & Result
       ? Item[]
       : Result;
 
-/** A store as a node sees it: only its methods, each of which returns a promise. */
+/** A store as a node sees it: its methods, each of which returns a promise, and its namespaces. */
 export type Remote<Store> = {
   readonly [Name in keyof Store as Name extends string
-    ? Store[Name] extends (...args: never[]) => unknown
-      ? Name
-      : never
+    ? Store[Name] extends readonly unknown[] | Date
+      ? never
+      : Store[Name] extends object
+        ? Name
+        : never
     : never]: Store[Name] extends (...args: infer Args) => infer Result
     ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>>
-    : never;
+    : Remote<Store[Name]>;
 };
+
+/**
+ * Returns the node's own copy of a module and of its imports, or a promise of it if one of them has top-level `await`. A
+ * path is relative to the calling file. For types, write `load<typeof import("./shop.ts")>("./shop.ts")`.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: a module's type cannot be derived from its path
+export type Load = <Module = any>(specifier: string | URL) => Module;
 
 /** The argument of a node's function. Other nodes are untyped, because their types would depend on this one. */
 export type NodeHandles<Stores, Names extends PropertyKey = never> = {
@@ -58,10 +67,13 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly stores?: Stores;
   /**
    * The code to explore. Each function is called at every start of its node, and must create everything that the node
-   * changes. Other nodes can call the methods of what it returns.
+   * changes, or get it from `load`. Other nodes can call the methods of what it returns.
    */
   readonly nodes: { readonly [Name in Names]: unknown } & {
-    readonly [Name in keyof Results]: (handles: NodeHandles<Stores, Names>, name: string) => Results[Name];
+    readonly [Name in keyof Results]: (
+      handles: NodeHandles<Stores, Names> & Omit<{ readonly load: Load }, keyof Stores | Names>,
+      name: string,
+    ) => Results[Name];
   };
   /** How often each fault may happen in one run (default 0). */
   readonly faults?: {
@@ -69,13 +81,30 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly crash?: number;
     /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
     readonly fail?: number;
-    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. */
+    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
     readonly late?: number;
   };
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /**
+   * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
+   * states (default false, which only warns).
+   */
+  readonly strict?: boolean;
+  /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
+  readonly env?: { readonly [name: string]: string | undefined };
+  /** Packages that are loaded once for all nodes, because they are slow to evaluate or cannot be evaluated twice. */
+  readonly share?: readonly string[];
+  /** The time at the start (default: 1 January 2030, or the real time if the initial data holds times near it). */
+  readonly now?: Date | number | string;
+  /**
+   * `false` turns off the automatic reductions: ignoring the order of a store's maps and sets, merging the orders of
+   * independent requests, and sharing stateless packages. By default, the last two start when a search gets large, and
+   * with `true` at once.
+   */
+  readonly reduce?: boolean;
   /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */
   readonly stalls?: readonly number[];
   /** The virtual time in milliseconds after which no timer fires (default: no limit). */
@@ -95,7 +124,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * then names this assumption, and a counterexample is confirmed without it.
    */
   readonly mergeIdle?: boolean;
-  /** A model that every run must follow: each change of `as` must be what up to three of its steps do. */
+  /** A model that every run must follow: each change of `as` must be what some of its steps do, and its invariants must hold. */
   readonly model?: string | URL | ModelText;
   /** Returns some of the model's variables. Those of a process are in an object under its name. */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;

@@ -69,6 +69,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/logs",
     "conformance/lockstep",
     "conformance/async/runtime",
+    "acorn",
+    "acorn-walk",
     "node:",
   ],
   "conformance/cluster": ["base/log", "language/ir", "conformance/protocol", "conformance/lockstep", "node:"],

@@ -8,6 +8,7 @@ import {
   exploreAsyncCode,
   readSavedFailure,
   type SavedFailure,
+  type ScenarioSource,
   type Settings,
   settingsOf,
 } from "../../conformance/async/index.ts";
@@ -19,6 +20,12 @@ import { LimitedRunner } from "./runner.ts";
 export interface ExplorationHost {
   /** The file that gives the options. Relative paths are resolved from there, and then from the working directory. */
   readonly file?: string | undefined;
+  /** Set if each node should evaluate its own copy of the module that has the options. */
+  readonly scenario?: ScenarioSource;
+  /** What `Date.now()` returned just after the options were built (default: now). */
+  readonly realTime?: number;
+  /** The time limit that messages name, if `maxTime` is only the rest of it. */
+  readonly statedMaxTime?: number | undefined;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
@@ -26,6 +33,7 @@ export interface ExplorationHost {
 type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
 
 export async function runExploration(options: unknown, host: ExplorationHost): Promise<Explored | Invalid> {
+  const { scenario, statedMaxTime, realTime = Date.now() } = host;
   const settings = settingsOf(options);
   if ("problem" in settings) return settings;
   const saved = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
@@ -38,7 +46,17 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     runner.limitMemory(memoryFor({ memory: settings.maxMemory }, host.environment));
     return runner;
   };
-  return exploreAsyncCode({ settings, saved, machine, createRunner }).finally(() => runner?.end());
+  const file = host.file ?? resolve("explore.js");
+  const loadTools = async () => (await import("../../node/module-tools.ts")).moduleTools(file);
+  const source = { file, scenario, loadTools };
+  return exploreAsyncCode({
+    settings: { ...settings, statedMaxTime },
+    source,
+    realTime,
+    saved,
+    machine,
+    createRunner,
+  }).finally(() => runner?.end());
 }
 
 function loadSavedFailure(

@@ -1,7 +1,9 @@
 /** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
 import type { CheckedSystem } from "./checked-system.ts";
-import type { Counts, Inconclusive } from "./findings.ts";
+import { maxSpins } from "./event-loop.ts";
+import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import type { Settings } from "./options.ts";
+import type { UserCode } from "./user-code.ts";
 import { messageOf } from "./violations.ts";
 
 /** Random runs use one system after the other, and only this summary of them is kept. */
@@ -10,12 +12,15 @@ export class ActivitySummary {
   readonly #settings: Settings;
   readonly #made = new Set<string>();
   readonly #merged = new Set<string>();
+  readonly #reordered = new Set<string>();
+  readonly #spinning = new Set<string>();
   readonly #drawing = new Set<string>();
   readonly #suspectErrors = new Map<string, unknown>();
   /** For each function that has run, whether it has never read anything. */
   readonly #isBlind = new Map<string, boolean>();
   #hasSeenResult = false;
   #hasReadClock = false;
+  #cutDelay = Number.POSITIVE_INFINITY;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -24,12 +29,15 @@ export class ActivitySummary {
   add({ system, observers }: CheckedSystem): void {
     for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
-    for (const { name, table, hasDrawn, hasReadClock } of system.nodes) {
+    for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
       this.nodeStates += table.statistics.states;
       this.#hasReadClock ||= hasReadClock;
       if (table.statistics.mergedStates > 0) this.#merged.add(name);
+      if (table.statistics.mergedOrders > 0) this.#reordered.add(name);
+      if (hasSpun) this.#spinning.add(name);
       if (hasDrawn) this.#drawing.add(name);
     }
+    this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
       if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
       this.#hasSeenResult ||= hasSeenResult;
@@ -64,8 +72,7 @@ export class ActivitySummary {
     };
   }
 
-  /** `isPartlyInspected` tells whether the nodes reach more functions than were searched for captured clocks. */
-  assumptions(isPartlyInspected: boolean): string[] {
+  assumptions({ runtime, modules }: UserCode): string[] {
     const { random, seeds, replay } = this.#settings;
     const assumptions: string[] = [];
     if (this.#merged.size > 0)
@@ -78,9 +85,25 @@ export class ActivitySummary {
           ? `Math.random returns only ${random.join(", ")}`
           : `Math.random returns one fixed sequence in ${[...this.#drawing].join(", ")}; \`random: [0, 0.999]\` tries both extremes`,
       );
-    if (isPartlyInspected)
+    if (this.#reordered.size > 0)
       assumptions.push(
-        "the nodes reach too many functions to inspect; the rest keep no reference to a clock or a random function",
+        `orders of independent requests in ${[...this.#reordered].join(", ")} were merged: requests share no state inside native objects; \`reduce: false\` explores every order`,
+      );
+    if (modules?.sharedPackages.length)
+      assumptions.push(
+        `the nodes share one copy of ${modules.sharedPackages.join(", ")}, in which no change of state was seen; \`reduce: false\` gives each its own`,
+      );
+    if (Number.isFinite(this.#cutDelay))
+      assumptions.push(
+        `a slow call ends within ${formatCount(this.#cutDelay)} ms while timers keep firing; with \`until\`, it may last until then`,
+      );
+    if (this.#spinning.size > 0)
+      assumptions.push(
+        `when ${[...this.#spinning].join(", ")} has yielded ${maxSpins} times in a row, only a late call is still pending`,
+      );
+    if (runtime.outerScopes.some(({ reachable }) => reachable.isPartial))
+      assumptions.push(
+        "the nodes reach too many functions to inspect; the rest keep no state, and no reference to a clock or a random function",
       );
     return assumptions;
   }

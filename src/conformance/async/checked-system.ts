@@ -1,12 +1,15 @@
 /** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
+
+import { Condition } from "./conditions.ts";
 import type { ModelFollower, Projection } from "./model-follower.ts";
-import type { Move } from "./node-column.ts";
+import type { NodeMove } from "./node-column.ts";
 import { Observer } from "./observer.ts";
 import type { Settings, WorldFunction } from "./options.ts";
+import { columns, type Row } from "./rows.ts";
 import { describeArguments, errorSite } from "./runtime/index.ts";
-import { type Settled, UnexplorableError } from "./stores/index.ts";
-import { columns, type Progress, type Row, System, type SystemOptions } from "./system.ts";
-import { type Failure, failureFrom, messageOf, sourceOf } from "./violations.ts";
+import { UnexplorableError } from "./stores/index.ts";
+import { type Progress, System, type SystemOptions } from "./system.ts";
+import { type Failure, messageOf, sourceOf } from "./violations.ts";
 
 export class CheckedSystem {
   readonly system: System;
@@ -21,8 +24,10 @@ export class CheckedSystem {
 
   constructor(settings: Settings, options: SystemOptions, follower: ModelFollower | undefined) {
     const system = new System(settings, options);
-    const check = (kind: "always" | "atEnd", fn: WorldFunction | undefined) =>
-      fn && new Observer(kind, fn, system, options, (settled) => failureOfCheck(kind, fn, settled));
+    const check = (kind: "always" | "atEnd", fn: WorldFunction | undefined) => {
+      const condition = fn && new Condition(kind, fn, settings.strict, options.plan);
+      return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
+    };
     this.system = system;
     this.seed = options.seed;
     this.#always = check("always", settings.always);
@@ -55,7 +60,7 @@ export class CheckedSystem {
   }
 
   /** Like `System.apply`, and the model follows the step. */
-  apply(row: Row, move: Move, branch: number, target: Row): number {
+  apply(row: Row, move: NodeMove, branch: number, target: Row): number {
     const branches = this.system.apply(row, move, branch, target);
     if (this.#projection && target[columns.violation] === 0) this.#follow(target);
     return branches;
@@ -64,7 +69,7 @@ export class CheckedSystem {
   #follow(row: Row): void {
     const next = this.#follower!.after(row[columns.model]!, this.#projection!.of(row));
     if (typeof next === "number") row[columns.model] = next;
-    else row[columns.violation] = this.system.violations.idOf({ kind: "model", message: next });
+    else row[columns.violation] = this.system.violations.idOf(next);
   }
 
   #deadlockIn(row: Row): Failure | undefined {
@@ -72,7 +77,9 @@ export class CheckedSystem {
     const waiting = system.nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
     if (waiting.length === 0) return undefined;
     const lines = waiting.map((node) => {
-      const { calls } = system.valueOf(row, node).state;
+      const { calls, timers } = system.valueOf(row, node).state;
+      if (calls.length === 0 && timers.length > 0)
+        return `${node.name} waits for a promise, but all of its timers are unref'ed, so Node would exit`;
       const awaited = calls.map(({ target, method, args }) => `${target}.${method}(${describeArguments(args, 60)})`);
       return calls.length > 0
         ? `${node.name} waits for the answer to ${awaited.join(", ")}`
@@ -81,14 +88,4 @@ export class CheckedSystem {
     const site = waiting.flatMap((node) => system.valueOf(row, node).state.calls)[0]?.site;
     return { kind: "deadlock", node: waiting[0]!.name, message: lines.join("\n"), ...sourceOf(site) };
   }
-}
-
-function failureOfCheck(kind: "always" | "atEnd", fn: WorldFunction, settled: Settled): Failure | null {
-  if (!settled.ok) return failureFrom(kind, settled.error);
-  if (settled.value !== false) return null;
-  // Test runners rewrite imported names.
-  const source = String(fn)
-    .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
-    .replace(/\s+/g, " ");
-  return { kind, message: source.length > 200 ? `${kind} returned false` : `${kind} returned false: ${source}` };
 }

@@ -14,10 +14,10 @@ import {
   loopAdvice,
   type Search,
 } from "./findings.ts";
-import type { Move } from "./node-column.ts";
+import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
+import type { Row } from "./rows.ts";
 import { Run } from "./run.ts";
-import type { Row } from "./system.ts";
 import type { Failure } from "./violations.ts";
 
 /**
@@ -58,7 +58,7 @@ export class ExhaustiveSearch implements Search {
 
   *run(): Pausable<Finding | undefined> {
     const failure = yield* this.#search.run(() => this.#limit() !== undefined);
-    if (failure) return { failure, run: yield* this.current() };
+    if (failure) return { failure, run: yield* this.current(), isShortest: true };
     return this.#search.isComplete ? undefined : this.#limit();
   }
 
@@ -83,7 +83,7 @@ export class ExhaustiveSearch implements Search {
     return undefined;
   }
 
-  #apply(move: Move, index: number): void {
+  #apply(move: NodeMove, index: number): void {
     const checked = this.#checked;
     const branches = checked.apply(this.#row, move, 0, this.#target);
     // A model follows the whole row, so its steps have no shortcuts.

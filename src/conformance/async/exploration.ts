@@ -1,27 +1,35 @@
-/** Runs the search that the options select, and turns what it finds into an outcome. */
+/** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
-import { ActivitySummary } from "./activity-summary.ts";
-import { watchChecks } from "./check-scope.ts";
-import { CheckedSystem } from "./checked-system.ts";
-import { ExhaustiveSearch } from "./exhaustive-search.ts";
-import { Counts, type Finding, type Inconclusive, loopAdvice, type Search, type Violated } from "./findings.ts";
-import { ModelFollower } from "./model-follower.ts";
+import type { Runner } from "../lockstep/index.ts";
+import { conditionWarnings } from "./conditions.ts";
+import { Counts } from "./findings.ts";
+import { invariantsOf } from "./model-follower.ts";
 import type { Settings } from "./options.ts";
-import type { Counterexample, ExploreOutcome, SavedFailure, TraceStep, ViolationKind } from "./outcome.ts";
-import { RandomRuns } from "./random-runs.ts";
-import { Replay } from "./replay.ts";
-import { NodeError, type Runtime, withRuntime } from "./runtime/index.ts";
-import { savedFailureOf } from "./saved-failure.ts";
-import { AtomicCalls, StoreScope, UnexplorableError } from "./stores/index.ts";
-import { finalStateOf, traceOf } from "./trace.ts";
+import type { ExploreOutcome, SavedFailure, ViolationKind } from "./outcome.ts";
+import {
+  epoch,
+  NodeError,
+  Restart,
+  type Runtime,
+  setStartTime,
+  testNodeInternals,
+  withRuntime,
+} from "./runtime/index.ts";
+import { isUnexplorable, SearchAttempt, type Verdict } from "./search-attempt.ts";
+import { SearchPlan } from "./search-plan.ts";
+import { sharedWithCheck } from "./sharing/shared-state.ts";
+import { type StartTime, startTimesOf } from "./start-time.ts";
+import { type CodeSource, UserCode } from "./user-code.ts";
 import { sourceOf } from "./violations.ts";
 
 export interface ExplorationInput {
   readonly settings: Settings;
+  readonly source: CodeSource;
   /** The loaded `model` and `replay` options. */
   readonly machine: Machine | undefined;
   readonly saved: SavedFailure | undefined;
+  /** What `Date.now()` returned just after the options were built. */
+  readonly realTime: number;
   /** Called when the search begins, which may be after other searches in this thread have ended. */
   createRunner(): Runner;
 }
@@ -32,185 +40,145 @@ export interface Explored {
   readonly thrown?: unknown;
 }
 
-type Verdict =
-  | { readonly verdict: "holds" }
-  | { readonly verdict: "violated"; readonly counterexample: Counterexample }
-  | ({ readonly verdict: "inconclusive" } & Inconclusive)
-  | Pick<Extract<ExploreOutcome, { verdict: "error" }>, "verdict" | "message" | "source" | "steps">;
-
 export const exploreAsyncCode = (input: ExplorationInput): Promise<Explored> =>
   withRuntime((runtime) => new Exploration(input, runtime).run());
 
-const isUnexplorable = (problem: unknown): problem is NodeError | UnexplorableError =>
-  problem instanceof NodeError || problem instanceof UnexplorableError;
-
-const unsoundMerge = (reason: string): Inconclusive => ({
-  cause: "unsoundMerge",
-  reason,
-  advice: "explore without `mergeIdle`, or keep all of a node's state in the object that it returns",
-});
+const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(", ");
 
 class Exploration {
   readonly #input: ExplorationInput;
   readonly #runtime: Runtime;
   readonly #mode: ExploreOutcome["mode"];
-  readonly #atomic: AtomicCalls;
-  readonly #follower: ModelFollower | undefined;
-  readonly #activity: ActivitySummary;
-  readonly #scopes = new Map<string, StoreScope>();
-  /** The system that the search is using. It is not yet part of `#activity`. */
-  #system: CheckedSystem | undefined;
-  #search: Search | undefined;
-  #hasSearchEnded = false;
-  #thrown: unknown;
+  readonly #code: UserCode;
+  readonly #plan: SearchPlan;
+  readonly #began: number;
+  #start: StartTime = {};
+  #attempt: SearchAttempt | undefined;
 
   constructor(input: ExplorationInput, runtime: Runtime) {
-    const { settings, saved, machine } = input;
+    const { settings, saved, source } = input;
     this.#input = input;
     this.#runtime = runtime;
     this.#mode = saved ? "replay" : settings.seeds === undefined ? "exhaustive" : "random";
-    this.#atomic = new AtomicCalls(runtime);
-    this.#follower = machine && new ModelFollower(machine);
-    this.#activity = new ActivitySummary(settings);
+    this.#code = new UserCode(runtime, settings, source);
+    this.#plan = new SearchPlan(settings.reduce);
+    this.#began = runtime.realNow();
   }
 
   async run(): Promise<Explored> {
-    const began = this.#runtime.realNow();
-    const verdict = await this.#decide(this.#input.createRunner());
-    this.#retireSystem();
-    const { stores, nodes, faults, stalls, until, ordered, always, atEnd, as } = this.#input.settings;
-    const { runs, ...counts } = this.#search?.counts ?? new Counts();
-    const requested = Object.entries({ always, atEnd, model: as }).flatMap(([kind, given]) => (given ? [kind] : []));
-    const isPartlyInspected = this.#runtime.outerScopes.some(({ isPartial }) => isPartial);
+    const verdict = await this.#decide(this.#input.createRunner())
+      .catch((problem: unknown): Verdict => {
+        if (!isUnexplorable(problem)) throw problem;
+        return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps: [] };
+      })
+      .finally(() => this.#code.close());
+    const { settings, machine } = this.#input;
+    const { stores, nodes, faults, stalls, until, ordered, always, atEnd, as, strict } = settings;
+    const { search, activity, thrown } = this.#attempt ?? {};
+    const { runs, ...counts } = search?.counts ?? new Counts();
+    const { now, holder } = this.#start;
+    const invariant = machine && invariantsOf(machine).length > 0;
+    const requested = Object.entries({ always, atEnd, model: as, invariant }).flatMap(([kind, given]) =>
+      given ? [kind] : [],
+    );
     const outcome: ExploreOutcome = {
       ...verdict,
       mode: this.#mode,
       stores: [...stores.keys()],
       nodes: [...nodes.keys()],
       checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
-      bounds: { faults, stalls, ...(Number.isFinite(until) ? { until } : {}), ordered },
-      assumptions: verdict.verdict === "violated" ? [] : this.#activity.assumptions(isPartlyInspected),
-      warnings: this.#activity.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive"),
-      statistics: { ...counts, nodeStates: this.#activity.nodeStates, ...(this.#mode === "random" ? { runs } : {}) },
-      seconds: (this.#runtime.realNow() - began) / 1000,
+      bounds: {
+        faults,
+        stalls,
+        ...(Number.isFinite(until) ? { until } : {}),
+        ordered,
+        ...(now === undefined ? {} : { now }),
+      },
+      assumptions: verdict.verdict === "violated" ? [] : (activity?.assumptions(this.#code) ?? []),
+      warnings: [
+        ...(activity?.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive") ?? []),
+        ...(strict ? [] : conditionWarnings(this.#plan)),
+        ...this.#code.warnings,
+        ...(holder === undefined
+          ? []
+          : [
+              `the clock starts at the real time, ${new Date(now!).toISOString()}, because \`${holder}\` holds a time near it; set \`now\` to choose the start`,
+            ]),
+      ],
+      statistics: {
+        ...counts,
+        nodeStates: activity?.nodeStates ?? 0,
+        ...(this.#mode === "random" ? { runs } : {}),
+        ...(search?.priorityRuns ? { priorityRuns: search.priorityRuns } : {}),
+      },
+      seconds: this.#seconds(),
     };
-    return { outcome, thrown: this.#thrown };
+    return { outcome, thrown: verdict.verdict === "violated" ? thrown : undefined };
   }
+
+  readonly #seconds = (): number => (this.#runtime.realNow() - this.#began) / 1000;
 
   async #decide(runner: Runner): Promise<Verdict> {
-    const runtime = this.#runtime;
-    const { stores, nodes, shows, always, atEnd, as } = this.#input.settings;
-    try {
-      const shown = Array.from(shows, ([name, show]) => [`shows.${name}`, show] as const);
-      const own = { "(always)": always, "(atEnd)": atEnd, "(as)": as, "(call)": this.#atomic.main };
-      runtime.prepare({ ...Object.fromEntries([...stores, ...nodes, ...shown]), ...own });
-      for (const [name, store] of stores) this.#scopes.set(name, new StoreScope(runtime, name, store));
-      const checkVariables = watchChecks(runtime, this.#input.settings);
-      const progress = () => ({ states: this.#search?.counts.states ?? 0 });
-      const result = await runner.run(this.#find(), progress, (slice) => runtime.turn(slice));
-      this.#hasSearchEnded = true;
-      for (const scope of this.#scopes.values()) scope.check();
-      checkVariables();
-      const finding =
-        "stop" in result ? (this.#search?.found ?? this.#stopped(result.stop)) : (result.value ?? this.#vacuity());
-      if (!finding) return { verdict: "holds" };
-      return "cause" in finding ? { verdict: "inconclusive", ...finding } : await this.#finish(this.#violated(finding));
-    } catch (problem) {
-      if (!isUnexplorable(problem)) throw problem;
-      const reason = problem instanceof NodeError ? problem.reason : undefined;
-      if (reason === "merge") return { verdict: "inconclusive", ...unsoundMerge(problem.message) };
-      const steps = await this.#finish(this.#stepsBeforeError()).catch((other: unknown) => {
-        if (isUnexplorable(other)) return [];
-        throw other;
-      });
-      return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps };
-    }
+    const { settings, saved, realTime } = this.#input;
+    await testNodeInternals(this.#runtime);
+    await this.#code.prepare();
+    const [first, second] = await this.#retrying(() =>
+      this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
+    );
+    const verdict = await this.#searchFrom(first!, runner);
+    const isReproduced = verdict.verdict === "violated" && verdict.counterexample.steps.length === saved?.steps.length;
+    return this.#checkSharedState(second && !isReproduced ? await this.#searchFrom(second, runner) : verdict);
   }
 
-  *#find(): Pausable<Finding | undefined> {
-    const { settings, saved } = this.#input;
-    // A single run gains nothing from merging.
-    const mergeIdle = settings.mergeIdle && this.#mode === "exhaustive";
-    const nextSystem = (seed: number) => {
-      this.#retireSystem();
-      this.#system = this.#newSystem(seed, mergeIdle);
-      return this.#system;
-    };
-    if (saved) this.#search = new Replay(nextSystem(saved.seed ?? 0), saved.steps);
-    else if (this.#mode === "random") this.#search = new RandomRuns(nextSystem, settings);
-    else this.#search = new ExhaustiveSearch(nextSystem(0), settings);
-    const finding = yield* this.#search.run();
-    return mergeIdle && finding && "failure" in finding ? yield* this.#confirm(finding) : finding;
+  #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
+    const [mode, code, plan] = [this.#mode, this.#code, this.#plan];
+    this.#start = start;
+    plan.startTime = start.now ?? epoch;
+    setStartTime(plan.startTime);
+    return this.#retrying(() => {
+      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, start, seconds: this.#seconds });
+      return this.#attempt.decide(runner);
+    });
   }
 
-  #newSystem(seed: number, mergeIdle: boolean): CheckedSystem {
-    const isTested = this.#activity.nodeStates > 0;
-    const options = { isTested, runtime: this.#runtime, atomic: this.#atomic, scopes: this.#scopes, seed, mergeIdle };
-    return new CheckedSystem(this.#input.settings, options, this.#follower);
-  }
-
-  #retireSystem(): void {
-    if (this.#system) this.#activity.add(this.#system);
-    this.#system = undefined;
-  }
-
-  #vacuity(): Inconclusive | undefined {
-    this.#retireSystem();
-    return this.#activity.vacuity(this.#search!.counts);
-  }
-
-  /** Takes the steps of a counterexample again without merging. */
-  *#confirm({ run }: Violated): Pausable<Finding> {
-    const finding = yield* new Replay(this.#newSystem(0, false), run.labels).run();
-    if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length) return finding;
-    return unsoundMerge("a failure that was found with merged states does not happen without merging");
-  }
-
-  *#violated({ failure: { thrown, ...violation }, run, seed }: Violated): Pausable<Verdict> {
-    const { inspector } = this.#runtime;
-    this.#thrown = thrown;
-    const counterexample = {
-      violation,
-      steps: yield* traceOf(run, inspector),
-      isShortest: this.#mode === "exhaustive",
-      ...(seed === undefined ? {} : { seed }),
-      finalState: finalStateOf(run, inspector),
-      replay: savedFailureOf(run.labels, run.checked.seed),
-    };
-    return { verdict: "violated", counterexample };
-  }
-
-  *#stepsBeforeError(): Pausable<readonly TraceStep[]> {
-    const run = this.#search && !this.#hasSearchEnded && (yield* this.#search.current());
-    return run ? yield* traceOf(run, this.#runtime.inspector) : [];
-  }
-
-  /** Describes a finding. No limit applies, so that one that was found in time is always reported. */
-  async #finish<Result>(work: Pausable<Result>): Promise<Result> {
-    const runtime = this.#runtime;
+  async #retrying<Result>(work: () => Promise<Result>): Promise<Result> {
     for (;;) {
-      const next = await runtime.turn(() => {
-        const end = runtime.realNow() + 100;
-        let step = work.next();
-        while (!step.done && runtime.realNow() < end) step = work.next();
-        return step;
-      });
-      if (next.done) return next.value;
+      await this.#code.prepareAttempt();
+      try {
+        return await work();
+      } catch (problem) {
+        if (!(problem instanceof Restart)) throw problem;
+        await problem.prepare();
+      }
     }
   }
 
-  #stopped({ limit, isHeapFull }: Stop): Inconclusive {
-    const { settings } = this.#input;
-    const smaller = `${this.#mode === "exhaustive" ? "use fewer nodes or `faults`, or sample runs with `seeds`" : "or use fewer `seeds`"}; ${loopAdvice(settings)}`;
-    if (limit === "interrupted")
-      return { cause: "interrupted", reason: "the search was interrupted", advice: "run it again" };
-    if (limit === "time")
-      return {
-        cause: "maxTime",
-        reason: `the time limit of ${settings.maxTime} s was reached`,
-        advice: `raise \`maxTime\`, ${smaller}`,
-      };
-    const raise = isHeapFull ? "give Node a larger heap (--max-old-space-size)" : "raise `maxMemory`";
-    return { cause: "maxMemory", reason: "the memory limit was reached", advice: `${raise}, ${smaller}` };
+  /** State that the nodes share can hide a failure, invent one, or make a replay differ. */
+  async #checkSharedState(verdict: Verdict): Promise<Verdict> {
+    const { problem } = this.#attempt!;
+    const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
+    if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
+    const { sharedState } = this.#code;
+    const { always, atEnd, as } = this.#input.settings;
+    sharedState.look("find");
+    const { read, written, packages } = await sharedState.variables();
+    for (const [name, check] of written.length > 0 ? Object.entries({ always, atEnd, as }) : []) {
+      const variable = check && (await sharedState.variables(check)).read.find((one) => written.includes(one));
+      if (variable) return { verdict: "error", message: sharedWithCheck(name, variable), steps: [] };
+    }
+    const unexpected = packages.filter((name) => !this.#input.settings.share?.includes(name));
+    if (unexpected.length > 0)
+      this.#code.warnings.push(
+        `the nodes share state in ${unexpected.join(", ")}, which has changed and which a crash does not reset; get the code with \`load\` to give each node its own`,
+      );
+    const names = read.length === 0 && isNondeterministic && packages.length === 0 ? written : read;
+    if (names.length === 0) return verdict;
+    return {
+      verdict: "inconclusive",
+      cause: "sharedState",
+      reason: `the nodes write and read ${quoted(names.slice(0, 5))}, which all of them share and a crash does not reset`,
+      advice:
+        'let each node get its own copy of the module with `load`, as in `({ load, db }) => load("./app.js").run(db)`; or create the state inside the node, or keep it in a store',
+    };
   }
 }

@@ -11,6 +11,8 @@ export interface Violated {
   readonly run: Run;
   /** The seed of the random run that failed. */
   readonly seed?: number;
+  /** Whether no failure has fewer steps. */
+  readonly isShortest?: boolean;
 }
 
 export interface Inconclusive {
@@ -39,7 +41,9 @@ export class Counts {
 export interface Search {
   readonly counts: Counts;
   /** A violation that is known although `run` has not ended. */
-  readonly found?: Violated;
+  readonly found?: Violated | undefined;
+  /** The number of random runs that an exhaustive search has added. */
+  readonly priorityRuns?: number | undefined;
   /** Returns nothing if every check holds. */
   run(): Pausable<Finding | undefined>;
   /** The steps to the state that was being expanded, for an error in the user's code. */

@@ -1,9 +1,21 @@
 /**
- * The column of one node in a row: its own state, the calls that it has in flight, and its timers. A value of the column
+ * The column of one node in a row: its own state, the calls that it has in flight, and its event loop. A value of the column
  * lists the moves that it enables, and remembers where each of them leads.
  */
 import { cached } from "../../base/source/index.ts";
 import { Interner } from "../lockstep/index.ts";
+import {
+  dueOf,
+  type EventLoop,
+  emptyLoop,
+  firstTimerAt,
+  isThrottled,
+  keyOfLoop,
+  loopAfter,
+  type Phase,
+  shiftedLoop,
+} from "./event-loop.ts";
+import { type CallerEdit, Move, type NodeStep, StepCache } from "./moves.ts";
 import {
   abandon,
   abandoned,
@@ -16,87 +28,18 @@ import {
   type PendingCall,
   type PendingCalls,
 } from "./pending-calls.ts";
-import type { NodeEffect, NodeInput, NodeState, NodeTable, Transition } from "./runtime/index.ts";
+import type { NodeInput, NodeState, NodeTable, Transition } from "./runtime/index.ts";
 import { type Answer, type Request, UnexplorableError } from "./stores/index.ts";
 import { assertionIn, type Failure, thrownBy } from "./violations.ts";
 
-export type MoveKind = "start" | "arrive" | "answer" | "fail" | "lose" | "timer" | "crash" | "advance" | "stall";
+export type NodeMove = Move<NodeColumn>;
 
-/** The complete effect of a move that changes only its owner's column and its key column. */
-export interface Shortcut {
-  readonly ownerColumn: number;
-  readonly ownerValue: number;
-  readonly keyValue: number;
-  /** The id of the time at which it holds, or -1 for any. */
-  readonly time: number;
-}
-
-/** A choice of the search. */
-export class Move {
-  readonly kind: MoveKind;
-  /** The node whose column enables it: for a call, the caller. Absent if time passes. */
-  readonly owner: NodeColumn | undefined;
-  readonly call: PendingCall | undefined;
-  /** The length of a stall. */
-  readonly ms: number;
-  /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
-  next: Map<number, number> | undefined = undefined;
-  /** The owner's steps, if it runs. */
-  steps: StepCache | undefined = undefined;
-  /** The one column besides the owner's and the time that the move reads, and its effect for each value of that column. */
-  keyColumn = 0;
-  shortcuts: Map<number, Shortcut> | undefined = undefined;
-
-  constructor(kind: MoveKind, owner?: NodeColumn, call?: PendingCall, ms = 0) {
-    this.kind = kind;
-    this.owner = owner;
-    this.call = call;
-    this.ms = ms;
-  }
-}
-
-/** A change that a node's step or crash makes to the calls that others have made to it. */
-export interface CallerEdit {
-  readonly id: number;
-  apply(calls: PendingCalls): PendingCalls;
-}
-
-/** One outcome of giving a node an input. */
-export interface NodeStep {
-  /** The node's next value. */
-  readonly value: number;
-  readonly edits: readonly CallerEdit[];
-  readonly effects: readonly NodeEffect[];
-  readonly failure: Failure | undefined;
-  readonly dependsOnTime: boolean;
-  /** The results of `Math.random` that the search chose. */
-  readonly random: readonly number[];
-}
-
-/** The outcomes of one input in one value. They are kept by time only if they depend on it. */
-class StepCache {
-  #always: readonly NodeStep[] | undefined;
-  #byTime: Map<number, readonly NodeStep[]> | undefined;
-
-  get(now: number): readonly NodeStep[] | undefined {
-    return this.#always ?? this.#byTime?.get(now);
-  }
-
-  set(now: number | undefined, steps: readonly NodeStep[]): void {
-    if (now === undefined) this.#always = steps;
-    else this.#byTime = (this.#byTime ?? new Map()).set(now, steps);
-  }
-}
-
-const isTimed = ({ readsClock, effects }: Transition): boolean =>
-  readsClock || effects.some(({ kind }) => kind === "setTimer");
+const isTimed = ({ loop }: ColumnValue, { readsClock, effects }: Transition): boolean =>
+  readsClock || loop.timers.length + loop.immediates.length > 1 || effects.some(({ kind }) => kind === "setTimer");
 
 const newStepCache = (): StepCache => new StepCache();
 
-interface RunningTimer {
-  readonly timer: number;
-  readonly due: number;
-}
+const phases: Partial<Record<NodeMove["kind"], Phase>> = { start: "start", timer: "timers", immediate: "check" };
 
 interface Contents {
   /** The state in the node's table. */
@@ -104,27 +47,30 @@ interface Contents {
   /** The number of times that the node has crashed. */
   readonly incarnation: number;
   readonly calls: PendingCalls;
-  /** In the order in which they fire. */
-  readonly timers: readonly RunningTimer[];
+  readonly loop: EventLoop;
+  /** Like the `delay` of a call, for the node's start and its tasks. */
+  readonly delay: number;
 }
 
 interface Moves {
-  /** Starts, arrivals, answers and losses. */
-  readonly regular: readonly Move[];
-  readonly failures: readonly Move[];
+  /** Starts, arrivals, answers, losses and tasks. */
+  readonly regular: readonly NodeMove[];
+  readonly failures: readonly NodeMove[];
   /** Fires the first timer. */
-  readonly timer: readonly Move[];
-  readonly crash: readonly Move[];
+  readonly timer: readonly NodeMove[];
+  readonly immediate: readonly NodeMove[];
+  readonly crash: readonly NodeMove[];
   /** Whether a call goes to a node, which may not be ready for it. */
   readonly callsNodes: boolean;
 }
 
-export const noMoves: readonly Move[] = [];
+const noMoves: readonly NodeMove[] = [];
 
 export interface ColumnValue extends Contents {
   readonly state: NodeState;
-  /** When the first timer fires, or infinity. */
+  /** The results of `dueOf` and `firstTimerAt` for its loop. */
   readonly due: number;
+  readonly timerAt: number;
   /** The id of what checks see of the node, or -1 until one reads it. */
   view: number;
   moves: Moves | undefined;
@@ -138,6 +84,8 @@ export interface ColumnValue extends Contents {
 export interface ColumnSetting {
   readonly isOrdered: boolean;
   readonly storeCount: number;
+  /** The milliseconds that a timeout of 0 takes. */
+  readonly minDelay: number;
   readonly random: readonly number[] | undefined;
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
@@ -161,6 +109,8 @@ export class NodeColumn {
   hasDrawn = false;
   hasUsedRandom = false;
   hasReadClock = false;
+  /** Whether the node has been slowed down for yielding in a loop. */
+  hasSpun = false;
   readonly #values = new Interner<ColumnValue>();
   readonly #setting: ColumnSetting;
 
@@ -171,7 +121,7 @@ export class NodeColumn {
     this.table = table;
     this.values = this.#values.values;
     this.#setting = setting;
-    this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], timers: [] });
+    this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], loop: emptyLoop, delay: 0 });
   }
 
   movesOf(value: ColumnValue): Moves {
@@ -180,7 +130,7 @@ export class NodeColumn {
   }
 
   /** The value after a move in which this node does not run. `given` is the answer of the store that a call reaches. */
-  after(value: ColumnValue, move: Move, given?: NumberedAnswer): number {
+  after(value: ColumnValue, move: NodeMove, given?: NumberedAnswer): number {
     move.next ??= new Map();
     const key = given ? given.id : -1;
     let next = move.next.get(key);
@@ -204,6 +154,31 @@ export class NodeColumn {
     return next;
   }
 
+  /** The value in which the node's pending work has this delay. Unless `isNew`, only work that is already delayed gets it. */
+  delayed(value: ColumnValue, delay: number, isNew: boolean): number {
+    const delayOf = (old: number, isPending: boolean) => (old > 0 || (isNew && isPending) ? delay : 0);
+    const calls = value.calls.map((call) => ({ ...call, delay: delayOf(call.delay, call.phase !== "accepted") }));
+    return this.#idOf({
+      ...value,
+      calls,
+      delay: delayOf(value.delay, value.state.status === "new" || value.loop.tasks.length > 0),
+    });
+  }
+
+  shifted(value: ColumnValue, by: number): number {
+    return this.#idOf({ ...value, loop: shiftedLoop(value.loop, by) });
+  }
+
+  /** The node's part in a call with a callback, which the store has answered with `given`. */
+  callbackStep(value: ColumnValue, move: NodeMove, now: number, input: NodeInput, given: NumberedAnswer): NodeStep {
+    const transition = this.#compute(value, input, now);
+    if (this.#setting.random && transition.draws > 0)
+      throw new UnexplorableError(
+        `node ${this.name} calls Math.random in a function that it passes to a store, where \`random\` cannot choose. Draw the value before the call`,
+      );
+    return this.#stepOf(this.values[this.after(value, move, given)]!, move, now, transition, []);
+  }
+
   /** The calls that this node was serving fail. */
   get crashEdit(): CallerEdit {
     const isServed = ({ target, phase }: PendingCall) => target === this.index && phase === "accepted";
@@ -211,7 +186,7 @@ export class NodeColumn {
   }
 
   /** The outcomes of one of this node's own moves, or of the arrival of a call. */
-  stepsOf(value: ColumnValue, move: Move, now: number): readonly NodeStep[] {
+  stepsOf(value: ColumnValue, move: NodeMove, now: number): readonly NodeStep[] {
     let cache: StepCache;
     if (move.kind === "arrive") {
       value.requests ??= new Map();
@@ -224,19 +199,15 @@ export class NodeColumn {
   }
 
   /** Tries every sequence of `random` values that the step asks for. */
-  #learn(value: ColumnValue, move: Move, now: number, cache: StepCache): readonly NodeStep[] {
-    const input = this.#inputOf(value, move);
+  #learn(value: ColumnValue, move: NodeMove, now: number, cache: StepCache): readonly NodeStep[] {
+    const input = this.#inputOf(move);
     const choices = this.#setting.random;
     const steps: NodeStep[] = [];
     const prefixes: (readonly number[])[] = [[]];
     let dependsOnTime = false;
     for (const random of prefixes) {
-      const inputId = this.table.inputId(random.length > 0 ? { ...input, random } : input);
-      const transition = this.table.computeSync(value.local, inputId, now);
-      this.hasReadClock ||= transition.readsClock;
-      this.hasDrawn ||= transition.draws > 0;
-      this.hasUsedRandom ||= transition.usesRandom;
-      dependsOnTime ||= isTimed(transition);
+      const transition = this.#compute(value, random.length > 0 ? { ...input, random } : input, now);
+      dependsOnTime ||= isTimed(value, transition);
       if (choices && transition.draws > random.length) prefixes.push(...choices.map((choice) => [...random, choice]));
       else steps.push(this.#stepOf(value, move, now, transition, random));
       if (prefixes.length > maxRandomBranches)
@@ -248,43 +219,86 @@ export class NodeColumn {
     return steps;
   }
 
-  #inputOf({ timers }: ColumnValue, { kind, call }: Move): NodeInput {
+  #compute({ local }: ColumnValue, input: NodeInput, now: number): Transition {
+    const transition = this.table.computeSync(local, this.table.inputId(input), now);
+    this.hasReadClock ||= transition.readsClock;
+    this.hasDrawn ||= transition.draws > 0;
+    this.hasUsedRandom ||= transition.usesRandom;
+    return transition;
+  }
+
+  #inputOf({ kind, call, argument }: NodeMove): NodeInput {
     if (kind === "start") return { kind };
-    if (kind === "timer") return { kind, timer: timers[0]!.timer };
+    if (!call) return { kind: "timer", timer: argument };
     if (kind === "arrive") return { kind: "request", method: call!.request.method, args: call!.request.args };
     const { ok, value } = kind === "fail" ? this.#setting.failure : call!.answer!;
     return { kind: "answer", call: call!.call, ok, value };
   }
 
-  #stepOf(value: ColumnValue, move: Move, now: number, transition: Transition, random: readonly number[]): NodeStep {
+  #stepOf(
+    value: ColumnValue,
+    move: NodeMove,
+    now: number,
+    transition: Transition,
+    random: readonly number[],
+  ): NodeStep {
     const setting = this.#setting;
     const { effects } = transition;
-    let { calls, timers } = value;
-    if (move.kind === "timer") timers = timers.slice(1);
-    else if (move.kind === "answer" || move.kind === "fail")
+    const { isAlive, calls: awaited } = this.table.state(transition.state);
+    const phase = phases[move.kind] ?? "poll";
+    const fired = move.call || move.kind === "start" ? undefined : move.argument;
+    const loop = loopAfter(value.loop, {
+      phase,
+      fired,
+      effects,
+      now,
+      minDelay: setting.minDelay,
+      isAlive,
+      hasCalls: awaited.length > 0,
+    });
+    this.hasSpun ||= isThrottled(loop);
+    let { calls } = value;
+    if (move.kind === "answer" || move.kind === "fail")
       calls = abandon(calls, (call) => call === move.call, setting.isOrdered);
-    const edits: CallerEdit[] = [];
+    if (value.loop.isPolling && !loop.isPolling) calls = calls.map((call) => ({ ...call, isDeferred: false }));
+    const edits = loop.isPolling && !value.loop.isPolling ? [this.#pollEdit()] : [];
     let failure: Failure | undefined;
     for (const effect of effects)
       if (effect.kind === "call") {
         const target = setting.indexes.get(effect.target)!;
         const request = setting.requestOf(effect.method, effect.args);
-        calls = [...calls, { call: effect.call, target, request, phase: "sent", slot: 0, answer: undefined }];
-      } else if (effect.kind === "setTimer" || effect.kind === "clearTimer") {
-        timers = timers.filter(({ timer }) => timer !== effect.timer);
-        if (effect.kind === "setTimer")
-          timers = [...timers, { timer: effect.timer, due: now + effect.delay }].sort((a, b) => a.due - b.due);
+        calls = [
+          ...calls,
+          {
+            call: effect.call,
+            target,
+            request,
+            phase: "sent",
+            slot: 0,
+            answer: undefined,
+            delay: 0,
+            isDeferred: loop.isPolling,
+            isPolled: false,
+          },
+        ];
       } else if (effect.kind === "accept") edits.push(this.#acceptEdit(effect.request));
       else if (effect.kind === "reply") {
         edits.push(this.#replyEdit(effect.request, setting.answerOf(effect)));
         failure ??= assertionIn(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
-    const next = this.#idOf({ local: transition.state, incarnation: value.incarnation, calls, timers });
-    return { value: next, edits, effects, failure, dependsOnTime: isTimed(transition), random };
+    const isDelayed =
+      loop.tasks.length > 0 && loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
+    const next = this.#idOf({ ...value, local: transition.state, calls, loop, delay: isDelayed ? value.delay : 0 });
+    return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
   }
 
   #isAccepted(slot: number): (call: PendingCall) => boolean {
     return (call) => call.target === this.index && call.phase === "accepted" && call.slot === slot;
+  }
+
+  #pollEdit(): CallerEdit {
+    const isOnItsWay = ({ target, phase }: PendingCall) => target === this.index && phase === "sent";
+    return this.#edit("poll", (calls) => calls.map((call) => (isOnItsWay(call) ? { ...call, isPolled: true } : call)));
   }
 
   #acceptEdit(slot: number): CallerEdit {
@@ -302,51 +316,64 @@ export class NodeColumn {
     return this.#setting.edits.intern(`${this.index} ${key}`, (id) => ({ id, apply }));
   }
 
-  #contentsAfter(value: ColumnValue, move: Move, given: NumberedAnswer | undefined): Contents {
+  #contentsAfter(value: ColumnValue, move: NodeMove, given: NumberedAnswer | undefined): Contents {
     const { calls } = value;
     if (move.kind === "crash") {
       const incarnation = value.incarnation + 1;
       const left = abandon(calls, () => true, this.#setting.isOrdered);
-      return { local: this.table.initial(incarnation), incarnation, calls: left, timers: [] };
+      return { local: this.table.initial(incarnation), incarnation, calls: left, loop: emptyLoop, delay: 0 };
     }
     const call = move.call!;
     if (call.call === abandoned) return { ...value, calls: calls.toSpliced(calls.indexOf(call), 1) };
     if (given) return { ...value, calls: answer(calls, (other) => other === call, given) };
-    return { ...value, calls: calls.with(calls.indexOf(call), { ...call, phase: "accepted", slot: arriving }) };
+    return {
+      ...value,
+      calls: calls.with(calls.indexOf(call), { ...call, phase: "accepted", slot: arriving, isPolled: false }),
+    };
   }
 
-  #listMoves({ state, calls, timers }: ColumnValue): Moves {
-    const regular = state.status === "new" ? [new Move("start", this)] : [];
-    const failures: Move[] = [];
+  #listMoves({ state, calls, loop }: ColumnValue): Moves {
+    const regular: NodeMove[] = state.status === "new" ? [new Move("start", this)] : [];
+    const failures: NodeMove[] = [];
     for (const [at, call] of calls.entries()) {
-      if (call.call !== abandoned) failures.push(new Move("fail", this, call));
+      const isHeard = loop.checking === 0 && !call.isDeferred;
+      if (call.call !== abandoned && isHeard) failures.push(new Move("fail", this, call));
       if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
-      regular.push(new Move(call.phase === "sent" ? "arrive" : "answer", this, call));
+      // A call with a callback needs its caller.
+      const isFree = call.phase === "sent" && !call.request.hasCallback;
+      if (isFree || (isHeard && call.call !== abandoned))
+        regular.push(new Move(call.phase === "sent" ? "arrive" : "answer", this, call));
       if (call.call === abandoned) regular.push(new Move("lose", this, call));
     }
+    const firing = (kind: NodeMove["kind"], id: number | undefined) =>
+      id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
+    if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
     // A node that has finished its work and serves no calls is not started again.
-    const mayCrash = state.status !== "new" && (!state.isIdle || state.hasMethods);
+    const mayCrash = state.status !== "new" && (state.status !== "returned" || state.isAlive);
     return {
       regular,
       failures,
-      timer: timers.length > 0 ? [new Move("timer", this)] : noMoves,
+      timer: firing("timer", loop.timers[0]?.timer),
+      immediate: firing("immediate", loop.immediates[0]),
       crash: mayCrash ? [new Move("crash", this)] : noMoves,
       callsNodes: calls.some(({ target }) => target >= this.#setting.storeCount),
     };
   }
 
-  #idOf({ local, incarnation, calls: unsorted, timers }: Contents): number {
+  #idOf({ local, incarnation, calls: unsorted, loop, delay }: Contents): number {
     const calls = inCanonicalOrder(unsorted, this.#setting.isOrdered);
-    let key = `${local} ${incarnation}`;
+    let key = `${local} ${incarnation} ${delay}`;
     for (const call of calls) key += `,${keyOfCall(call)}`;
-    for (const { timer, due } of timers) key += `;${timer} ${due}`;
+    key += keyOfLoop(loop);
     return this.#values.idOf(key, () => ({
       local,
       incarnation,
       calls,
-      timers,
+      loop,
+      delay,
       state: this.table.state(local),
-      due: timers[0]?.due ?? Number.POSITIVE_INFINITY,
+      due: dueOf(loop),
+      timerAt: firstTimerAt(loop),
       view: -1,
       moves: undefined,
       requests: undefined,

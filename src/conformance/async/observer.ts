@@ -5,8 +5,10 @@
 import { types } from "node:util";
 import { TupleSet } from "../lockstep/index.ts";
 import type { WorldFunction } from "./options.ts";
+import { columns, type Row } from "./rows.ts";
+import { refusingUnknownNames } from "./runtime/index.ts";
 import type { Settled } from "./stores/index.ts";
-import { columns, type Row, type System, type SystemOptions } from "./system.ts";
+import type { System, SystemOptions } from "./system.ts";
 
 const advice = "It may only read its argument";
 
@@ -67,7 +69,8 @@ export class Observer<Result> {
     }
     if (this.#reads.length > known) return this.#learn(row);
     this.hasRun = true;
-    const result = this.#interpret(settled);
+    const isData = settled.ok && typeof settled.value === "object";
+    const result = isData ? this.#watched(() => this.#interpret(settled)) : this.#interpret(settled);
     this.#results[this.#indexOf(row)] = result;
     return result;
   }
@@ -81,18 +84,26 @@ export class Observer<Result> {
   }
 
   #evaluate(row: Row): Settled & { readonly readsClock: boolean } {
-    const { runtime, atomic } = this.#options;
+    const { runtime, atomic } = this.#options.code;
     const now = this.#system.timeOf(row);
     const who = `\`${this.name}\``;
     if (!this.#isAsync) {
       const world = this.#worldOf(row);
-      const settled = runtime.atTime(now, () => this.#fn(world), { who });
+      const settled = this.#watched(() => runtime.atTime(now, () => this.#fn(world), { who }));
       if (!settled.ok || !types.isPromise(settled.value)) return settled;
       this.#isAsync = true;
       atomic.call({ who, now, seed: "", advice }, () => settled.value);
     }
     const world = this.#worldOf(row);
-    return atomic.call({ who, now, seed: "", advice }, () => this.#fn(world));
+    return this.#watched(() => atomic.call({ who, now, seed: "", advice }, () => this.#fn(world)));
+  }
+
+  #watched<Value>(run: () => Value): Value {
+    const { names, reductions } = this.#system;
+    return reductions.orders.watch(
+      this.#reads.map((index) => names[index]!),
+      run,
+    );
   }
 
   /** A view may have to run a node's code, which cannot happen inside the function. So a first read aborts it. */
@@ -112,6 +123,6 @@ export class Observer<Result> {
       };
       Object.defineProperty(world, name, { get, enumerable: true });
     }
-    return world;
+    return refusingUnknownNames(world, system.names, false);
   }
 }

@@ -1,5 +1,5 @@
 /** Validates the options of `explore`, which may come from untyped code. */
-import { inspect } from "node:util";
+import { inspect, types } from "node:util";
 import { closest } from "../../base/source/index.ts";
 import { isObject } from "./stores/index.ts";
 
@@ -19,11 +19,19 @@ export interface Settings {
   readonly until: number;
   readonly ordered: boolean;
   readonly mergeIdle: boolean;
+  readonly strict: boolean;
+  readonly reduce?: boolean;
+  /** In milliseconds since 1970. */
+  readonly now?: number;
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  readonly share?: readonly string[];
   readonly random?: readonly number[];
   readonly seeds?: number | readonly number[];
   readonly maxStates?: number;
   readonly maxDepth?: number;
   readonly maxTime?: number;
+  /** The limit that messages name, if the caller has already used part of it. */
+  readonly statedMaxTime?: number | undefined;
   readonly maxMemory?: number;
   readonly signal?: AbortSignal;
   readonly model?: string | URL | { readonly file: string; readonly text?: string };
@@ -44,6 +52,11 @@ const isListOf = (value: unknown, isItem: (item: number) => boolean): value is r
   Array.isArray(value) && [...value].every((item) => Number.isFinite(item) && isItem(item));
 const isFile = (value: unknown): boolean =>
   (typeof value === "string" && value !== "") || Object.prototype.toString.call(value) === "[object URL]";
+
+const timeOf = (value: unknown): number =>
+  typeof value === "number" || typeof value === "string" || types.isDate(value)
+    ? new Date(value).getTime()
+    : Number.NaN;
 
 const aFunction: Rule = ["a function", (value) => typeof value === "function"];
 const aBoolean: Rule = ["true or false", (value) => typeof value === "boolean"];
@@ -66,6 +79,17 @@ const rules: Readonly<Record<string, Rule>> = {
   ],
   shows: ["an object with a function for each node", isRecord],
   mergeIdle: aBoolean,
+  strict: aBoolean,
+  reduce: aBoolean,
+  now: [
+    'a Date, milliseconds since 1970, or a text such as "2030-01-01T00:00Z"',
+    (value) => Number.isFinite(timeOf(value)),
+  ],
+  env: ['an object such as `{ REGION: "eu" }`', isRecord],
+  share: [
+    'a list of package names, such as `["effect"]`',
+    (value) => Array.isArray(value) && value.every((name) => typeof name === "string"),
+  ],
   model: ["the path of a model", (value) => isFile(value) || (isRecord(value) && isFile(value.file))],
   as: aFunction,
   config: aString,
@@ -143,6 +167,8 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
   for (const [name, show] of entriesOf(shows))
     if (!nodeNames.includes(name)) yield `in \`shows\`: ${unknownName("node", name, nodeNames)}`;
     else if (typeof show !== "function") yield mismatch(`shows.${name}`, show, "a function");
+  for (const [name, value] of definedEntriesOf(options.env))
+    if (typeof value !== "string") yield mismatch(`env.${name}`, value, "a string, or undefined to remove it");
   if (model !== undefined && as === undefined)
     yield "`model` needs `as`, a function from the stores and nodes to the model's variables";
   for (const [name] of definedEntriesOf({ as, config, set }))
@@ -160,7 +186,9 @@ export function settingsOf(options: unknown): Settings | { readonly problem: str
     until: Number.POSITIVE_INFINITY,
     ordered: false,
     mergeIdle: false,
+    strict: false,
     ...Object.fromEntries(definedEntriesOf(options)),
+    now: options.now === undefined ? undefined : timeOf(options.now),
     stores: new Map(entriesOf(options.stores)),
     nodes: new Map(entriesOf(options.nodes)),
     shows: new Map(entriesOf(options.shows)),

@@ -31,7 +31,8 @@ export type TraceEvent =
   | { readonly kind: "fail"; readonly call: TraceCall; readonly hasArrived: boolean; readonly error: string }
   /** An abandoned call is lost before it arrives. */
   | { readonly kind: "lose"; readonly call: TraceCall }
-  | { readonly kind: "timer"; readonly ms: number; readonly source?: SourceLine }
+  /** `task` is `immediate`, or names a function that finishes in the thread pool. A timeout or an interval has none. */
+  | { readonly kind: "timer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }
   /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
   | { readonly kind: "time"; readonly ms: number; readonly isLate: boolean; readonly isStall: boolean }
   | { readonly kind: "crash" };
@@ -41,8 +42,8 @@ export type TraceEffect =
   | { readonly kind: "call"; readonly call: TraceCall }
   /** It has answered a call. The caller receives the answer in a later step. */
   | { readonly kind: "reply"; readonly call: TraceCall; readonly answer: TraceAnswer }
-  | { readonly kind: "setTimer"; readonly ms: number; readonly source?: SourceLine }
-  | { readonly kind: "clearTimer"; readonly ms: number; readonly source?: SourceLine }
+  | { readonly kind: "setTimer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }
+  | { readonly kind: "clearTimer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }
   /** `Math.random` returned these values, chosen from the `random` option. */
   | { readonly kind: "random"; readonly values: readonly number[] }
   /** The node's function has returned. */
@@ -66,7 +67,14 @@ export interface TraceStep {
   readonly changes: readonly TraceChange[];
 }
 
-export type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model";
+export type ViolationKind =
+  | "always"
+  | "atEnd"
+  | "exception"
+  | "unhandledRejection"
+  | "deadlock"
+  | "model"
+  | "invariant";
 
 export interface Violation {
   readonly kind: ViolationKind;
@@ -83,6 +91,10 @@ export interface SavedFailure {
   readonly format: string;
   /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
   readonly seed?: number;
+  /** What `Date.now()` returned at the start, unless it was the default. */
+  readonly now?: number;
+  /** The time in the initial data because of which the run started at the real time. */
+  readonly dataTime?: number;
   readonly steps: readonly string[];
 }
 
@@ -112,6 +124,8 @@ export interface ExploreStatistics {
   readonly nodeStates: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
+  /** The number of random runs that were added because the exhaustive search was running out of budget. */
+  readonly priorityRuns?: number;
 }
 
 /** The bounds within which a verdict holds. */
@@ -120,6 +134,8 @@ export interface ExploreBounds {
   readonly stalls: readonly number[];
   readonly until?: number;
   readonly ordered: boolean;
+  /** What `Date.now()` returns at the start, unless it is the default. */
+  readonly now?: number;
 }
 
 export type InconclusiveCause =
@@ -137,7 +153,11 @@ export type InconclusiveCause =
   /** The saved failure does not fit the code any more. */
   | "staleReplay"
   /** `mergeIdle` merged states that behave differently. */
-  | "unsoundMerge";
+  | "unsoundMerge"
+  /** The nodes write and read a variable that they share, and that a crash does not reset. */
+  | "sharedState"
+  /** The model was not searched far enough to accept or reject a step. */
+  | "modelBudget";
 
 interface OutcomeBase {
   /** `random` is a sample of the schedules, and `replay` is a single one. */
@@ -164,6 +184,8 @@ export type ExploreOutcome = OutcomeBase &
         readonly cause: InconclusiveCause;
         readonly reason: string;
         readonly advice: string;
+        /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
+        readonly repeating?: { readonly first: number; readonly steps: readonly TraceStep[] };
       }
     /** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
     | {

@@ -17,6 +17,12 @@ export interface PendingCall {
   /** For an accepted call, the target's number for it. For an abandoned one, how many later calls it holds up. */
   readonly slot: number;
   readonly answer: NumberedAnswer | undefined;
+  /** If the clock has passed the call, the number of that delay (see `clock.ts`), and otherwise 0. */
+  readonly delay: number;
+  /** Whether it was made in the caller's running poll phase, which cannot see its answer. */
+  readonly isDeferred: boolean;
+  /** Whether it was sent before its target's running poll phase began, which can therefore see it. */
+  readonly isPolled: boolean;
 }
 
 export interface NumberedAnswer extends Answer {
@@ -31,8 +37,18 @@ export const abandoned = -1;
 /** The `slot` of a call that has reached a node, until that node has given it a number. */
 export const arriving = -1;
 
-export const keyOfCall = ({ call, target, request, phase, slot, answer }: PendingCall): string =>
-  `${call} ${target} ${request.id} ${phase === "answered" ? `=${answer!.id}` : phase === "sent" ? slot : `#${slot}`}`;
+export const keyOfCall = ({
+  call,
+  target,
+  request,
+  phase,
+  slot,
+  answer,
+  delay,
+  isDeferred,
+  isPolled,
+}: PendingCall): string =>
+  `${call} ${target} ${request.id} ${phase === "answered" ? `=${answer!.id}` : phase === "sent" ? slot : `#${slot}`} ${delay * 4 + Number(isDeferred) * 2 + Number(isPolled)}`;
 
 const phases = { answered: 0, accepted: 1, sent: 2 };
 const compareText = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
@@ -48,7 +64,9 @@ export function inCanonicalOrder(calls: PendingCalls, isOrdered: boolean): Pendi
       : one.call - other.call ||
         one.target - other.target ||
         compareText(one.request.method, other.request.method) ||
-        compareText(one.request.args, other.request.args),
+        compareText(one.request.args, other.request.args) ||
+        one.delay - other.delay ||
+        Number(other.isPolled) - Number(one.isPolled),
   );
 }
 
@@ -56,7 +74,7 @@ export function inCanonicalOrder(calls: PendingCalls, isOrdered: boolean): Pendi
 export function isNext(calls: PendingCalls, index: number, isOrdered: boolean): boolean {
   const { target, phase, call, request } = calls[index]!;
   if (!isOrdered) {
-    // Of equal abandoned calls, it does not matter which arrives first.
+    // Of equal abandoned calls, the one that is not delayed arrives first.
     const previous = calls[index - 1];
     return !(
       call === abandoned &&
@@ -80,7 +98,7 @@ export function abandon(
     if (call.call === abandoned || !isChosen(call)) return call;
     if (call.phase !== "sent") return [];
     const later = isOrdered ? calls.slice(at + 1).filter(({ target }) => target === call.target).length : 0;
-    return { ...call, call: abandoned, slot: later };
+    return { ...call, call: abandoned, slot: later, isDeferred: false };
   });
 }
 

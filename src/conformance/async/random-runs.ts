@@ -1,5 +1,4 @@
 /** Samples schedules: each seed selects one run. A run that fails is shortened before it is reported. */
-import { sfc32 } from "../../base/random/index.ts";
 import type { Pausable } from "../lockstep/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import {
@@ -11,56 +10,17 @@ import {
   type Search,
   type Violated,
 } from "./findings.ts";
-import type { Move } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import { Run } from "./run.ts";
+import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
 
 /** Runs share their tables until the nodes have this many states. */
 const maxSharedStates = 20_000;
 /** The number of steps that shortening a run may take. */
 const shrinkBudget = 50_000;
 
-/**
- * Chooses the moves of one run. Each run has its own rate of faults, so that they fall both early and late, and its own
- * speed for each pair of node and target, because many bugs need one party to be much slower than the others.
- */
-class Scheduler {
-  readonly #next: () => number;
-  readonly #faultRate: number;
-  readonly #speeds = new Map<string, number>();
-  readonly #skew: number;
-
-  constructor(seed: number) {
-    this.#next = sfc32([seed, Math.floor(seed / 2 ** 32), 0x6a09e667], 12);
-    this.#faultRate = 2 ** -(1 + this.below(6));
-    this.#skew = [1, 4, 16][this.below(3)]!;
-  }
-
-  readonly below = (count: number): number => Math.floor(this.#fraction() * count);
-
-  /** Undefined if the run ends. A fault may still follow when nothing else is left to do. */
-  choose({ moves, regularCount }: Run): Move | undefined {
-    const faults = moves.slice(regularCount);
-    if (faults.length > 0 && this.#fraction() < this.#faultRate) return faults[this.below(faults.length)];
-    const weights = moves.slice(0, regularCount).map((move) => this.#speedOf(move));
-    let left = this.#fraction() * weights.reduce((sum, weight) => sum + weight, 0);
-    for (const [at, weight] of weights.entries()) {
-      left -= weight;
-      if (left < 0) return moves[at];
-    }
-    return moves[regularCount - 1];
-  }
-
-  #speedOf({ owner, call }: Move): number {
-    const key = `${owner?.index} ${call?.target} ${call !== undefined && call.call < 0}`;
-    if (!this.#speeds.has(key)) this.#speeds.set(key, this.#skew ** this.below(3));
-    return this.#speeds.get(key)!;
-  }
-
-  #fraction(): number {
-    return this.#next() / 2 ** 32;
-  }
-}
+const isShareable = ({ system }: CheckedSystem): boolean =>
+  system.nodes.reduce((sum, { table }) => sum + table.statistics.states, 0) < maxSharedStates;
 
 export class RandomRuns implements Search {
   readonly counts = new Counts();
@@ -93,6 +53,24 @@ export class RandomRuns implements Search {
     return unfinished;
   }
 
+  /** Makes runs with priority scheduling, until one fails or `maxStates` is reached. All have the random values of seed 0. */
+  *runByPriority(): Pausable<Violated | undefined> {
+    const { crash, fail, late } = this.#settings.faults;
+    for (;;) {
+      const last = this.#run;
+      const scheduler = new PriorityScheduler(this.counts.runs++, last?.steps.length ?? 1, crash + fail + late);
+      const finding = yield* this.#walk(
+        last && isShareable(last.checked) ? last.checked : this.#newSystem(0),
+        scheduler,
+      );
+      if (finding && "failure" in finding) {
+        this.found = finding;
+        return yield* shrink(finding);
+      }
+      if (finding?.cause === "maxStates") return undefined;
+    }
+  }
+
   *current(): Pausable<Run | undefined> {
     yield;
     return this.#run;
@@ -101,21 +79,19 @@ export class RandomRuns implements Search {
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
   *#runSeed(seed: number): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
-    const states = last?.system.nodes.reduce((sum, { table }) => sum + table.statistics.states, 0) ?? 0;
     const usesRandom = () => this.#run!.checked.system.nodes.some(({ hasUsedRandom }) => hasUsedRandom);
-    if (last && states < maxSharedStates && !usesRandom()) {
+    if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, seed);
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed));
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), seed);
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed));
   }
 
-  *#walk(checked: CheckedSystem, seed: number): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
-    const scheduler = new Scheduler(seed);
     const run = new Run(checked);
     this.#run = run;
     for (;;) {

@@ -11,8 +11,10 @@ export class Replay implements Search {
   readonly counts = new Counts();
   readonly #run: Run;
   readonly #labels: readonly string[];
+  readonly #isFirstFormat: boolean;
 
-  constructor(checked: CheckedSystem, labels: readonly string[]) {
+  constructor(checked: CheckedSystem, labels: readonly string[], isFirstFormat = false) {
+    this.#isFirstFormat = isFirstFormat;
     this.#run = new Run(checked);
     this.#labels = labels;
   }
@@ -27,7 +29,7 @@ export class Replay implements Search {
       counts.addProgress(run.checked);
       const label = this.#labels[at];
       if (label !== undefined) {
-        if (!run.takeLabelled(label)) return this.#stale(at, label);
+        if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) return this.#stale(at, label);
       } else if (run.regularCount > 0 && at < this.#labels.length + maxFurtherSteps) run.take(run.moves[0]!);
       else return undefined;
       yield;

@@ -4,12 +4,14 @@
  */
 import { assert } from "../../base/source/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
-import type { Move, NodeColumn, NodeStep } from "./node-column.ts";
+import type { NodeStep } from "./moves.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "./outcome.ts";
 import { abandoned, type PendingCall } from "./pending-calls.ts";
+import type { Row } from "./rows.ts";
 import { type CallSite, decode, describeValue, encode, type NodeEffect } from "./runtime/index.ts";
 import type { Answer } from "./stores/index.ts";
-import type { Row, System } from "./system.ts";
+import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";
 
 interface Call {
@@ -18,9 +20,16 @@ interface Call {
   readonly effect: Extract<NodeEffect, { kind: "call" }>;
   /** Such as `shop > bank.charge #2`. It omits the arguments, which may change when a bug is fixed. */
   readonly label: string;
+  readonly chain: number;
 }
 
 interface Timer {
+  /** Numbers the timers, immediates and tasks of a run. */
+  readonly id: number;
+  readonly task?: string | undefined;
+  /** For a task, such as `shop > zlib #2`. */
+  readonly label: string;
+  readonly chain: number;
   readonly delay: number;
   readonly site: CallSite;
 }
@@ -56,6 +65,12 @@ const traceCall = ({ id, from, effect: { target, method, args, site } }: Call): 
   ...sourceOf(site),
 });
 
+const traceTimer = ({ delay, task, site }: Pick<Timer, "delay" | "task" | "site">) => ({
+  ms: delay,
+  ...(task === undefined ? {} : { task }),
+  ...sourceOf(site),
+});
+
 function traceAnswer({ ok, value }: Answer): TraceAnswer {
   if (!ok) return { error: valueText(value) };
   return decode(value) === undefined ? {} : { value: valueText(value) };
@@ -69,12 +84,16 @@ export class Run {
   readonly steps: RunStep[] = [];
   row: Row;
   /** The moves of the current row, after `examine`. The first `regularCount` are not faults. */
-  moves: readonly Move[] = [];
+  moves: readonly NodeMove[] = [];
   regularCount = 0;
   readonly #system: System;
   readonly #records: Map<NodeColumn, NodeRecord>;
   readonly #callCounts = new Map<string, number>();
   #calls = 0;
+  #timers = 0;
+  #chains = 0;
+  /** The chain of the step that is being recorded, until a call or a timer has continued it. */
+  #openChain: number | undefined;
 
   constructor(checked: CheckedSystem) {
     this.checked = checked;
@@ -96,7 +115,7 @@ export class Run {
   }
 
   /** Takes a move. `choose` selects one of its outcomes. */
-  take(move: Move, choose: (branches: number) => number = () => 0): void {
+  take(move: NodeMove, choose: (branches: number) => number = () => 0): void {
     const target = this.#system.newRow();
     const branches = this.checked.apply(this.row, move, 0, target);
     if (branches > 1) this.checked.apply(this.row, move, choose(branches), target);
@@ -117,17 +136,52 @@ export class Run {
     assert(false, "no move leads to the next row of a path");
   }
 
-  labelOf(move: Move): string {
+  labelOf(move: NodeMove): string {
     const { kind, owner, call } = move;
-    if (!owner) return kind === "stall" ? `stall ${move.ms} ms` : "advance to the next timer";
+    if (!owner) return kind === "stall" ? `stall ${move.argument} ms` : "advance to the next timer";
+    if (kind === "task") return `${kind} ${this.#timerOf(move).label}`;
     return `${kind} ${call ? this.#callOf(owner, call).label : owner.name}`;
   }
 
-  #fullLabelOf(move: Move): string {
+  /**
+   * Numbers the sequence of causes that a move belongs to, which stands in for a thread. A step's first call or timer
+   * continues its chain, and further ones start new chains.
+   */
+  chainOf(move: NodeMove): number {
+    const { kind, owner, call } = move;
+    if (!owner || kind === "start" || kind === "crash") return -1 - (owner?.index ?? this.#system.width);
+    if (!call) return this.#timerOf(move).chain;
+    const { chain, id } = this.#callOf(owner, call);
+    return call.call === abandoned ? -1 - this.#system.width - id : chain;
+  }
+
+  /** In a saved failure of format 1, `timer NODE` is the earlier of that node's first timer and first immediate. */
+  upgradeLabel(label: string): string {
+    const named = (move: NodeMove) => `${label} `.startsWith(`timer ${move.owner!.name} `);
+    const [first] = this.moves
+      .filter((move) => (move.kind === "timer" || move.kind === "immediate") && named(move))
+      .sort((one, other) => this.#timerOf(one).id - this.#timerOf(other).id);
+    return first ? label.replace("timer", first.kind) : label;
+  }
+
+  #timerOf({ owner, argument }: NodeMove): Timer {
+    return this.#records.get(owner!)!.timers.get(argument)!;
+  }
+
+  /** The label and the chain of a new call or timer. */
+  #identify(route: string): { readonly label: string; readonly chain: number } {
+    const count = (this.#callCounts.get(route) ?? 0) + 1;
+    this.#callCounts.set(route, count);
+    const chain = this.#openChain ?? ++this.#chains;
+    this.#openChain = undefined;
+    return { label: `${route} #${count}`, chain };
+  }
+
+  #fullLabelOf(move: NodeMove): string {
     return this.labelOf(move) + randomSuffix(this.#system.lastStep);
   }
 
-  #takeIf(move: Move, isWanted: (target: Row) => boolean): boolean {
+  #takeIf(move: NodeMove, isWanted: (target: Row) => boolean): boolean {
     const target = this.#system.newRow();
     for (let branch = 0, branches = 1; branch < branches; branch++) {
       branches = this.checked.apply(this.row, move, branch, target);
@@ -152,10 +206,11 @@ export class Run {
   }
 
   /** Appends the move that the system has just applied. */
-  #record(move: Move, after: Row): void {
+  #record(move: NodeMove, after: Row): void {
     const { lastStep, lastStoreStep } = this.#system;
     const { owner, kind, call: pending } = move;
     const label = this.#fullLabelOf(move);
+    this.#openChain = this.chainOf(move);
     const call = pending && this.#callOf(owner!, pending);
     const actor = kind === "arrive" || kind === "lose" ? pending!.target : (owner?.index ?? -1);
     const event = owner ? this.#eventOf(move, owner, call) : this.#timeEventOf(move, after);
@@ -164,7 +219,7 @@ export class Run {
       effects.push(() => ({ kind: "reply", call: traceCall(call!), answer: traceAnswer(lastStoreStep.answer) }));
     if (lastStep?.random.length) effects.push(() => ({ kind: "random", values: lastStep.random }));
     for (const effect of lastStep?.effects ?? []) {
-      const described = this.#effectOf(this.#system.nodeAt(actor)!, effect, call);
+      const described = this.#effectOf(this.#system.nodeAt(actor) ?? owner!, effect, call);
       if (described) effects.push(described);
     }
     const describe = () => ({ event: event(), effects: effects.map((effect) => effect()) });
@@ -172,13 +227,13 @@ export class Run {
     this.row = after;
   }
 
-  #timeEventOf(move: Move, after: Row): () => TraceEvent {
+  #timeEventOf(move: NodeMove, after: Row): () => TraceEvent {
     const ms = this.#system.timeOf(after) - this.#system.timeOf(this.row);
     const isStall = move.kind === "stall";
-    return () => ({ kind: "time", ms, isStall, isLate: isStall || move === this.#system.lateAdvance });
+    return () => ({ kind: "time", ms, isStall, isLate: move !== this.#system.clock.advance });
   }
 
-  #eventOf({ kind, call: pending }: Move, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
+  #eventOf({ kind, call: pending, argument }: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
     const record = this.#records.get(owner)!;
     const value = this.#system.valueOf(this.row, owner);
     const abandon = (calls: readonly PendingCall[]) => {
@@ -192,9 +247,11 @@ export class Run {
       case "crash":
         abandon(value.calls);
         return () => ({ kind });
-      case "timer": {
-        const { delay, site } = record.timers.get(value.timers[0]!.timer)!;
-        return () => ({ kind, ms: delay, ...sourceOf(site) });
+      case "timer":
+      case "immediate":
+      case "task": {
+        const timer = record.timers.get(argument)!;
+        return () => ({ kind: "timer", ...traceTimer(timer) });
       }
       case "answer":
         return () => ({ kind, call: traceCall(call!), answer: traceAnswer(pending!.answer!) });
@@ -216,9 +273,7 @@ export class Run {
     switch (effect.kind) {
       case "call": {
         const route = `${node.name} > ${effect.target}.${effect.method}`;
-        const count = (this.#callCounts.get(route) ?? 0) + 1;
-        this.#callCounts.set(route, count);
-        const call = { id: ++this.#calls, from: node.name, effect, label: `${route} #${count}` };
+        const call = { id: ++this.#calls, from: node.name, effect, ...this.#identify(route) };
         record.calls.set(effect.call, call);
         return () => ({ kind: "call", call: traceCall(call) });
       }
@@ -230,11 +285,15 @@ export class Run {
         return () => ({ kind: "reply", call: traceCall(call), answer: traceAnswer(effect) });
       }
       case "setTimer":
-        record.timers.set(effect.timer, effect);
-        return () => ({ kind: "setTimer", ms: effect.delay, ...sourceOf(effect.site) });
+        record.timers.set(effect.timer, {
+          ...effect,
+          id: ++this.#timers,
+          ...this.#identify(`${node.name} > ${effect.task}`),
+        });
+        return () => ({ kind: "setTimer", ...traceTimer(effect) });
       case "clearTimer": {
-        const { delay, site } = record.timers.get(effect.timer)!;
-        return () => ({ kind: "clearTimer", ms: delay, ...sourceOf(site) });
+        const timer = record.timers.get(effect.timer)!;
+        return () => ({ kind: "clearTimer", ...traceTimer(timer) });
       }
       case "return":
         return () => ({ kind: "return" });

@@ -2,18 +2,24 @@
 import type { SavedFailure } from "./outcome.ts";
 
 /** Increase it when the labels change, and keep reading the older ones. */
-const version = 1;
+const version = 2;
 const format = `lockstep/explore/${version}`;
 
-export const savedFailureOf = (steps: readonly string[], seed: number): SavedFailure => ({
+/** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
+export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
+
+type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime">>;
+
+export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   format,
+  ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,
 });
 
 /** `name` says where the data comes from. */
 export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
-  const { format: given, steps, seed = 0 } = Object(data);
+  const { format: given, steps, seed = 0, now, dataTime } = Object(data);
   const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
   if (givenVersion === undefined)
     return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
@@ -23,5 +29,7 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     };
   if (!Array.isArray(steps) || steps.some((step) => typeof step !== "string") || !Number.isSafeInteger(seed))
     return { problem: `${name} is damaged: \`steps\` must be a list of strings, and \`seed\` an integer` };
-  return savedFailureOf(steps, seed);
+  if ([now, dataTime].some((time) => time !== undefined && !Number.isFinite(time)))
+    return { problem: `${name} is damaged: \`now\` and \`dataTime\` must be numbers` };
+  return savedFailureOf(steps, seed, { format: given, now, dataTime });
 }

@@ -1,35 +1,22 @@
 /**
  * The stores and nodes as a transition system over rows of integers. It defines which moves a row enables and where they
  * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
- *
- *     [ time, crashes, failures, late steps, violation, model | one column per store | one column per node ]
  */
 import { Interner } from "../lockstep/index.ts";
-import {
-  type CallerEdit,
-  type ColumnSetting,
-  type ColumnValue,
-  Move,
-  NodeColumn,
-  type NodeStep,
-  noMoves,
-} from "./node-column.ts";
+import { Clock } from "./clock.ts";
+import { MemberDirectory } from "./directory.ts";
+import { emptyLoop } from "./event-loop.ts";
+import { type CallerEdit, Move, type NodeStep } from "./moves.ts";
+import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
-import { encode, NodeTable, type Runtime } from "./runtime/index.ts";
-import {
-  type Answer,
-  type AtomicCalls,
-  type Request,
-  type StoreScope,
-  type StoreStep,
-  StoreTable,
-} from "./stores/index.ts";
+import { Reductions } from "./reductions.ts";
+import { columns, type Row } from "./rows.ts";
+import { encode, hasCallback, NodeTable } from "./runtime/index.ts";
+import type { SearchPlan } from "./search-plan.ts";
+import { type Answer, type Request, type StoreStep, StoreTable } from "./stores/index.ts";
+import type { UserCode } from "./user-code.ts";
 import { assertionIn, type Failure, Violations } from "./violations.ts";
-
-export type Row = Int32Array;
-
-export const columns = { time: 0, crash: 1, fail: 2, late: 3, violation: 4, model: 5, actors: 6 } as const;
 
 /** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
 export type Progress = "running" | "end" | "cut";
@@ -40,14 +27,21 @@ interface StoreEntry extends StoreStep {
   readonly violation: number;
 }
 
+/** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
+const maxDeadline = 3_600_000;
+
+const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
+  kind === "timer" && loop.timers[0]!.isPrompt;
+
 const connectionReset = (): Error => Object.assign(new Error("connection reset"), { code: "ECONNRESET" });
 
 export interface SystemOptions {
-  readonly runtime: Runtime;
-  readonly atomic: AtomicCalls;
-  /** What each store can reach outside itself. */
-  readonly scopes: ReadonlyMap<string, StoreScope>;
-  readonly mergeIdle: boolean;
+  readonly code: UserCode;
+  readonly plan: SearchPlan;
+  /** Whether equivalent states are merged. A single run gains nothing from that. */
+  readonly isReduced: boolean;
+  /** The milliseconds that a timeout of 0 takes. */
+  readonly minDelay: number;
   /** Whether an earlier system has already tested the nodes for nondeterminism. Their steps are then only sampled. */
   readonly isTested: boolean;
   /** Selects the random values of the nodes. */
@@ -59,11 +53,13 @@ export class System {
   readonly names: readonly string[];
   readonly stores: readonly StoreTable[];
   readonly nodes: readonly NodeColumn[];
+  readonly clock: Clock;
+  readonly reductions: Reductions;
   readonly width: number;
   readonly violations = new Violations();
   readonly failure: NumberedAnswer;
   /** The moves that `listMoves` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
-  readonly moves: Move[] = [];
+  readonly moves: NodeMove[] = [];
   moveCount = 0;
   regularCount = 0;
   /** The node's step in the last move that `apply` made, if a node ran. */
@@ -74,45 +70,75 @@ export class System {
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false };
   readonly suspectErrors = new Map<string, unknown>();
   readonly #settings: Settings;
-  readonly #times: number[] = [0];
-  readonly #timeIds = new Map([[0, 0]]);
   readonly #answers = new Interner<NumberedAnswer>();
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
-  readonly #stalls: readonly Move[];
-  readonly #advance = new Move("advance");
-  /** Moves the clock to the next timer although other moves are enabled. */
-  readonly lateAdvance = new Move("advance");
+  readonly #stalls: readonly NodeMove[];
+  readonly #directory: MemberDirectory;
+  readonly #requests = new Interner<Request>();
 
   constructor(settings: Settings, options: SystemOptions) {
-    const { stores, nodes, shows, ordered, random, stalls } = settings;
-    const { runtime, mergeIdle, seed } = options;
+    const { stores, nodes, ordered, random, stalls } = settings;
+    const { code, plan, minDelay, seed } = options;
     const repeatedSteps = options.isTested ? 0 : undefined;
     this.#settings = settings;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.width = columns.actors + this.names.length;
     this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
-    this.stores = [...stores].map(
-      ([name, store]) => new StoreTable(name, store, options.scopes.get(name)!, options.atomic),
-    );
+    const reductions = new Reductions(settings, plan, options.isReduced);
+    this.reductions = reductions;
+    const context = {
+      atomic: code.atomic,
+      orders: reductions.orders,
+      prototypeOf: (key: string) => code.classes?.prototypeOf(key),
+    };
+    this.stores = [...stores].map(([name, store]) => new StoreTable(name, store, code.storeScopes.get(name)!, context));
+    this.#directory = new MemberDirectory(this.stores);
     for (const [at, store] of this.stores.entries())
       for (const other of this.stores.slice(0, at)) store.checkDisjointFrom(other);
-    const requests = new Interner<Request>();
     const setting: ColumnSetting = {
       isOrdered: ordered,
       storeCount: stores.size,
+      minDelay,
       random,
       indexes: new Map(this.names.map((name, index) => [name, index])),
       edits: new Interner<CallerEdit>(),
       failure: this.failure,
-      requestOf: (method, args) => requests.intern(`${args}${method}`, (id) => ({ id, method, args })),
+      requestOf: (method, args) =>
+        this.#requests.intern(`${args}${method}`, (id) => ({ id, method, args, hasCallback: hasCallback(args) })),
       answerOf: (answer) => this.#answerOf(answer),
     };
-    this.nodes = [...nodes].map(([name, main]) => {
-      const show = shows.get(name);
-      const table = new NodeTable(runtime, { name, main, targets: this.names, mergeIdle, seed, show, repeatedSteps });
+    const afterStep = () => {
+      code.sharedState.look("sample");
+      if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
+      reductions.afterStep(this.nodes);
+    };
+    const common = { targets: this.names, directory: this.#directory, seed, repeatedSteps, afterStep };
+    this.nodes = [...nodes.keys()].map((name) => {
+      const table = new NodeTable(code.runtime, {
+        name,
+        ...common,
+        ...code.optionsOf(name),
+        ...reductions.nodeOptions(),
+      });
       return new NodeColumn(name, table, setting);
     });
-    this.#stalls = stalls.map((ms) => new Move("stall", undefined, undefined, ms));
+    this.clock = new Clock(this.nodes, {
+      until: settings.until,
+      shiftsTime: () => reductions.shiftsTime(),
+      deadlineIn: (row, now) =>
+        this.stores
+          .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
+          .map((time) => time - plan.startTime)
+          .reduce((last, time) => (time > last && time < now + maxDeadline ? time : last), now),
+    });
+    this.#stalls = stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
+  }
+
+  /** Call it when the search has ended. Throws if the result cannot be trusted. */
+  verify(): void {
+    this.reductions.verify();
+    for (const { name } of this.stores) this.#directory.verify(name);
+    for (const { name, table } of this.nodes) if (table.sample) this.#directory.verify(name, table.sample.result);
   }
 
   /** The initial row. */
@@ -121,7 +147,7 @@ export class System {
   }
 
   timeOf(row: Row): number {
-    return this.#times[row[columns.time]!]!;
+    return this.clock.timeOf(row);
   }
 
   valueOf(row: Row, node: NodeColumn): ColumnValue {
@@ -160,62 +186,82 @@ export class System {
     const { faults } = this.#settings;
     const now = this.timeOf(row);
     let due = Number.POSITIVE_INFINITY;
+    let promptDue = Number.POSITIVE_INFINITY;
+    let promptCount = 0;
     this.moveCount = 0;
     for (let at = 0; at < nodes.length; at++) {
       const value = this.valueOf(row, nodes[at]!);
-      const { regular, timer, callsNodes } = nodes[at]!.movesOf(value);
+      const { regular, timer, immediate, callsNodes } = nodes[at]!.movesOf(value);
       this.#enable(callsNodes ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
-      this.#enable(value.due <= now ? timer : noMoves);
+      if (value.loop === emptyLoop) continue;
+      if (value.timerAt <= now) this.#enable(timer);
+      if (value.loop.resumesAt <= now) this.#enable(immediate);
       due = Math.min(due, value.due);
+      if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
+      promptCount++;
+      promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
     }
     const isBusy = this.moveCount > 0;
+    const hasWork = this.moveCount > promptCount;
+    const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
     const progress = isBusy ? "running" : this.#wait(row, due);
+    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.clock.advance;
     this.regularCount = this.moveCount;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
     for (let at = 0; mayFail && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.failures);
-    if (isBusy && row[columns.late]! < faults.late) this.#enableLateness(now, due);
+    if (isBusy && faults.late > 0) this.#enableLateness(row, mayAdvance && hasWork);
     for (let at = 0; mayCrash && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.crash);
     return progress;
   }
 
-  #enable(moves: readonly Move[]): void {
+  #enable(moves: readonly NodeMove[]): void {
     for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
   }
 
   /** With nothing else to do, time moves to the next timer. */
   #wait(row: Row, due: number): Progress {
     if (due === Number.POSITIVE_INFINITY || !this.#isKeptAlive(row)) return "end";
-    if (due > this.#settings.until) return "cut";
-    this.#enable([this.#advance]);
-    return "running";
+    return due > this.#settings.until ? "cut" : "running";
   }
 
-  #enableLateness(now: number, due: number): void {
-    const { until } = this.#settings;
-    if (due > now && due <= until && due < Number.POSITIVE_INFINITY) this.#enable([this.lateAdvance]);
-    if (this.#stalls.length > 0) this.#enable(this.#stalls.filter(({ ms }) => now + ms <= until));
+  #enableLateness(row: Row, mayAdvance: boolean): void {
+    const { clock } = this;
+    const { until, faults } = this.#settings;
+    const hasBudget = row[columns.late]! < faults.late;
+    // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
+    const isDelayed = ({ kind, call, owner }: NodeMove) =>
+      kind === "timer" || (call ?? this.valueOf(row, owner!)).delay > 0;
+    if (mayAdvance && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row))
+      this.#enable([clock.furtherAdvance]);
+    else if (mayAdvance && hasBudget) this.#enable([clock.lateAdvance]);
+    if (hasBudget) this.#enable(this.#stalls.filter(({ argument }) => this.timeOf(row) + argument <= until));
   }
 
   /**
    * Writes the row after a move to `target`. A move has several outcomes if it chooses `random` values: `branch`
    * selects one, and the result is their number.
    */
-  apply(row: Row, move: Move, branch: number, target: Row): number {
+  apply(row: Row, move: NodeMove, branch: number, target: Row): number {
     target.set(row);
     this.lastStep = undefined;
     this.lastStoreStep = undefined;
     const { owner, kind } = move;
-    if (!owner) return this.#passTime(row, move, target);
+    if (!owner) {
+      this.made.late ||= move !== this.clock.advance;
+      this.clock.pass(target, move);
+      return 1;
+    }
     const column = columns.actors + owner.index;
     const value = owner.values[row[column]!]!;
     switch (kind) {
       case "arrive": {
         this.made.arrive = true;
         const receiver = this.nodeAt(move.call!.target);
-        if (!receiver) return this.#callStore(value, move, target);
-        target[column] = owner.after(value, move);
-        return this.#run(receiver, move, branch, target);
+        const { request } = move.call!;
+        if (request.hasCallback) return this.#callStoreWithCallback(value, move, target);
+        target[column] = owner.after(value, move, receiver ? undefined : this.#callStore(request, move, target).answer);
+        return receiver ? this.#run(receiver, move, branch, target) : 1;
       }
       case "lose":
         target[column] = owner.after(value, move);
@@ -231,14 +277,17 @@ export class System {
         target[columns.fail]!++;
         break;
       case "timer":
+      case "immediate":
+      case "task":
         this.made.timer = true;
+        if (isPromptTimer(move, value)) this.clock.reachPromptTimer(target, value.loop.timers[0]!.due);
         break;
     }
     return this.#run(owner, move, branch, target);
   }
 
   /** Makes a move with one look-up, if `addShortcut` has seen it in an equivalent row. Returns whether it has. */
-  takeShortcut(row: Row, move: Move, target: Row): boolean {
+  takeShortcut(row: Row, move: NodeMove, target: Row): boolean {
     const shortcut = move.shortcuts?.get(row[move.keyColumn]!);
     const time = row[columns.time]!;
     if (shortcut === undefined || (shortcut.time !== time && shortcut.time >= 0)) return false;
@@ -249,9 +298,10 @@ export class System {
   }
 
   /** Remembers the only outcome of the move that `apply` has just made, unless it involves other nodes. */
-  addShortcut(row: Row, move: Move, target: Row): void {
+  addShortcut(row: Row, move: NodeMove, target: Row): void {
     const { owner, kind, call } = move;
     if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
+    if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
     if (kind === "crash" && this.valueOf(row, owner).state.requests.length > 0) return;
     const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
     const ownerColumn = columns.actors + owner.index;
@@ -267,51 +317,56 @@ export class System {
     });
   }
 
-  /** A node takes calls once its function has returned. */
-  #isDeliverable(row: Row, { kind, call }: Move): boolean {
+  /** A node takes calls once its function has returned, and in the poll phase of its event loop. */
+  #isDeliverable(row: Row, { kind, call }: NodeMove): boolean {
     const node = kind === "arrive" ? this.nodeAt(call!.target) : undefined;
-    return !node || this.valueOf(row, node).state.status === "returned";
+    if (!node) return true;
+    const { state, loop } = this.valueOf(row, node);
+    return state.status === "returned" && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
   }
 
-  /** As in Node, timers that were `unref`ed fire only while something else is pending. */
+  /** The `unref`ed timers of a service fire only while some node has work left. */
   #isKeptAlive(row: Row): boolean {
     return this.nodes.some((node) => {
-      const { status, calls, timers } = this.valueOf(row, node).state;
-      return status !== "returned" || calls.length > 0 || timers.some(({ hasRef }) => hasRef);
+      const { calls, timers } = this.valueOf(row, node).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
     });
   }
 
-  #passTime(row: Row, move: Move, target: Row): number {
-    let time = this.timeOf(row) + move.ms;
-    if (move.kind === "advance") {
-      time = Number.POSITIVE_INFINITY;
-      for (const node of this.nodes) time = Math.min(time, this.valueOf(row, node).due);
-    }
-    let id = this.#timeIds.get(time);
-    if (id === undefined) {
-      id = this.#times.push(time) - 1;
-      this.#timeIds.set(time, id);
-    }
-    target[columns.time] = id;
-    if (move !== this.#advance) {
-      this.made.late = true;
-      target[columns.late]!++;
-    }
+  /** The store and the node each run the method once, with a throwaway copy of the other. */
+  #callStoreWithCallback(value: ColumnValue, move: NodeMove, target: Row): number {
+    const { owner } = move as NodeMove & { readonly owner: NodeColumn };
+    const { target: index, call, request: given } = move.call!;
+    const store = this.stores[index]!;
+    const state = target[columns.actors + index]!;
+    const now = this.timeOf(target);
+    const input = {
+      kind: "callback",
+      call,
+      key: `${index} ${state} ${given.method}`,
+      prepare: () => store.methodIn(state, given.method),
+    } as const;
+    const request = this.#requests.intern(`${owner.index} ${value.local} ${call}`, (id) => ({
+      ...given,
+      id,
+      runInCaller: (method, time) => owner.table.tryCallback(value.local, { ...input, prepare: () => method }, time),
+    }));
+    const { answer } = this.#callStore(request, move, target);
+    this.#takeStep(owner, owner.callbackStep(value, move, now, input, answer), target);
     return 1;
   }
 
-  #callStore(value: ColumnValue, move: Move, target: Row): number {
-    const { target: index, request } = move.call!;
+  #callStore(request: Request, move: NodeMove, target: Row): StoreEntry {
+    const { target: index } = move.call!;
     const store = this.stores[index]!;
     const state = target[columns.actors + index]!;
     const now = this.timeOf(target);
     const step = store.step(state, request, now);
     const entry = this.#storeEntries.get(step) ?? this.#entryOf(store, request, step);
     target[columns.actors + index] = entry.state;
-    target[columns.actors + move.owner!.index] = move.owner!.after(value, move, entry.answer);
     target[columns.violation] = entry.violation;
     this.lastStoreStep = step;
-    return 1;
+    return entry;
   }
 
   #entryOf(store: StoreTable, { method }: Request, step: StoreStep): StoreEntry {
@@ -324,14 +379,17 @@ export class System {
     return entry;
   }
 
-  #run(node: NodeColumn, move: Move, branch: number, target: Row): number {
+  #run(node: NodeColumn, move: NodeMove, branch: number, target: Row): number {
     const steps = node.stepsOf(this.valueOf(target, node), move, this.timeOf(target));
-    const step = steps[branch]!;
+    this.#takeStep(node, steps[branch]!, target);
+    return steps.length;
+  }
+
+  #takeStep(node: NodeColumn, step: NodeStep, target: Row): void {
     target[columns.actors + node.index] = step.value;
     for (let at = 0; at < step.edits.length; at++) this.#editCallers(target, step.edits[at]!);
     if (step.failure) target[columns.violation] = this.violations.idOf(step.failure);
     this.lastStep = step;
-    return steps.length;
   }
 
   #editCallers(row: Row, edit: CallerEdit): void {

@@ -1,10 +1,11 @@
 /** Describes the steps of a run for people: each event, its effects, and what it changed in a store or a node's result. */
 import { inspect, types } from "node:util";
-import type { Inspector } from "../lockstep/index.ts";
+import { type Inspector, isModule } from "../lockstep/index.ts";
 import type { TraceChange, TraceStep } from "./outcome.ts";
+import type { Row } from "./rows.ts";
 import type { Run } from "./run.ts";
 import { describeValue, encode, NodeError } from "./runtime/index.ts";
-import type { Row, System } from "./system.ts";
+import type { System } from "./system.ts";
 
 const maxValueLength = 2000;
 const maxChangeDepth = 6;
@@ -27,7 +28,7 @@ function partsOf(value: unknown, inspector: Inspector | undefined): ReadonlyMap<
   if (typeof value !== "object" || value === null || types.isProxy(value)) return undefined;
   if (types.isMap(value)) return new Map(Array.from(value, ([key, item]) => [`.get(${textOf(key)})`, item]));
   if (Array.isArray(value)) return new Map(value.map((item, at) => [`[${at}]`, item]));
-  if (Object.prototype.toString.call(value) !== "[object Object]") return undefined;
+  if (Object.prototype.toString.call(value) !== "[object Object]" && !isModule(value)) return undefined;
   const isInstance = (Object.getPrototypeOf(value)?.constructor?.name ?? "Object") !== "Object";
   const fields = [...Object.entries(value), ...((isInstance && inspector?.privateFieldsOf(value)) || [])];
   return new Map(
@@ -73,7 +74,7 @@ const hasView = (system: System, row: Row, index: number): boolean => {
 };
 
 export function* traceOf(
-  { steps, checked: { system } }: Run,
+  { steps, checked: { system } }: Pick<Run, "steps" | "checked">,
   inspector: Inspector | undefined,
 ): Generator<void, TraceStep[]> {
   const trace: TraceStep[] = [];

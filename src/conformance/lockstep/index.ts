@@ -55,13 +55,32 @@ export {
   withReplacedCode,
 } from "./program/program.ts";
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";
-export { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "./purity/call-site.ts";
-
+export {
+  type CallSite,
+  fileOf,
+  framesAbove,
+  hasFrame,
+  packageOf,
+  shortPath,
+  siteOf,
+  userFrame,
+} from "./purity/call-site.ts";
+export { hookPrivateFields, hookVariables } from "./purity/captured.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
-export { Inspector } from "./purity/inspector.ts";
+export { Inspector, type Internals } from "./purity/inspector.ts";
 export { loadingWithHooks, syncImports } from "./purity/interception.ts";
-export { type Capture, Reachable, variablesIn } from "./purity/reachable.ts";
-export { currentSources } from "./purity/sources.ts";
+export {
+  bindingOf,
+  ioFunctions,
+  isSourceRead,
+  isStandardOutput,
+  methodsOf,
+  usesFiles,
+  withoutDeprecation,
+} from "./purity/io-functions.ts";
+export { PropertyPatches } from "./purity/property-patches.ts";
+export { type Capture, isModule, Reachable, type Reference, type Variable, variablesIn } from "./purity/reachable.ts";
+export { currentSources, type Source, temporalClocks, temporalValue } from "./purity/sources.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

@@ -21,8 +21,8 @@ const nested = /^(?:ArrowFunction|Function|Class)(?:Declaration|Expression)$|^Ob
 /** Statements that do nothing where they stand. */
 const declaration = /^(?:EmptyStatement|FunctionDeclaration|TS(?:TypeAlias|Interface|Declare).*)$/;
 
-/** Returns V8's counts at the start of a node, or undefined if the compiler removed it. */
-type HitsAt = (node: Range) => Hits | undefined;
+/** Returns V8's counts at the start of a node, or `shift` characters from there. Undefined if the compiler removed it. */
+type HitsAt = (node: Range, shift?: number) => Hits | undefined;
 
 /** `functions` are those of one file, outer ones first. */
 export function countFunctions(functions: readonly FunctionSyntax[], hitsAt: HitsAt): readonly CoveredFunction[] {
@@ -56,7 +56,7 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
       }
       if (isAfterCompound) hits = hitsAt(node) ?? hits;
       statement(node, hits);
-      isAfterCompound = compound.test(node.type);
+      isAfterCompound = compound.test(node.type) || awaits(node);
       if (jump.test(node.type)) hits = none;
     }
   }
@@ -95,7 +95,9 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
         const enter = node.type === "IfStatement" ? statement : visit;
         visit(test, reached);
         const taken = hitsAt(consequent);
-        const other = alternate ? hitsAt(alternate) : taken && difference(reached, taken);
+        const other = alternate
+          ? hitsAt(alternate)
+          : taken && difference((awaits(test) && hitsAt(consequent, -1)) || reached, taken);
         const [ifTrue, ifFalse] = [branch("true", test, taken), branch("false", test, other)];
         enter(consequent, ifTrue);
         if (alternate) enter(alternate, ifFalse);
@@ -128,6 +130,10 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
   statement(body, hits);
   return { hits, statements, branches, inner };
 }
+
+/** A function may never resume after `await`, so V8 counts the code after it separately. */
+const awaits = (node: SyntaxNode): boolean =>
+  node.type === "AwaitExpression" || (!nested.test(node.type) && childrenOf(node).some(awaits));
 
 /** Drops the syntax tree below a node. */
 const rangeOf = ({ start, end }: Range): Range => ({ start, end });

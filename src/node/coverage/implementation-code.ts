@@ -1,6 +1,7 @@
 /** Locates the functions of an implementation in their original files, and attaches V8's counts to them. */
 import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Jiti } from "jiti";
 import { cached, type Source } from "../../base/source/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conform/index.ts";
@@ -51,17 +52,31 @@ export class ImplementationCode {
       }
   }
 
+  /** Includes every function of the user's files of which any part has run. */
+  includeFiles(counts: Counts): void {
+    for (const scriptId of counts.keys()) {
+      const url = this.#profiler.scriptOf(scriptId)?.url ?? "";
+      const script = this.#isReported(url.startsWith("file:") ? fileURLToPath(url) : url) && this.#scriptOf(scriptId);
+      for (const file of script ? script.files : [])
+        if (this.#isReported(file.path) && this.#parsed(file))
+          this.#add(script as Script, file, { start: 0, end: file.text.length });
+    }
+  }
+
   #includeAt(script: Script, generatedOffset: number): boolean {
     const original = script.originalAt(generatedOffset);
     if (!original || !this.#isReported(original.file.path)) return false;
     const { file, offset } = original;
     const syntax = this.#parsed(file);
     const range = syntax && definitionAt(syntax, offset);
-    if (!range) return false;
+    if (range) this.#add(script, file, range);
+    return range !== undefined;
+  }
+
+  #add(script: Script, file: OriginalFile, range: Range): void {
     const { copies, ranges } = cached(this.#included, file.path, () => ({ copies: new Map(), ranges: [] }));
     copies.set(script, file);
     ranges.push(range);
-    return true;
   }
 
   #scriptOf(id: string): Script | undefined {
@@ -74,10 +89,10 @@ export class ImplementationCode {
       const [file] = copies.values();
       const source: Source = { path: relative(".", file!.path), text: file!.text };
       // A file runs as several scripts if it is both imported and required.
-      const hitsAt = (range: Range): Hits | undefined => {
+      const hitsAt = (range: Range, shift = 0): Hits | undefined => {
         const starts = [...copies].flatMap(([script, copy]) => {
           const offset = script.generatedStart(copy, range);
-          return offset === undefined ? [] : [{ id: script.id, offset }];
+          return offset === undefined ? [] : [{ id: script.id, offset: offset + shift }];
         });
         const sum = (of: Counts) => starts.reduce((total, { id, offset }) => total + countAt(of, id, offset), 0);
         return starts.length === 0 ? undefined : { compared: sum(counts.compared), cut: sum(counts.cut) };

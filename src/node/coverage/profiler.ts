@@ -70,6 +70,11 @@ export class Profiler {
     return new Map([...counts].map(([scriptId, known]) => [scriptId, [...known.values()]]));
   }
 
+  /** Returns the counts since the start. They are exact only if the optimizer has been off. */
+  takeAll(): Counts {
+    return new Map(this.#take().map(({ scriptId, functions }) => [scriptId, functions]));
+  }
+
   #select(mode: "blocks" | "functions"): void {
     this.#post("Profiler.startPreciseCoverage", { callCount: true, detailed: mode === "blocks" });
   }

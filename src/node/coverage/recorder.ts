@@ -3,6 +3,7 @@
  * code; these are repeated at the end, while nothing else runs, and V8's counts are mapped to the original files.
  */
 import { resolve } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import type { ExploredCalls } from "../../conformance/lockstep/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import type { CoveredFile } from "../../output/report/conform/index.ts";
@@ -40,6 +41,20 @@ export class CoverageRecorder {
     const code = new ImplementationCode(this.#profiler, await createLoader(file), file);
     walkImplementation(processes, (location) => code.include(location));
     code.includeCalled(counts.compared);
+    return code.coveredFiles(counts);
+  }
+
+  /** For `measureLoadedFiles`. Optimized code does not count its calls, so this turns the optimizers off for the process. */
+  countFromNow(): void {
+    setFlagsFromString("--no-turbofan --no-maglev");
+  }
+
+  /** Measures all that has run since the start, in the user's files. `entry` is the file that the command was given. */
+  async measureLoadedFiles(entry: string): Promise<readonly CoveredFile[]> {
+    const counts = { compared: this.#profiler.takeAll(), cut: new Map() };
+    const file = resolve(entry);
+    const code = new ImplementationCode(this.#profiler, await createLoader(file), file);
+    code.includeFiles(counts.compared);
     return code.coveredFiles(counts);
   }
 

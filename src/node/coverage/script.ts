@@ -20,6 +20,9 @@ interface Position {
 /** The loader wraps a compiled module in a function, which its source map does not account for. */
 const loaderPrefix = /^\((?:async )?function \(exports, require, module, __filename, __dirname, jiti[^)]*\) \{ /;
 
+/** `explore` wraps a module too, and blanks its imports and exports without moving the rest. */
+const nodePrefix = /^\(function \(\$mport\b.*?\/\* module \*\//;
+
 const sourceMapComment = /\/\/# sourceMappingURL=(\S+)\s*$/;
 
 /** Finds every position at which a token may start. */
@@ -31,6 +34,8 @@ export class Script {
   readonly text: string;
   readonly #lines: readonly number[];
   readonly #prefix: number;
+  /** Without a source map: how far the text of the file has moved. */
+  readonly #shift: number;
   /** The source maps to apply in turn. There are two if the loader has compiled the output of the user's compiler. */
   readonly #maps: readonly SourceMap[];
   /** The original files and their line starts, by their names in the source map. */
@@ -50,14 +55,16 @@ export class Script {
     this.path = path;
     this.text = text;
     this.#lines = lineStartsOf(text);
-    this.#prefix = loaderPrefix.exec(text)?.[0].length ?? 0;
+    const isNodeCopy = nodePrefix.test(text);
+    this.#prefix = (isNodeCopy ? nodePrefix : loaderPrefix).exec(text)?.[0].length ?? 0;
+    this.#shift = isNodeCopy ? this.#prefix : 0;
     const own = readSourceMap(sourceMapUrl, path);
     const [input] = (this.#prefix > 0 && own?.files.values()) || [];
     const earlier = input && readSourceMap(sourceMapComment.exec(input.text)?.[1], input.path);
     const mapped = earlier ?? own;
     this.#maps = [own, earlier].flatMap((one) => one?.map ?? []);
     for (const [name, file] of mapped?.files ?? []) this.#sources.set(name, { file, lines: lineStartsOf(file.text) });
-    this.files = mapped ? [...mapped.files.values()] : [{ path, text }];
+    this.files = mapped ? [...mapped.files.values()] : [{ path, text: isNodeCopy ? readFileSync(path, "utf8") : text }];
   }
 
   /** Lines and columns start at 0. */
@@ -67,7 +74,7 @@ export class Script {
 
   /** Returns the original position of the code at an offset, or undefined if a compiler added the code. */
   originalAt(offset: number, line = this.#lines.findLastIndex((start) => start <= offset)): Position | undefined {
-    if (this.#maps.length === 0) return { file: this.files[0]!, offset };
+    if (this.#maps.length === 0) return { file: this.files[0]!, offset: offset - this.#shift };
     const column = offset - this.#lines[line]! - (line === 0 ? this.#prefix : 0);
     let position = { originalSource: "", originalLine: line, originalColumn: column };
     for (const map of this.#maps) {
@@ -82,7 +89,7 @@ export class Script {
 
   /** Returns the offset in the script at which a range of an original file begins, or undefined if it was removed. */
   generatedStart(file: OriginalFile, { start, end }: Range): number | undefined {
-    if (this.#maps.length === 0) return start;
+    if (this.#maps.length === 0) return start + this.#shift;
     this.#tokens ??= this.#mapTokens();
     const token = this.#tokens.get(file)?.find(([original]) => original >= start);
     return token && token[0] < end ? token[1] : undefined;

@@ -5,7 +5,7 @@
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import type { ExploreOutcome } from "../../../conformance/async/index.ts";
+import type { ExploreOutcome, ScenarioSource } from "../../../conformance/async/index.ts";
 import { readSource } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 import { loadModule } from "../../../node/user-module.ts";
@@ -18,7 +18,12 @@ export interface AsyncSystem {
   /** The absolute path that paths in the options are relative to. */
   readonly file: string;
   readonly options: unknown;
+  readonly scenario: ScenarioSource;
+  /** What `Date.now()` returned just after the options were built. */
+  readonly realTime: number;
 }
+
+type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scenario" | "realTime">;
 
 type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
 
@@ -37,6 +42,12 @@ export async function loadSystems(
 ): Promise<Found> {
   const refusal = refusalOf(path, host);
   if (refusal) return { diagnostic: refusal };
+  const knownGlobals = new Set(Reflect.ownKeys(globalThis));
+  const originOf: Origin = (position) => {
+    const globals = Reflect.ownKeys(globalThis).filter((key) => !knownGlobals.has(key));
+    return { scenario: { file: resolve(path), position, globals }, realTime: Date.now() };
+  };
+  const passed: ExploreOutcome[] = [];
   let calls = 0;
   let queue: Promise<unknown> = Promise.resolve();
   let abandon = () => {};
@@ -48,8 +59,11 @@ export async function loadSystems(
   function onCall(options: unknown, file = resolve(path)): Promise<ExploreOutcome> {
     const name = `${basename(path)}${++calls > 1 ? ` (call ${calls})` : ""}`;
     const turn = queue.then(async () => {
-      const outcome = await run({ name, file, options }).catch(crash);
-      if (outcome?.verdict === "holds") return outcome;
+      const outcome = await run({ name, file, options, ...originOf([...passed]) }).catch(crash);
+      if (outcome?.verdict === "holds") {
+        passed.push(outcome);
+        return outcome;
+      }
       abandon();
       return new Promise<never>(() => {});
     });
@@ -67,7 +81,7 @@ export async function loadSystems(
   }
   const loaded = await withExploreHandler(onCall, () => Promise.race([load(), abandoned]));
   if (loaded && "diagnostic" in loaded) return loaded;
-  return loaded && calls === 0 ? exportedSystems(loaded.exports, path, only) : { systems: [] };
+  return loaded && calls === 0 ? exportedSystems(loaded.exports, path, only, originOf) : { systems: [] };
 }
 
 function refusalOf(path: string, host: Host): Diagnostic | undefined {
@@ -92,7 +106,12 @@ function refusalOf(path: string, host: Host): Diagnostic | undefined {
 
 const isSystem = (value: unknown): boolean => typeof value === "object" && value !== null && "nodes" in value;
 
-function exportedSystems(exports: Readonly<Record<string, unknown>>, path: string, only: string | undefined): Found {
+function exportedSystems(
+  exports: Readonly<Record<string, unknown>>,
+  path: string,
+  only: string | undefined,
+  originOf: Origin,
+): Found {
   // `module.exports = options` is the default export of a CommonJS module, and `module.exports = { a, b }` has two.
   const all =
     isSystem(exports) && !isSystem(exports.default) ? { default: exports } : { ...Object(exports.default), ...exports };
@@ -115,6 +134,7 @@ function exportedSystems(exports: Readonly<Record<string, unknown>>, path: strin
     exportName: names.length > 1 ? name : undefined,
     file: resolve(path),
     options: all[name],
+    ...originOf(name),
   }));
   return { systems };
 }

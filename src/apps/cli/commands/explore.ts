@@ -1,14 +1,17 @@
 /** `explore FILE`: runs `explore` on the systems that a module defines. The exit code reflects the worst verdict. */
 
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { ExploreOutcome } from "../../../conformance/async/index.ts";
+import type { Counterexample, ExploreOutcome } from "../../../conformance/async/index.ts";
+import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
 import { saveText } from "../../../node/files.ts";
 import { shellQuote } from "../../../node/shell-quote.ts";
 import {
+  type CodeCoverage,
+  codeCoverageJson,
   type Exploration,
   explorationChecks,
   explorationJson,
@@ -28,6 +31,7 @@ import { concludeWhileLoading } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
+import { printCoverage, startCoverage } from "./code-coverage.ts";
 import { type AsyncSystem, loadSystems } from "./explore-module.ts";
 
 type Budgets = Readonly<Record<string, number>>;
@@ -35,6 +39,9 @@ type Budgets = Readonly<Record<string, number>>;
 interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly only?: string;
   readonly fault?: Budgets;
+  readonly strict?: boolean;
+  /** The lcov output path, or the empty string to print coverage only. */
+  readonly coverage?: string;
   readonly seeds?: number;
   readonly seed?: number;
   readonly maxStates?: number;
@@ -55,12 +62,17 @@ export const exploreCommand: Subcommand = {
       )
       .option("--only <export>", "explore only this export (default: every export that has `nodes`)")
       .option("-f, --fault <fault=n>", "override the budget of `crash`, `fail` or `late` (repeatable)", collectBudget)
+      .option("--strict", "fail a condition that returns a falsy value other than false")
       .option("--seeds <n>", "make this many random runs instead of an exhaustive search", atLeast(1, true))
       .option("--seed <n>", "seed of the first random run; without --seeds, only this seed is run", atLeast(1, true))
       .option("--max-states <n>", "stop after this many states", atLeast(1, true))
       .option("--max-depth <n>", "do not follow runs beyond this many steps", atLeast(1, true))
       .option("--max-time <seconds>", "time limit in seconds, for all exports together", atLeast(0, false))
       .addOption(memoryOption())
+      .option(
+        "--coverage [file.lcov]",
+        "report branches of the code that no schedule took; also write LCOV if a .lcov or .info file is given",
+      )
       .option("--trace-out <file>", "save the first failure as JSON, for --replay")
       .addOption(
         new Option("--replay <file>", "run only a saved failure; it fails until the code is fixed").conflicts([
@@ -113,6 +125,14 @@ class ExploreRun {
   }
 
   async start(): Promise<ExitCode> {
+    const recorder = this.#request.coverage === undefined ? undefined : await startCoverage();
+    if (!recorder || !("diagnostic" in recorder)) return this.#run(recorder).finally(() => recorder?.close());
+    this.#fail(recorder.diagnostic);
+    return this.#conclude(undefined);
+  }
+
+  async #run(recorder: CoverageRecorder | undefined): Promise<ExitCode> {
+    recorder?.countFromNow();
     const [path, request, context] = [this.#path, this.#request, this.#context];
     const { host } = context;
     const load = () => loadSystems(path, request.only, host, (system) => this.#explore(system));
@@ -124,12 +144,27 @@ class ExploreRun {
       return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
     if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
     else await this.#exploreAll(loaded.value.systems);
+    if (!recorder || this.#explorations.length === 0) return this.#conclude(undefined);
+    const verdicts = this.#explorations.map(({ outcome }) =>
+      outcome.mode === "exhaustive" || outcome.verdict !== "holds" ? outcome.verdict : "sampled",
+    );
+    const isPartial = verdicts.some((verdict) => verdict !== "holds");
+    const coverage = { files: await recorder.measureLoadedFiles(path), isPartial, unmeasured: [] };
+    this.#errors.push(...printCoverage(basename(path), coverage, verdicts.includes("violated"), request, context));
+    return this.#conclude(coverage);
+  }
+
+  #conclude(coverage: CodeCoverage | undefined): ExitCode | Promise<ExitCode> {
     const [checks, errors] = [this.#checks, this.#errors];
     const explored = () => this.#explorations.map(explorationJson);
-    return conclude(request, context, {
+    return conclude(this.#request, this.#context, {
       checks,
       errors,
-      json: (conclusion) => jsonDocument([], errors, conclusion, { explored: explored() }),
+      json: (conclusion) =>
+        jsonDocument([], errors, conclusion, {
+          explored: explored(),
+          ...(coverage && { coverage: codeCoverageJson(coverage) }),
+        }),
     });
   }
 
@@ -162,6 +197,9 @@ class ExploreRun {
     const environment = json || quiet ? host : { ...host, showProgress };
     const result = await runExploration(this.#withOverrides(system.options), {
       file: system.file,
+      scenario: system.scenario,
+      realTime: system.realTime,
+      statedMaxTime: this.#request.maxTime,
       files: host,
       environment,
     });
@@ -171,18 +209,19 @@ class ExploreRun {
     const { outcome } = result;
     const worded = outcome.verdict === "inconclusive" ? { ...outcome, advice: withFlags(outcome.advice) } : outcome;
     const saved = this.#saveFirstFailure(outcome);
-    const again = outcome.verdict === "violated" ? this.#again(system, outcome.counterexample.seed, saved) : undefined;
+    const again = outcome.verdict === "violated" ? this.#again(system, outcome.counterexample, saved) : undefined;
     this.#report({ name, file: this.#path, outcome: worded, showPath, again });
     return outcome;
   }
 
   #withOverrides(options: unknown): unknown {
     if (typeof options !== "object" || options === null) return options;
-    const { fault, seeds, seed, maxStates, maxDepth, maxTime, memory, replay } = this.#request;
+    const { fault, strict, seeds, seed, maxStates, maxDepth, maxTime, memory, replay } = this.#request;
     const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
       faults: fault && { ...(options as { faults?: object }).faults, ...fault },
       seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
+      strict,
       maxStates,
       maxDepth,
       maxTime: maxTime && Math.max(0, maxTime - elapsed),
@@ -205,7 +244,9 @@ class ExploreRun {
     return failed ? undefined : traceOut;
   }
 
-  #again({ exportName }: AsyncSystem, seed: number | undefined, saved = this.#request.replay): string {
+  #again({ exportName }: AsyncSystem, { seed, isShortest }: Counterexample, saved = this.#request.replay): string {
+    const { maxStates, maxTime } = this.#request;
+    const isSampled = !isShortest && seed === undefined;
     const option = (flag: string, value: string | number | undefined) =>
       value === undefined ? [] : [flag, shellQuote(String(value))];
     return [
@@ -214,6 +255,11 @@ class ExploreRun {
       shellQuote(this.#path),
       ...option("--only", exportName),
       ...Object.entries(this.#request.fault ?? {}).flatMap((budget) => option("--fault", budget.join("="))),
+      ...(this.#request.strict ? ["--strict"] : []),
+      // The limits decide when random runs take over.
+      ...(isSampled && saved === undefined
+        ? [...option("--max-states", maxStates), ...option("--max-time", maxTime)]
+        : []),
       ...(saved === undefined ? option("--seed", seed) : option("--replay", saved)),
     ].join(" ");
   }

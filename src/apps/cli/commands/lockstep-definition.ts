@@ -23,8 +23,8 @@ import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../ou
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./code-coverage.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
-import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./lockstep-coverage.ts";
 import { type LockstepRequest, reproduceCommand, wantedSearches } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 

@@ -5,9 +5,11 @@
 import { cached } from "../../../base/source/index.ts";
 import { type Difference, differenceOf, type Observation } from "./difference.ts";
 import { NodeError } from "./errors/node-error.ts";
-import { idleKeyOf } from "./idle-key.ts";
+import { awaitsNothing, idleKeyOf } from "./idle-key.ts";
 import { NodeInstance, sharingAdvice } from "./node-instance.ts";
+import { type RequestOrder, RequestOrders } from "./request-orders.ts";
 import type { Runtime } from "./runtime.ts";
+import type { Attempt } from "./step/activity.ts";
 import { inputText } from "./step/step-text.ts";
 import type { NodeInput, NodeOptions, NodeState, StepResult } from "./step/steps.ts";
 import { decode } from "./values/decode.ts";
@@ -30,6 +32,8 @@ interface History {
   readonly facts: NodeState;
   /** The node's result, if it is plain data. */
   readonly data?: Encoded | undefined;
+  /** Set if the orders of independent requests are merged. */
+  readonly order?: RequestOrder | undefined;
   readonly last?: { readonly before: History; readonly input: NodeInput; readonly now: number } & StepResult;
 }
 
@@ -46,13 +50,24 @@ interface State {
 }
 
 const maxLiveInstances = 4096;
+/** Instances with modules are large. Those that are kept have evaluated at most this much source text in all. */
+const maxLiveSourceLength = 30_000_000;
 /** The number of further histories that are tested for each merged state. */
 const maxWitnesses = 2;
 /** The first steps are all run twice, to find nondeterminism in nodes that would never be replayed. Later ones are sampled. */
 const repeatedSteps = 64;
 
 export class NodeTable {
-  readonly statistics = { states: 0, steps: 0, replayedSteps: 0, mergedStates: 0 };
+  readonly statistics = {
+    states: 0,
+    steps: 0,
+    replayedSteps: 0,
+    mergedStates: 0,
+    mergedOrders: 0,
+    overlappingStates: 0,
+  };
+  /** The first object with methods that the node has returned, or else the latest data. */
+  sample: { readonly result: unknown; readonly hasMethods: boolean } | undefined;
   readonly #runtime: Runtime;
   readonly #options: NodeOptions;
   readonly #states: State[] = [];
@@ -61,15 +76,17 @@ export class NodeTable {
   readonly #inputs: NodeInput[] = [];
   readonly #inputIds = new Map<string, number>();
   readonly #dataViews = new Map<Encoded | undefined, NodeView>();
+  readonly #orders: RequestOrders | undefined;
   #viewCount = 0;
   #stepsSinceSample = 0;
   /** Instances that can take the next step without a replay, oldest first. */
   readonly #live = new Map<History, NodeInstance[]>();
 
   constructor(runtime: Runtime, options: NodeOptions) {
-    runtime.prepare({ [options.name]: options.main, [`show.${options.name}`]: options.show });
+    if (!options.loadCode) runtime.prepare({ [options.name]: options.main, [`show.${options.name}`]: options.show });
     this.#runtime = runtime;
     this.#options = options;
+    this.#orders = options.lanes && new RequestOrders();
   }
 
   /** The state before the start. Each incarnation draws different random values. */
@@ -115,7 +132,7 @@ export class NodeTable {
     const known = this.step(id, input, now);
     if (known) return known;
     const state = this.#states[id]!;
-    const after = this.#extend(state.history, this.#inputs[input]!, now);
+    const after = this.#extend(state.history, this.#inputs[input]!, now, this.#orders);
     if (this.#isSampled(after)) this.#keep(after, this.#replay(after));
     const { effects, readsClock, draws, usesRandom } = after.last!;
     const untested: (() => void)[] = [];
@@ -126,6 +143,17 @@ export class NodeTable {
     for (const witness of state.witnesses) untested.push(() => this.#test(state, witness, after, untested));
     for (const test of untested) test();
     return transition;
+  }
+
+  /** Takes a `callback` step on an instance that is then discarded, and returns how the store's method ended. */
+  tryCallback(
+    id: number,
+    input: NodeInput,
+    now: number,
+  ): StepResult & { readonly settled: Attempt<unknown> | undefined } {
+    const instance = this.#replay(this.#states[id]!.history);
+    instance.process.isSilent = true;
+    return { ...instance.runSync(input, now), settled: instance.callbackResult };
   }
 
   /** Undefined if the view needs a replay. */
@@ -160,19 +188,26 @@ export class NodeTable {
 
   #add(history: History, idleKey: string | undefined): number {
     this.#states.push({ id: this.#states.length, history, next: new Map(), witnesses: [], idleKey });
+    if (history.facts.requests.length > 1) this.statistics.overlappingStates++;
     return this.statistics.states++;
   }
 
-  #extend(before: History, input: NodeInput, now: number): History {
+  /** A step that only tests a merge needs no `orders`. */
+  #extend(before: History, input: NodeInput, now: number, orders?: RequestOrders): History {
     const instance = this.#instanceAt(before);
-    const result = instance.runSync(input, now);
+    const run = () => instance.runSync(input, now);
+    const { result, order } = orders?.step(instance, before.order, inputKey(input), now, run) ?? { result: run() };
     this.statistics.steps++;
+    this.#options.afterStep?.();
     const after = {
       ...observe(instance),
       incarnation: before.incarnation,
       length: before.length + 1,
+      order,
       last: { before, input, now, ...result },
     };
+    const { status, hasMethods } = after.facts;
+    if (status === "returned" && !this.sample?.hasMethods) this.sample = { result: instance.result, hasMethods };
     this.#keep(after, instance);
     return after;
   }
@@ -180,8 +215,9 @@ export class NodeTable {
   #keep(history: History, instance: NodeInstance): void {
     if (isFinished(history)) return;
     cached(this.#live, history, () => []).push(instance);
-    if (this.#live.size <= maxLiveInstances) return;
-    for (const old of [...this.#live.keys()].slice(0, maxLiveInstances / 4)) this.#live.delete(old);
+    const limit = Math.min(maxLiveInstances, 8 + maxLiveSourceLength / (instance.process.modules?.size ?? 0));
+    if (this.#live.size <= limit) return;
+    for (const old of [...this.#live.keys()].slice(0, limit / 4)) this.#live.delete(old);
   }
 
   /** Returns an instance that has had these inputs, for the caller alone. */
@@ -225,19 +261,21 @@ export class NodeTable {
       const key = JSON.stringify([history.incarnation, history.data, history.facts.shown]);
       return cached(this.#byKey, key, () => this.#add(history, undefined));
     }
-    const key = this.#idleKey(history);
+    const idleKey = this.#idleKey(history);
+    const key = idleKey ?? history.order?.key;
     const id = key === undefined ? undefined : this.#byKey.get(key);
     if (id === undefined) {
       if (key !== undefined) this.#byKey.set(key, this.#states.length);
-      return this.#add(history, key);
+      return this.#add(history, idleKey);
     }
-    this.statistics.mergedStates++;
+    this.statistics[idleKey === undefined ? "mergedOrders" : "mergedStates"]++;
+    this.#orders?.noteMerge();
     this.#addWitness(this.#states[id]!, history, untested);
     return id;
   }
 
   #idleKey(history: History): string | undefined {
-    if (!this.#options.mergeIdle || !history.facts.isIdle) return undefined;
+    if (!this.#options.mergeIdle || !awaitsNothing(history.facts)) return undefined;
     const pair = [this.#instanceAt(history), this.#instanceAt(history)] as const;
     const key = idleKeyOf(...pair);
     for (const instance of pair) this.#keep(history, instance);
@@ -300,6 +338,7 @@ function prefixesOf(history: History): readonly History[] {
 function inputKey(input: NodeInput): string {
   const head = `${input.kind} ${input.random ?? ""} `;
   if (input.kind === "answer") return `${head}${input.call} ${input.ok} ${input.value}`;
+  if (input.kind === "callback") return `${head}${input.call} ${input.key}`;
   if (input.kind === "request") return `${head}${JSON.stringify(input.method)} ${input.args}`;
   return input.kind === "timer" ? `${head}${input.timer}` : head;
 }

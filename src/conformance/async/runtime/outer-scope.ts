@@ -3,132 +3,142 @@
  * it. It may hold a clock that was read at load time (`const now = Date.now`), or state that makes a replay differ.
  */
 import { types } from "node:util";
-import { type Capture, type Inspector, Reachable, variablesIn } from "../../lockstep/index.ts";
+import { cached } from "../../../base/source/index.ts";
+import {
+  type Capture,
+  hookPrivateFields,
+  hookVariables,
+  type Inspector,
+  type Internals,
+  isModule,
+  packageOf,
+  Reachable,
+  type Source,
+  variablesIn,
+} from "../../lockstep/index.ts";
 import { NodeError } from "./errors/node-error.ts";
-import { virtualFetch } from "./globals/fetch.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
-import { readingSubstitutes } from "./globals/readings.ts";
 import { platformFilter } from "./platform-code.ts";
+import { type Change, ScopeChanges } from "./scope-changes.ts";
+import { handleNames, heldValues } from "./values/encode.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;
-/** The traversal is breadth first, so the functions beyond this number are those of large libraries. */
+/** The traversal is breadth first, so the functions beyond this number are mostly those of large libraries. */
 const nearFunctions = 200;
 
 /** HTTP clients often keep `fetch`. Like a clock, it can only be replaced where it is kept. */
 const fetchSource = { name: "fetch", kind: "clock", owner: globalThis, key: "fetch", substitute: () => {} } as const;
-const substitutes: Readonly<Record<string, Substitute>> = { ...readingSubstitutes, fetch: virtualFetch };
 
 type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
 
-/** Functions of libraries that reach no captured source, with the weak collections that were found along with them. */
-const knownLibraries = new WeakMap<object, ReadonlySet<WeakCollection>>();
+/** The scopes of distant functions whose variables hold only code. Later searches need not ask the inspector again. */
+const knownInternals = new WeakMap<object, Internals>();
 
 const textOf = (fn: object): string => Function.prototype.toString.call(fn);
 
 export class OuterScope {
+  readonly reachable: Reachable;
+  readonly changes: ScopeChanges;
   /** Compilers keep private fields in such collections. */
   readonly weakCollections = new Set<WeakCollection>();
-  /** Whether some function contains `import()`. */
-  readonly mayImport: boolean;
-  /** Whether the traversal ended at its limit, so that a captured source may have been missed. */
-  readonly isPartial: boolean;
+  /** The functions that contain `import()`, or what a compiler has made of it. */
+  readonly importers: readonly AnyFunction[];
   readonly #inspector: Inspector;
-  readonly #reachable: Reachable;
   readonly #hookedVariables = new Set<Capture>();
 
-  /** Captured sources are recognized by identity, so they are only found while the real globals are in place. */
-  constructor(inspector: Inspector, roots: object) {
+  /**
+   * Captured sources are recognized by identity, so they are only found while the real globals are in place. The traversal
+   * leaves out what `isExcluded` selects.
+   */
+  constructor(inspector: Inspector, roots: object, isExcluded: (value: object) => boolean = () => false) {
     this.#inspector = inspector;
-    const limits = { ...platformFilter(), maxFunctions, followsProxies: true, sources: [fetchSource] };
+    const platform = platformFilter();
+    const internals = new Map<AnyFunction, Internals>();
+    const limits = {
+      ...platform,
+      skips: (value: object) =>
+        platform.skips(value) || heldValues.has(value) || handleNames.has(value) || isExcluded(value),
+      internalsOf: (fn: AnyFunction) =>
+        cached(internals, fn, () => knownInternals.get(fn) ?? inspector.internalsOf(fn)),
+      maxFunctions,
+      followsProxies: true,
+      sources: [fetchSource],
+    };
     const isCovered = methodFilter();
-    const skips = (value: object) => limits.skips(value) || isCovered(value) || this.#isKnownLibrary(value);
-    this.#reachable = new Reachable(inspector, roots, { ...limits, skips });
-    const { captures, capturingFields, variables } = this.#reachable;
+    let reachable = new Reachable(inspector, roots, {
+      ...limits,
+      skips: (value) => limits.skips(value) || isCovered(value),
+    });
+    const importersIn = ({ variables }: Reachable) =>
+      [...variables.keys()].filter((fn) => /(?:\bimport|_dynamic_import__|\bjitiImport)\(/.test(textOf(fn)));
     // A captured source is replaced when a function that sees it is entered, so then every such function is needed.
-    if ([...captures, ...capturingFields].some(({ source }) => source.kind !== "timer"))
-      this.#reachable = new Reachable(inspector, roots, limits);
-    for (const { object } of this.#reachable.objects.keys())
+    const hasCaptures = [...reachable.captures, ...reachable.capturingFields].some(
+      ({ source }) => source.kind !== "timer",
+    );
+    if (hasCaptures || importersIn(reachable).length > 0) reachable = new Reachable(inspector, roots, limits);
+    if (!hasCaptures)
+      for (const [fn, variables] of [...reachable.variables].slice(nearFunctions))
+        if (variables.every(({ value }) => typeof value === "function" || isModule(value)))
+          knownInternals.set(fn, internals.get(fn)!);
+    for (const { object } of reachable.objects.keys())
       if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
-    if (this.#reachable.variables === variables && variables.size < maxFunctions && !isHook(Math.random))
-      for (const fn of [...variables.keys()].slice(nearFunctions)) knownLibraries.set(fn, this.weakCollections);
-    this.isPartial = this.#reachable.isPartial;
-    this.mayImport = [...variables.keys()].some((fn) => /(?:\bimport|_dynamic_import__)\(/.test(textOf(fn)));
+    this.reachable = reachable;
+    this.changes = new ScopeChanges(inspector, reachable);
+    this.importers = importersIn(reachable);
     inspector.releaseObjects();
-    for (const [holder, { name }] of this.#reachable.unreplaceable)
+    // While the hooks are installed, the sources that the traversal recognizes are those hooks.
+    for (const [holder, { name }] of isHook(Math.random) ? [] : reachable.unreplaceable)
       throw new NodeError(
         "nondeterminism",
         `\`${holder}\` holds the real \`${name}\` where it cannot be made virtual. Wrap it in a function: \`() => ${name}()\`.`,
       );
   }
 
-  #isKnownLibrary(value: object): boolean {
-    const collections = knownLibraries.get(value);
-    for (const collection of collections ?? []) this.weakCollections.add(collection);
-    return collections !== undefined;
+  reaches(value: unknown): boolean {
+    return this.reachable.references.has(value);
   }
 
   /** The name of a variable through which a function refers to this object. */
   variableHolding(object: object): string | undefined {
-    return [...this.#reachable.variables.values()].flat().find(({ value }) => value === object)?.name;
-  }
-
-  hasVariable(name: string, value: unknown): boolean {
-    return [...this.#reachable.variables.values()]
-      .flat()
-      .some((one) => one.name === name && Object.is(one.value, value));
+    return [...this.reachable.variables.values()].flat().find(({ value }) => value === object)?.name;
   }
 
   /** Hooks the captured clocks and random sources. Call it after the globals and named imports have been hooked. */
-  hookCaptured(patches: Patches): void {
-    const { captures, capturingFields, variables } = this.#reachable;
-    for (const capture of captures) {
+  hookCaptured(patches: Patches, substitutes: Readonly<Record<string, Substitute>>): void {
+    const hookFor = ({ name }: Source, original: AnyFunction) =>
+      substitutes[name] ? hookOf(original, substitutes[name]) : original;
+    const variables: Capture[] = [];
+    for (const capture of this.reachable.captures) {
       const { source, holder, name, value, isVariable } = capture;
       const substitute = substitutes[source.name];
       if (!substitute) continue;
-      if (name === "__proto__") patches.replace(holder, name, hookOf(value, substitute));
+      if (name === "__proto__") patches.replace(holder, name, hookFor(source, value));
       else if (!isVariable) patches.hook(holder, name, substitute);
       else if (!this.#hookedVariables.has(capture) && this.#valueOf(holder as AnyFunction, name) === value) {
-        // A variable can only be set while a function that sees it is paused. The hook stays there.
         this.#hookedVariables.add(capture);
-        this.#inspector.onEntry(holder as AnyFunction, (entry) =>
-          entry.replace(name, value, hookOf(value, substitute)),
-        );
+        variables.push(capture);
       }
     }
-    for (const { owner, key, value, source } of capturingFields) {
-      const substitute = substitutes[source.name];
-      if (!substitute) continue;
-      const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
-      for (const holder of variables.keys())
-        if (textOf(holder).includes(`.${key}`))
-          this.#inspector.onEntry(holder, (entry) => {
-            const set = entry.evaluate(setter) as ((owner: object, hook: AnyFunction) => void) | undefined;
-            set?.(owner, hookOf(value as AnyFunction, substitute));
-          });
-    }
+    hookVariables(variables, this.#inspector, hookFor);
+    hookPrivateFields(this.reachable, this.#inspector, hookFor);
   }
 
   #valueOf(holder: AnyFunction, name: string): unknown {
     return variablesIn(this.#inspector.internalsOf(holder).scopes, [name])[0]?.value;
   }
 
+  /** The package that declares the nearest variable through which a change is reached. Undefined if the user does. */
+  packageDeclaring({ references }: Change): string | undefined {
+    let [reference] = references;
+    while (reference && reference.variable === undefined)
+      [reference] = this.reachable.references.get(reference.holder) ?? [];
+    return reference && packageOf(this.#inspector.fileOf(reference.holder as AnyFunction) ?? "");
+  }
+
   /** The names of the first few variables and objects that have changed since the scope was read. */
   changedNames(): readonly string[] {
-    const names = new Set<string>();
-    for (const [holder, before] of this.#reachable.variables) {
-      if (before.every(({ value }) => typeof value === "function")) continue;
-      const { scopes } = this.#inspector.internalsOf(holder);
-      for (const { name, value, depth } of before)
-        if (typeof value !== "function" && !Object.is(scopes[depth]?.object[name], value)) names.add(name);
-    }
-    for (const [snapshot, name] of this.#reachable.objects) {
-      const now = snapshot.retake();
-      // Hooks are no change of state.
-      for (const [key, value] of snapshot.properties) if (typeof value === "function") now.properties.set(key, value);
-      if (!snapshot.isWeak && !snapshot.equals(now)) names.add(name);
-    }
-    return [...names].slice(0, maxNames);
+    return [...new Set(this.changes.find().map(({ name }) => name))].slice(0, maxNames);
   }
 }
 

@@ -1,4 +1,6 @@
 /** Recognizes the code of Node and of test runners, which is large and holds nothing of the user's, so it is not inspected. */
+
+import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
 
 type Scopes = readonly { readonly object: object }[];
@@ -10,12 +12,19 @@ const nodeVariable =
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, and Chai's `assert`. */
 const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isNotOk"];
 
+/** Whether the outermost of a function's scopes is that of one of Node's own modules. */
+export const isNodeScope = (scopes: Scopes): boolean =>
+  Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name));
+
 export function platformFilter(): { skips(value: object): boolean; skipsScopes(scopes: Scopes): boolean } {
   const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] };
   const loaded = builtinModules.filter((name) => moduleLoadList.includes(`NativeModule ${name}`));
   const modules = new Set<unknown>([process, ...loaded.map((name) => process.getBuiltinModule(name))]);
   return {
-    skips: (value) => modules.has(value) || toolMarkers.some((marker) => Object.hasOwn(value, marker)),
-    skipsScopes: (scopes) => Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name)),
+    skips: (value) =>
+      modules.has(value) ||
+      value instanceof AsyncLocalStorage ||
+      toolMarkers.some((marker) => Object.hasOwn(value, marker)),
+    skipsScopes: isNodeScope,
   };
 }

@@ -3,12 +3,15 @@ import { syncBuiltinESMExports } from "node:module";
 import { Inspector, syncImports } from "../../lockstep/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { createResourceHook } from "./globals/async-resources.ts";
-import { hookFetch } from "./globals/fetch.ts";
+import { CryptoThread } from "./globals/crypto-thread.ts";
+import { hookFetch, virtualFetch } from "./globals/fetch.ts";
 import { hookOutput } from "./globals/output.ts";
 import { Patches } from "./globals/patches.ts";
-import { hookReadings } from "./globals/readings.ts";
+import { hookProcess } from "./globals/process.ts";
+import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
 import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
-import { hookProcess, hookRealIo } from "./globals/real-io.ts";
+import { hookRealIo } from "./globals/real-io.ts";
+import { hookThreadPool, hookWebAssembly } from "./globals/thread-pool.ts";
 import { hookTimers } from "./globals/timers.ts";
 import { OuterScope } from "./outer-scope.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
@@ -50,20 +53,32 @@ export class Runtime {
   readonly realNow = realNow;
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
+  readonly #crypto = new CryptoThread();
   readonly #realms = new Set<Realm>([globalThis]);
   readonly #prepared = new WeakSet<object>();
   readonly #scopes: OuterScope[] = [];
+  readonly #packageScopes: OuterScope[] = [];
   #patches: Patches | undefined;
 
   constructor({ turnTimeout }: RuntimeOptions) {
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
     this.#turnTimeout = turnTimeout ?? (isDebugged ? undefined : 10_000);
     forgetSites();
+    setStartTime(epoch);
     setUserRealm(globalThis);
   }
 
   get outerScopes(): readonly OuterScope[] {
     return this.#scopes;
+  }
+
+  /** All that is known to be shared between instances: the outer scopes, and the packages that were evaluated once. */
+  get sharedScopes(): readonly OuterScope[] {
+    return [...this.#scopes, ...this.#packageScopes];
+  }
+
+  addSharedScope(scope: OuterScope): void {
+    this.#packageScopes.push(scope);
   }
 
   /**
@@ -113,6 +128,7 @@ export class Runtime {
   close(): void {
     setActivity(undefined);
     this.#uninstall();
+    this.#crypto.close();
     this.inspector?.close();
   }
 
@@ -120,12 +136,14 @@ export class Runtime {
     const patches = new Patches();
     this.#patches = patches;
     hookRealIo(patches);
+    hookThreadPool(patches, this.#crypto);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse())
-      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookProcess]) hook(patches, realm);
+      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookProcess, hookWebAssembly])
+        hook(patches, realm);
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();
-    for (const scope of this.#scopes) scope.hookCaptured(patches);
+    for (const scope of this.#scopes) scope.hookCaptured(patches, { ...readingSubstitutes, fetch: virtualFetch });
     this.#resources.enable();
   }
 

@@ -3,6 +3,7 @@
  * its end within one call, no other code comes in between, and a watchdog can stop an endless loop.
  */
 import { Script } from "node:vm";
+import { withoutDeprecation } from "../../lockstep/index.ts";
 import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
 import { type Attempt, attempt, currentActivity } from "./step/activity.ts";
@@ -25,7 +26,8 @@ export function drainMicrotasks(): void {
 export function runTurn<Result>(work: () => Result, timeout: number | undefined): Promise<Result> {
   return new Promise((resolve, reject) => {
     realNextTick(() => {
-      runNextTicks();
+      if (!script) withoutDeprecation(runNextTicks);
+      else runNextTicks();
       const { prepareStackTrace, stackTraceLimit } = Error;
       isInTurn = true;
       const outcome = watched(work, timeout);

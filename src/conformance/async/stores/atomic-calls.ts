@@ -1,5 +1,5 @@
 /** Runs a store's method, or an async check, as one step at a virtual time. */
-import { NodeInstance, type Runtime } from "../runtime/index.ts";
+import { immediate, NodeInstance, type Runtime } from "../runtime/index.ts";
 import { UnexplorableError } from "./unexplorable.ts";
 
 export type Settled = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: unknown };
@@ -31,7 +31,14 @@ export class AtomicCalls {
     this.#run = run;
     this.#settled = undefined;
     const instance = new NodeInstance(this.runtime, { name: seed, who, main: this.main, targets: [] }, 0);
-    const { effects, readsClock, usesRandom } = instance.runSync({ kind: "start" }, now);
+    const steps = [instance.runSync({ kind: "start" }, now)];
+    // Tasks of the thread pool take no time.
+    for (const { effects } of steps)
+      for (const effect of effects)
+        if (effect.kind === "setTimer" && effect.task !== undefined && effect.task !== immediate)
+          steps.push(instance.runSync({ kind: "timer", timer: effect.timer }, now));
+    const effects = steps.flatMap((step) => step.effects);
+    const [readsClock, usesRandom] = [steps.some((step) => step.readsClock), steps.some((step) => step.usesRandom)];
     const [timer] = instance.describe().timers;
     if (timer)
       throw new UnexplorableError(`${who} sets a timer, but it must finish in one step. ${advice}`, timer.site);

@@ -1,6 +1,7 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
+import type { EntryOrder } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { uncopyableStore } from "./unexplorable.ts";
 
@@ -23,9 +24,9 @@ function stateKeysOf(object: object): readonly (string | symbol)[] {
 }
 
 /** The contents of a built-in object that are not properties. */
-function contentsOf(object: object): readonly unknown[] {
-  if (types.isMap(object)) return [...Map.prototype.entries.call(object)].flat();
-  if (types.isSet(object)) return [...Set.prototype.values.call(object)];
+function contentsOf(object: object, order: EntryOrder = (entries) => entries): readonly unknown[] {
+  if (types.isMap(object)) return order([...Map.prototype.entries.call(object)]).flat();
+  if (types.isSet(object)) return order([...Set.prototype.entries.call(object)]).map(([member]) => member);
   if (types.isDate(object) || types.isBoxedPrimitive(object)) return [object.valueOf()];
   if (types.isRegExp(object) || isUrl(object)) return [String(object)];
   if (ArrayBuffer.isView(object))
@@ -73,8 +74,8 @@ export class StoreCopies {
     this.keyOf(original);
   }
 
-  /** Serializes everything that code can observe of a store, including order, aliasing and cycles. */
-  keyOf(store: object): string {
+  /** Serializes everything that code can observe of a store, including aliasing and cycles. `order` reorders its maps and sets. */
+  keyOf(store: object, order?: EntryOrder): string {
     const seen = new Map<object, number>();
     const identity = (value: unknown) => `@${cached(this.#identities, value, () => this.#identities.size)}`;
     const textOf = (value: unknown, path: string): string => {
@@ -89,7 +90,7 @@ export class StoreCopies {
       seen.set(value, seen.size);
       if (store === this.#original && !isConstant(value)) this.parts.set(value, path);
       let text = `${identity(Object.getPrototypeOf(value))}${Object.isExtensible(value) ? "" : "!"}{`;
-      for (const part of contentsOf(value)) text += `${textOf(part, `${path}[…]`)},`;
+      for (const part of contentsOf(value, order)) text += `${textOf(part, `${path}[…]`)},`;
       for (const key of stateKeysOf(value)) {
         const { value: part, get, set, enumerable } = Reflect.getOwnPropertyDescriptor(value, key)!;
         const parts = get || set ? [get, set] : [part];

@@ -36,8 +36,14 @@ export class StoreScope {
   }
 
   check(): void {
-    const [variable] = this.#calls === 0 ? [] : (this.#scope?.changedNames() ?? []);
-    if (variable === undefined) return;
+    const [change] = this.#calls === 0 ? [] : (this.#scope?.changes.find() ?? []);
+    if (change === undefined) return;
+    const variable = change.name;
+    const owner = this.#scope!.packageDeclaring(change);
+    if (owner !== undefined)
+      throw new UnexplorableError(
+        `the store \`${this.#name}\` uses the package ${owner}, which keeps state for the whole process in \`${variable}\`, so it cannot be part of a store. Write an object with the methods that the code calls`,
+      );
     if (typeof this.#given !== "function")
       throw uncopyableStore(this.#name, this.#given, `it keeps state outside its fields: \`${variable}\` has changed`);
     throw new UnexplorableError(

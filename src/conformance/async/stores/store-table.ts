@@ -5,16 +5,43 @@
  */
 import { isUtf8 } from "node:buffer";
 import { types } from "node:util";
-import { decode, type Encoded, encode, encodeThrown, errorSite, heapKeyOf, NodeError } from "../runtime/index.ts";
-import type { AtomicCalls } from "./atomic-calls.ts";
+import {
+  decode,
+  type Encoded,
+  type EntryOrder,
+  encode,
+  encodeThrown,
+  errorSite,
+  heapKeyOf,
+  memberAt,
+  NodeError,
+  type StepResult,
+} from "../runtime/index.ts";
+import type { AtomicCalls, Settled } from "./atomic-calls.ts";
+import type { CollectionOrders } from "./collection-orders.ts";
 import { copyOf, isObject, StoreCopies } from "./store-copies.ts";
 import type { StoreScope } from "./store-scope.ts";
+import { timesIn } from "./stored-times.ts";
 import { UnexplorableError, uncopyableStore } from "./unexplorable.ts";
 
 export interface Request {
   readonly id: number;
   readonly method: string;
   readonly args: Encoded;
+  /** Whether a function is among the arguments. */
+  readonly hasCallback: boolean;
+  /** Calls a method with those arguments, in a new instance of the caller. `settled` is undefined if it has to wait. */
+  runInCaller?(method: Method, now: number): StepResult & { readonly settled: Settled | undefined };
+}
+
+type Method = (args: unknown[]) => Promise<unknown>;
+
+/** What the stores of one system share. */
+export interface StoreContext {
+  readonly atomic: AtomicCalls;
+  readonly orders: CollectionOrders;
+  /** The prototype for an argument of a class of which nodes have their own copies. */
+  prototypeOf(key: string): object | undefined;
 }
 
 export interface Answer {
@@ -46,6 +73,7 @@ interface StoreState {
   readonly randomCalls: number;
   /** By request, or by request and time if the method reads the clock. */
   readonly steps: Map<number | string, StoreStep>;
+  times?: readonly number[];
 }
 
 const waitingAdvice =
@@ -56,19 +84,24 @@ export class StoreTable {
   readonly #given: object;
   readonly #scope: StoreScope;
   readonly #atomic: AtomicCalls;
+  readonly #context: StoreContext;
   readonly #states: StoreState[] = [];
   readonly #ids = new Map<string, number>();
+  /** Like `#ids`, with maps and sets in a canonical order. */
+  readonly #unorderedIds = new Map<string, number>();
   /** Set unless a function creates the store. */
   readonly #copies: StoreCopies | undefined;
   /** The instances that took the last step. They can take the next one without a replay. */
   #warm: { readonly state: StoreState; readonly instances: object[] } | undefined;
 
   /** `given` is the store, or a function that creates it. The initial state is number 0. */
-  constructor(name: string, given: object, scope: StoreScope, atomic: AtomicCalls) {
+  constructor(name: string, given: object, scope: StoreScope, context: StoreContext) {
     this.name = name;
     this.#given = given;
     this.#scope = scope;
-    this.#atomic = atomic;
+    this.#atomic = context.atomic;
+    this.#context = context;
+    if (typeof given === "function") context.orders.noteCreated(name);
     this.#copies = typeof given === "function" ? undefined : new StoreCopies(name, given, scope);
     const instances = this.#copies ? [copyOf(given)] : [this.#create(), this.#create()];
     if (instances[0] === instances[1])
@@ -100,12 +133,36 @@ export class StoreTable {
   view(id: number): object {
     const state = this.#states[id]!;
     state.instance ??= this.#instanceIn(state);
-    return this.#copies ? copyOf(state.instance) : state.instance;
+    return this.#copies ? this.#copyOf(state.instance) : state.instance;
+  }
+
+  /** The values in a state that could be points in time, in milliseconds since 1970. */
+  timesIn(id: number): readonly number[] {
+    const state = this.#states[id]!;
+    state.times ??= timesIn(this.#atomic.runtime, this.view(id), !this.#copies);
+    return state.times;
+  }
+
+  /** A method of a new instance in a state. */
+  methodIn(id: number, method: string): Method {
+    return this.#methodOf(this.#instanceIn(this.#states[id]!), method);
+  }
+
+  #copyOf(instance: object): object {
+    const copies = new Map<object, object>();
+    const copy = copyOf(instance, copies);
+    this.#context.orders.noteCopies(this.name, copies.values());
+    return copy;
   }
 
   #learn(state: StoreState, request: Request, now: number): StoreStep {
     const instances = [this.#instanceIn(state)];
-    const { answer, error, readsClock, usesRandom } = this.#call(instances[0]!, state, request, now);
+    const { orders } = this.#context;
+    // A callback may keep a collection, and iterate over it later.
+    if (request.hasCallback) orders.observe(this.name);
+    const { answer, error, readsClock, usesRandom } = orders.watch([this.name], () =>
+      this.#call(instances[0]!, state, request, now),
+    );
     this.#scope.afterCall();
     const from = { state, request, now, answer };
     if (!this.#copies) instances.push(this.#repeat(this.#instanceIn(state), from));
@@ -125,13 +182,24 @@ export class StoreTable {
    */
   #stateOf(instances: object[], randomCalls: number, from?: Origin): number {
     const [instance, twin] = instances;
-    const contents = this.#copies ? this.#copies.keyOf(instance!) : heapKeyOf(this.#atomic.runtime, instance, twin);
-    const key = contents === undefined ? undefined : `${randomCalls} ${contents}`;
+    const { orders } = this.#context;
+    const keyOf = (order?: EntryOrder) => {
+      const contents = this.#copies
+        ? this.#copies.keyOf(instance!, order)
+        : heapKeyOf(this.#atomic.runtime, instance, twin, order);
+      return contents === undefined ? undefined : `${randomCalls} ${contents}`;
+    };
+    const key = keyOf();
     let id = key === undefined ? undefined : this.#ids.get(key);
     if (id === undefined) {
+      const order = key === undefined ? undefined : orders.orderFor(this.name);
+      const unorderedKey = order && keyOf(order);
+      id = unorderedKey === undefined ? undefined : this.#unorderedIds.get(unorderedKey);
+      if (id !== undefined) orders.noteMerge(this.name);
       const kept = this.#copies ? { instance, from: undefined } : { instance: undefined, from };
-      id = this.#states.push({ ...kept, randomCalls, steps: new Map() }) - 1;
+      id ??= this.#states.push({ ...kept, randomCalls, steps: new Map() }) - 1;
       if (key !== undefined) this.#ids.set(key, id);
+      if (unorderedKey !== undefined) this.#unorderedIds.set(unorderedKey, id);
     }
     if (!this.#copies) this.#warm = { state: this.#states[id]!, instances };
     return id;
@@ -139,7 +207,7 @@ export class StoreTable {
 
   /** Returns an instance that the caller may change. */
   #instanceIn(state: StoreState): object {
-    if (this.#copies) return copyOf(state.instance!);
+    if (this.#copies) return this.#copyOf(state.instance!);
     const warm = this.#warm?.instances.length ? this.#warm : undefined;
     const history: Origin[] = [];
     let start = state;
@@ -169,18 +237,35 @@ export class StoreTable {
     return created.value;
   }
 
-  #call(instance: object, { randomCalls }: StoreState, { method, args }: Request, now: number) {
-    const who = `\`${this.name}.${method}\``;
-    const fn: unknown = Reflect.get(instance, method);
+  #methodOf(instance: object, method: string): Method {
+    const { owner, value: fn } = memberAt(instance, method);
     if (typeof fn !== "function")
       throw new UnexplorableError(
-        `a node calls ${who}, but the store has no such method${fn === undefined ? "" : "; nodes cannot read its fields"}`,
+        `a node calls \`${this.name}.${method}\`, but the store has no such method${fn === undefined ? "" : "; nodes cannot read its fields"}`,
       );
-    const call = { who, now, seed: `${this.name} ${randomCalls}`, advice: waitingAdvice };
-    const settled = this.#atomic.call(call, async () => {
-      const result: unknown = await fn.apply(instance, decode(args));
+    return async (args) => {
+      const result: unknown = await fn.apply(owner, args);
       return Object.prototype.toString.call(result) === "[object Response]" ? replyOf(result as Response) : result;
-    });
+    };
+  }
+
+  #settle(instance: object, { randomCalls }: StoreState, { method, args, runInCaller }: Request, now: number) {
+    const who = `\`${this.name}.${method}\``;
+    const run = this.#methodOf(instance, method);
+    const call = { who, now, seed: `${this.name} ${randomCalls}`, advice: waitingAdvice };
+    if (!runInCaller) return this.#atomic.call(call, () => run(decode(args, this.#context.prototypeOf) as unknown[]));
+    const { settled, readsClock, effects } = runInCaller(run, now);
+    if (settled) return { ...settled, readsClock, usesRandom: false };
+    throw new UnexplorableError(
+      `the function passed to ${who} waits for a call or a timer, but a store's method is one atomic step. Use only the function's own argument, or give the store separate methods to begin and to commit`,
+      effects.find((effect) => "site" in effect)?.site,
+    );
+  }
+
+  #call(instance: object, state: StoreState, request: Request, now: number) {
+    const { method } = request;
+    const who = `\`${this.name}.${method}\``;
+    const settled = this.#settle(instance, state, request, now);
     const { readsClock, usesRandom } = settled;
     if (!settled.ok) {
       const { error } = settled;
@@ -193,7 +278,7 @@ export class StoreTable {
     }
     try {
       return {
-        answer: { ok: true, value: encode(transferable(settled.value, instance)) },
+        answer: { ok: true, value: encode(transferable(settled.value, memberAt(instance, method).owner)) },
         error: undefined,
         readsClock,
         usesRandom,

@@ -21,12 +21,20 @@ export function framesAbove(hook: (...given: never[]) => unknown): readonly Node
   return Array.isArray(stack) ? stack : [];
 }
 
-const fileOf = (frame: NodeJS.CallSite | undefined): string => frame?.getFileName() ?? "";
+/** Code that `eval` has compiled has no file name, but may name its source. */
+export const fileOf = (frame: NodeJS.CallSite | undefined): string =>
+  frame?.getFileName() ?? frame?.getScriptNameOrSourceURL() ?? "";
+
+export const hasFrame = (frames: readonly NodeJS.CallSite[], file: RegExp): boolean =>
+  frames.some((frame) => file.test(fileOf(frame)));
+
+/** The name of the package that contains a file. Undefined for the user's own files. */
+export const packageOf = (file: string): string | undefined =>
+  /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(`/${file.replaceAll("\\", "/")}`)?.[1];
 
 /** `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. */
 export const isRuntimeCall = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
-  (isTimer && fileOf(frames[0]).startsWith("node:")) ||
-  frames.some((frame) => /^node:internal\/(?:console|modules\/cjs)\//.test(fileOf(frame)));
+  (isTimer && fileOf(frames[0]).startsWith("node:")) || hasFrame(frames, /^node:internal\/(?:console|modules\/cjs)\//);
 
 /** The innermost frame in the user's own files, or else in a package. */
 export function userFrame(frames: readonly NodeJS.CallSite[]): NodeJS.CallSite | undefined {

@@ -2,6 +2,7 @@
 import type { Inspector } from "./inspector.ts";
 import { type AnyFunction, hookFor, type Observer, observed } from "./interception.ts";
 import type { Capture, Reachable } from "./reachable.ts";
+import type { Source } from "./sources.ts";
 
 /**
  * Properties are replaced and restored together with the globals. A variable can only be set while a function that sees it is
@@ -27,23 +28,29 @@ export function hookCaptured(
   return variables.length === 0 ? [] : observed(observer, () => variables.filter(isCaptured));
 }
 
-export function hookVariables(variables: readonly Capture[], inspector: Inspector): void {
+type HookOf = (source: Source, original: AnyFunction) => AnyFunction;
+
+export function hookVariables(variables: readonly Capture[], inspector: Inspector, hookOf: HookOf = hookFor): void {
   for (const holder of new Set(variables.map((capture) => capture.holder)))
     inspector.onEntry(holder as AnyFunction, (entry) => {
       for (const { source, name, value } of variables.filter((capture) => capture.holder === holder))
-        entry.replace(name, value, hookFor(source, value));
+        entry.replace(name, value, hookOf(source, value));
     });
 }
 
 /** A private field can only be set from inside its class, so this also waits until a function that names it is entered. */
-export function hookPrivateFields({ capturingFields, variables }: Reachable, inspector: Inspector): void {
+export function hookPrivateFields(
+  { capturingFields, variables }: Reachable,
+  inspector: Inspector,
+  hookOf: HookOf = hookFor,
+): void {
   for (const { owner, key, value, source } of capturingFields) {
     // Another class may have a field of the same name.
     const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
     for (const holder of [...variables.keys()].filter((fn) => Function.prototype.toString.call(fn).includes(`.${key}`)))
       inspector.onEntry(holder, (entry) => {
         const set = entry.evaluate(setter) as ((owner: object, hook: AnyFunction) => void) | undefined;
-        set?.(owner, hookFor(source, value as AnyFunction));
+        set?.(owner, hookOf(source, value as AnyFunction));
       });
   }
 }

@@ -47,6 +47,7 @@ export class Inspector {
   readonly #box: { value?: unknown } = {};
   readonly #boxId: string;
   readonly #breakpoints = new Map<string, Breakpoint>();
+  readonly #scripts = new Map<string, string>();
   #isDebugging = false;
 
   /** Undefined where there is no inspector, as under Node's permission model. */
@@ -68,6 +69,7 @@ export class Inspector {
     }
     this.#boxId = objectId;
     this.#session.on("Debugger.paused", ({ params }) => this.#paused(params));
+    this.#session.on("Debugger.scriptParsed", ({ params }) => this.#scripts.set(params.scriptId, params.url));
   }
 
   close(): void {
@@ -92,6 +94,16 @@ export class Inspector {
   locationOf(fn: AnyFunction): Debugger.Location | undefined {
     const { internalProperties = [] } = this.#propertiesOf(fn);
     return internalProperties.find(({ name }) => name === "[[FunctionLocation]]")?.value?.value;
+  }
+
+  /** The path or URL of the script that defines a function. The first call is slow, since it lists all scripts. */
+  fileOf(fn: AnyFunction): string | undefined {
+    const id = this.locationOf(fn)?.scriptId;
+    if (id !== undefined && !this.#scripts.has(id) && !this.#isDebugging) {
+      this.#post("Debugger.enable", {});
+      this.#post("Debugger.disable", {});
+    }
+    return id && this.#scripts.get(id);
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {

@@ -1,13 +1,17 @@
 /**
- * Replaces clocks, random sources and timers with hooks that notice when user code calls them.
+ * Replaces clocks, random sources, timers and I/O functions with hooks that notice when user code calls them.
  *
  * Replacing them for each call would be slow, so the hooks are installed by the first call of user code and removed in the next
  * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
  */
+
+import { cached } from "../../../base/source/index.ts";
 import type { CodeWarning } from "../../protocol/definition/index.ts";
 import { isLateUse } from "../../protocol/definition/index.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
+import { type IoFunction, ioFunctions, isSourceRead, isStandardOutput } from "./io-functions.ts";
+import { PropertyPatches } from "./property-patches.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
@@ -32,7 +36,7 @@ let readings: Readings | undefined;
 let reads: readonly CodeWarning[] = [];
 /** The promises that the current call has created. */
 const created: Promise<unknown>[] = [];
-let installed: { readonly observer: Observer; readonly undo: readonly (() => void)[] } | undefined;
+let installed: { readonly observer: Observer; readonly patches: PropertyPatches; stop(): void } | undefined;
 
 const hooks = new WeakMap<AnyFunction, AnyFunction>();
 /** The exports of the timer modules before any test has faked them. */
@@ -98,48 +102,44 @@ export function removeHooks(): void {
 
 /** Loads a module with the hooks in place, so that `const now = Date.now` in it captures a hook. */
 export async function loadingWithHooks<Result>(load: () => Promise<Result>): Promise<Result> {
-  const undo = currentSources().flatMap(replace);
+  const patches = new PropertyPatches();
+  hookAll(patches, currentSources(), hookFor);
   try {
     return await load();
   } finally {
-    for (const one of undo.toReversed()) one();
+    patches.restore();
     syncImports();
   }
 }
 
 function install(observer: Observer): void {
   uninstall();
-  const undo: (() => void)[] = [];
-  installed = { observer, undo };
-  for (const source of [...currentSources(), ...observer.captured]) undo.push(...replace(source));
+  const patches = new PropertyPatches();
   const stop = builtin("node:v8")?.promiseHooks?.onInit(onPromise);
-  if (stop) undo.push(() => stop());
+  installed = { observer, patches, stop: () => stop?.() };
+  hookAll(patches, [...currentSources(), ...observer.captured], hookFor);
+  hookAll(patches, [...ioFunctions(), { owner: globalThis, key: "fetch", what: "calls `fetch`" }], ioHookFor);
   if (observer.hooksImports) syncImports();
 }
 
 function uninstall(): void {
   if (!installed) return;
-  for (const undo of installed.undo.toReversed()) undo();
+  installed.stop();
+  installed.patches.restore();
   if (installed.observer.hooksImports) syncImports();
   installed = undefined;
 }
 
-/** Replaces a source with its hook. Returns a function that undoes this, or none if nothing was replaced. */
-function replace(source: Source): readonly (() => void)[] {
-  const { owner, key } = source;
-  const original: unknown = Reflect.get(owner, key);
-  if (typeof original !== "function") return [];
-  const hook = hookFor(source, original as AnyFunction);
-  const isOwn = Object.hasOwn(owner, key);
-  if (hook === original || !Reflect.set(owner, key, hook)) return [];
-  return [
-    () => {
-      // Fake timers that were installed in the meantime stay.
-      if (Reflect.get(owner, key) !== hook) return;
-      if (isOwn || key === "__proto__") Reflect.set(owner, key, original);
-      else Reflect.deleteProperty(owner, key);
-    },
-  ];
+function hookAll<Entry extends Source | IoFunction>(
+  patches: PropertyPatches,
+  entries: readonly Entry[],
+  hookOf: (entry: Entry, original: AnyFunction) => AnyFunction,
+): void {
+  for (const entry of entries) {
+    const original: unknown = Reflect.get(entry.owner, entry.key);
+    if (typeof original === "function" && !isHook(original as AnyFunction))
+      patches.replace(entry.owner, entry.key, hookOf(entry, original as AnyFunction));
+  }
 }
 
 /** Updates named imports of Node's modules. Fake timers must not get into them, since nothing would take them out again. */
@@ -160,12 +160,37 @@ const isFake = (value: unknown, real: unknown): boolean =>
 
 export const isHook = (value: AnyFunction): boolean => hooks.get(value) === value;
 
-export function hookFor(source: Source, original: AnyFunction): AnyFunction {
-  const known = hooks.get(original);
-  if (known) return known;
-  const hook = new Proxy(original, source.name === "Date" ? dateTraps(source) : traps(source));
+export const hookFor = (source: Source, original: AnyFunction): AnyFunction =>
+  hooks.get(original) ?? newHook(original, source.name === "Date" ? dateTraps(source) : traps(source));
+
+const ioHookFor = (io: IoFunction, original: AnyFunction): AnyFunction =>
+  hooks.get(original) ?? newHook(original, ioTraps(io));
+
+function newHook(original: AnyFunction, handler: ProxyHandler<AnyFunction>): AnyFunction {
+  const hook = new Proxy(original, handler);
   hooks.set(original, hook).set(hook, hook);
   return hook;
+}
+
+/** The I/O still happens, because the code may need its result. Printing gets no warning. */
+function ioTraps({ what }: IoFunction): ProxyHandler<AnyFunction> {
+  function warn(hook: AnyFunction): void {
+    const observer = running!;
+    unobserved(() => {
+      const frames = framesAbove(hook);
+      if (!isSourceRead(frames) && !isRuntimeCall(frames, false))
+        warningAt(observer, frames, "I/O", `${what}, ${advices.io}`);
+    });
+  }
+  function apply(original: AnyFunction, self: unknown, given: readonly unknown[]): unknown {
+    if (running && !isStandardOutput(given[0]) && !isStandardOutput(Object(self).fd)) warn(apply);
+    return unobserved(() => Reflect.apply(original, self, given));
+  }
+  function construct(original: AnyFunction, given: readonly unknown[], target: object): object {
+    if (running) warn(construct);
+    return unobserved(() => Reflect.construct(original, given, target as AnyFunction) as object);
+  }
+  return { apply, construct };
 }
 
 function traps(source: Source): ProxyHandler<AnyFunction> {
@@ -222,26 +247,33 @@ function record(
 ): boolean {
   // The call sites are known from the run before the probes.
   if (readings && !isTimer) return true;
-  const { warnings } = running!;
+  const observer = running!;
   return unobserved(() => {
     const frames = framesAbove(hook);
     if (isRuntimeCall(frames, isTimer)) return false;
-    const frame = userFrame(frames);
-    const key = `${name} ${frame?.getFileName()}:${frame?.getLineNumber()}`;
-    if (!warnings.has(key)) {
-      const site = siteOf(frame);
-      const where = site.file === undefined ? "the code" : `${site.file}:${site.line}`;
-      const advice = isTimer ? advices.timer : advices[kind];
-      const what = kind === "promise" ? "creates a promise" : `calls \`${name}()\``;
-      warnings.set(key, { message: `${where} ${what}, ${advice}`, call: name, ...site });
-    }
-    const warning = warnings.get(key)!;
+    const what = kind === "promise" ? "creates a promise" : `calls \`${name}()\``;
+    const warning = warningAt(observer, frames, name, `${what}, ${isTimer ? advices.timer : advices[kind]}`);
     if (!isTimer && kind !== "promise" && !reads.includes(warning)) reads = [...reads, warning];
     return true;
   });
 }
 
+/** Returns the one warning for calls of this name at the user's innermost line. */
+function warningAt(
+  { warnings }: Observer,
+  frames: readonly NodeJS.CallSite[],
+  call: string,
+  text: string,
+): CodeWarning {
+  const frame = userFrame(frames);
+  return cached(warnings, `${call} ${frame?.getFileName()}:${frame?.getLineNumber()}`, () => {
+    const site = siteOf(frame);
+    return { message: `${site.file === undefined ? "the code" : `${site.file}:${site.line}`} ${text}`, call, ...site };
+  });
+}
+
 const advices = {
+  io: "and this real I/O is repeated each time the step is tried: return `store` or `send` from the step instead",
   clock: "a clock, and only some of its values are tried: declare the time in `readings`, and take it from the input",
   "random source":
     "a random source, and only some of its values are tried: declare the value in `readings`, and take it from the input",

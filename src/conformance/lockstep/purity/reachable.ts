@@ -8,7 +8,7 @@ import { cached } from "../../../base/source/index.ts";
 import { effectsOf } from "../../protocol/definition/index.ts";
 import { isSame, persistentMap } from "../../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
-import type { Inspector, Scope } from "./inspector.ts";
+import type { Inspector, Internals, Scope } from "./inspector.ts";
 import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
 import { Snapshot } from "./snapshot.ts";
 import { currentSources, type Source } from "./sources.ts";
@@ -22,6 +22,7 @@ export interface Variable {
   readonly value: unknown;
   /** The index of its scope in the function's scope chain. */
   readonly depth: number;
+  readonly isTopLevel: boolean;
 }
 
 /** A reference to a clock, a random source or a timer that replacing the global function does not affect. */
@@ -42,7 +43,18 @@ export interface PrivateField {
   readonly value: unknown;
 }
 
+/** A reference from one object or function to another. */
+export interface Reference {
+  readonly holder: object;
+  /** Set if the holder is a function that names the target as a variable, an import or a global. */
+  readonly variable?: string | undefined;
+  /** Whether that variable is declared at the top level of a module. */
+  readonly isTopLevel?: boolean;
+}
+
 export interface TraversalLimits {
+  /** Replaces the inspector's `internalsOf`, for a caller that has a cache. */
+  readonly internalsOf?: (fn: AnyFunction) => Internals;
   /** The maximum number of functions to visit (default 500). */
   readonly maxFunctions?: number;
   /** Further functions whose captures are wanted. */
@@ -59,6 +71,8 @@ export class Reachable {
   readonly variables = new Map<AnyFunction, readonly Variable[]>();
   /** The reachable objects, each with the name under which it was first found. */
   readonly objects = new Map<Snapshot, string>();
+  /** The references to each object. A root is held by the object of roots. */
+  readonly references = new Map<unknown, Reference[]>();
   readonly captures: Capture[] = [];
   /** The sources used by code that runs with a different global object from Lockstep's. */
   readonly otherRealms: Source[] = [];
@@ -83,12 +97,15 @@ export class Reachable {
   readonly #sharedProperties = new Map<object, Set<string>>();
   readonly #limits: TraversalLimits;
   #size = 0;
+  /** The reference that is being followed. */
+  #from: Reference;
 
   /** `roots` maps names to the values from which to start. */
   constructor(inspector: Inspector, roots: object, limits: TraversalLimits = {}) {
     const { maxFunctions = 500, skips } = limits;
     this.#limits = limits;
     this.#inspector = inspector;
+    this.#from = { holder: roots };
     this.#addRealm(globalThis);
     for (const source of limits.sources ?? []) this.#sources.set(Reflect.get(source.owner, source.key), source);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
@@ -99,6 +116,7 @@ export class Reachable {
         break;
       }
       if (skips?.(value)) continue;
+      this.#from = { holder: value };
       if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
@@ -118,7 +136,9 @@ export class Reachable {
   }
 
   #add(value: unknown, name: string): void {
-    if (Object(value) !== value || this.#seen.has(value) || this.#sources.has(value)) return;
+    if (Object(value) !== value || this.#sources.has(value)) return;
+    cached(this.references, value, () => []).push(this.#from);
+    if (this.#seen.has(value)) return;
     this.#seen.add(value);
     if (!builtin("node:util")?.types.isProxy(value)) this.#queue.push([value as object, name]);
     else if (this.#limits.followsProxies) this.#add(this.#targetOf(value), name);
@@ -131,7 +151,7 @@ export class Reachable {
 
   #visitFunction(fn: AnyFunction, name: string): void {
     if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
-    const { scopes, bound, realm = globalThis } = this.#inspector.internalsOf(fn);
+    const { scopes, bound, realm = globalThis } = this.#limits.internalsOf?.(fn) ?? this.#inspector.internalsOf(fn);
     if (this.#limits.skipsScopes?.(scopes)) return;
     if (!this.#seen.has(realm)) this.#addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.#add(part, name);
@@ -146,15 +166,18 @@ export class Reachable {
     for (const variable of variables) {
       // The frozen copy of the built-in functions that Node's own modules use.
       if (variable.name === "primordials") continue;
+      this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
       if (isModule(target)) this.#visitModule(target, words);
       else this.#follow(variable.value, variable.name, fn, true);
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
       if (typeof Reflect.get(realm, global!) === "function") continue;
-      cached(this.#sharedProperties, realm, () => new Set()).add(global!);
+      this.#from = { holder: fn, variable: global, isTopLevel: true };
+      this.#trackProperty(realm, global!);
       this.#add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
     }
+    this.#from = { holder: fn };
     if (/\bstatic\s+#/.test(text)) this.#visitPrivateFields(fn, name);
     // `super()` in a subclass of `Date` reads the clock.
     for (let child: object | null = fn; child; child = Object.getPrototypeOf(child)) {
@@ -168,10 +191,16 @@ export class Reachable {
   #visitModule(module: object, words: ReadonlySet<string>): void {
     for (const name of Object.keys(module).filter((key) => words.has(key))) {
       const value = valueIn(module, name);
+      this.#from = { ...this.#from, variable: name };
       if (this.#sources.has(value)) this.mayImportSources = true;
-      else if (!isNamespace(module)) cached(this.#sharedProperties, module, () => new Set()).add(name);
+      else if (!isNamespace(module)) this.#trackProperty(module, name);
       this.#follow(value, name, module, false);
     }
+  }
+
+  #trackProperty(owner: object, key: string): void {
+    cached(this.#sharedProperties, owner, () => new Set()).add(key);
+    cached(this.references, owner, () => []).push(this.#from);
   }
 
   #visitObject(object: object, name: string): void {
@@ -241,7 +270,9 @@ export class Reachable {
 export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): readonly Variable[] {
   return [...names].flatMap((name) => {
     const depth = scopes.findIndex(({ object }) => Object.hasOwn(object, name));
-    return depth < 0 ? [] : [{ name, depth, value: valueIn(scopes[depth]!.object, name) }];
+    return depth < 0
+      ? []
+      : [{ name, depth, isTopLevel: depth === scopes.length - 1, value: valueIn(scopes[depth]!.object, name) }];
   });
 }
 
@@ -256,7 +287,7 @@ function valueIn(object: object, name: string): unknown {
 
 const isNamespace = (module: object): boolean => builtin("node:util")?.types.isModuleNamespaceObject(module) ?? false;
 
-const isModule = (value: unknown): value is object =>
+export const isModule = (value: unknown): value is object =>
   typeof value === "object" &&
   value !== null &&
   !builtin("node:util")?.types.isProxy(value) &&

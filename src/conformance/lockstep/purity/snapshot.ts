@@ -13,13 +13,13 @@ export class Snapshot {
   readonly entries: readonly (readonly [unknown, unknown])[];
   readonly #bytes: Uint8Array | undefined;
   readonly #inspector: Inspector;
-  readonly #only: readonly string[] | undefined;
+  readonly only: readonly string[] | undefined;
 
   /** `only` restricts the snapshot to these properties. */
   constructor(object: object, inspector: Inspector, only?: readonly string[]) {
     this.object = object;
     this.#inspector = inspector;
-    this.#only = only;
+    this.only = only;
     this.#bytes = bytesOf(object)?.slice();
     this.entries = isCollection(object) ? [...object.entries()] : this.isWeak ? inspector.weakEntriesOf(object) : [];
     if (this.#bytes) return;
@@ -39,14 +39,17 @@ export class Snapshot {
 
   /** Takes a new snapshot of the same object. */
   retake(): Snapshot {
-    return new Snapshot(this.object, this.#inspector, this.#only);
+    return new Snapshot(this.object, this.#inspector, this.only);
   }
 
   equals(other: Snapshot): boolean {
+    return isSameList([...this.properties], [...other.properties]) && this.hasContentsOf(other);
+  }
+
+  /** Compares the entries and bytes, but not the properties. */
+  hasContentsOf(other: Snapshot): boolean {
     return (
-      isSameList([...this.properties], [...other.properties]) &&
-      isSameList(this.entries, other.entries) &&
-      (this.#bytes?.every((byte, at) => byte === other.#bytes?.[at]) ?? true)
+      isSameList(this.entries, other.entries) && (this.#bytes?.every((byte, at) => byte === other.#bytes?.[at]) ?? true)
     );
   }
 

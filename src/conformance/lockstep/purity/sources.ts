@@ -82,6 +82,27 @@ class InertTimer {
   }
 }
 
+/** The part of `Temporal` that is needed here. Node has it from version 26. */
+interface TemporalApi {
+  readonly Now: { timeZoneId(): string };
+  readonly Instant: {
+    fromEpochMilliseconds(time: number): { toZonedDateTimeISO(zone: unknown): Record<string, () => unknown> };
+  };
+}
+
+const temporalOf = (realm: object): TemporalApi | undefined => Reflect.get(realm, "Temporal");
+
+export const temporalClocks = ["instant", "zonedDateTimeISO", "plainDateTimeISO", "plainDateISO", "plainTimeISO"];
+
+/** What one of the `temporalClocks` returns at a time. */
+export function temporalValue(realm: object, key: string, time: number, zone: unknown): unknown {
+  const { Now, Instant } = temporalOf(realm)!;
+  const instant = Instant.fromEpochMilliseconds(time);
+  if (key === "instant") return instant;
+  const zoned = instant.toZonedDateTimeISO(zone ?? Now.timeZoneId());
+  return key === "zonedDateTimeISO" ? zoned : zoned[key.replace(/^plain(.+)ISO$/, "toPlain$1")]!();
+}
+
 const nothing: Substitute = () => undefined;
 const pending: Substitute = () => new Promise(() => {});
 
@@ -104,6 +125,11 @@ export function currentSources(realm: typeof globalThis = globalThis): readonly 
   add("clock", process?.hrtime, "process.hrtime.", { bigint: nanoseconds });
   add("clock", process, "process.", { hrtime, uptime: seconds });
   add("clock", builtin("node:os"), "os.", { uptime: seconds });
+  const temporal = temporalOf(realm);
+  for (const key of temporal ? temporalClocks : [])
+    add("clock", temporal!.Now, "Temporal.Now.", {
+      [key]: ({ time }, [zone]) => temporalValue(realm, key, time(), zone),
+    });
   add("random source", realm.Math, "Math.", { random: ({ random }) => random() });
   add("random source", realm.crypto, "crypto.", {
     randomUUID: uuid,

@@ -18,6 +18,7 @@ const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly r
   always: { name: "always", rule: "failed-condition" },
   atEnd: { name: "atEnd", rule: "failed-condition" },
   model: { name: "conforms to the model", rule: "rejected-code" },
+  invariant: { name: "the model's invariants", rule: "safety" },
   exception: { name: "no uncaught exception", rule: "uncaught-error" },
   unhandledRejection: { name: "no unhandled rejection", rule: "uncaught-error" },
   deadlock: { name: "no node waits forever", rule: "stuck-node" },

@@ -39,13 +39,19 @@ const maxResultWidth = 40;
 const maxNesting = 4;
 const maxReasonLines = 24;
 
-/** Returns the trace of a violation or an error. Other outcomes have none. */
+/** Returns the trace of a violation or an error, or the steps that an endless run repeats. */
 export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): ExploredTrace | undefined {
   const style = { showPath, namesCallers: outcome.nodes.length > 1 };
   if (outcome.verdict === "error") {
     const { steps, message, source } = outcome;
     const title = "the code cannot be explored";
     return { ...traceOf(steps, message, source, style), title, origin: "up to the problem", end: [] };
+  }
+  if (outcome.verdict === "inconclusive" && outcome.repeating) {
+    const { first, steps } = outcome.repeating;
+    const trace = traceOf(steps, "", undefined, style);
+    const rows = trace.rows.map((row, at) => ({ ...row, number: first + at }));
+    return { ...trace, rows, title: "a run does not end", origin: "repeating", end: [] };
   }
   if (outcome.verdict !== "violated") return undefined;
   const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
@@ -98,6 +104,8 @@ export function violationTitle({ kind, node = "a node" }: Violation): string {
       return `${node} has an unhandled rejection`;
     case "deadlock":
       return `${node} waits forever`;
+    case "invariant":
+      return "the code violates an invariant of the model";
     case "model":
       return "the code takes a step that the model does not allow";
     default:
@@ -191,6 +199,11 @@ const endingText = (answer: TraceAnswer): string =>
 
 const milliseconds = (ms: number): string => `${count(ms)} ms`;
 
+type Timer = { readonly ms: number; readonly task?: string };
+
+const timerText = ({ ms, task }: Timer): string => task ?? `${milliseconds(ms)} timer`;
+const isPooled = ({ task }: Timer): boolean => task !== undefined && task !== "immediate";
+
 function eventText(event: TraceEvent, time: number, namesCallers: boolean): string {
   switch (event.kind) {
     case "start":
@@ -204,7 +217,7 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
     case "lose":
       return `${callName(event.call)} from ${event.call.from} is lost`;
     case "timer":
-      return `${milliseconds(event.ms)} timer fires`;
+      return `${timerText(event)} ${isPooled(event) ? "completes" : "fires"}`;
     case "time":
       return `advances to ${milliseconds(time)}${event.isLate ? ", with work pending" : ""}`;
     case "crash":
@@ -226,9 +239,9 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
       return "error" in answer || answer.value !== undefined ? endingText(answer) : undefined;
     }
     case "setTimer":
-      return `sets ${milliseconds(effect.ms)} timer`;
+      return `${isPooled(effect) ? "starts" : "sets"} ${timerText(effect)}`;
     case "clearTimer":
-      return `clears ${milliseconds(effect.ms)} timer`;
+      return `clears ${timerText(effect)}`;
     case "random":
       return `Math.random() returns ${effect.values.join(", ")}`;
     case "return":

@@ -54,13 +54,18 @@ function boundsOf({ faults, stalls, until, ordered }: ExploreBounds): string {
   ].join(", ");
 }
 
-const statisticsOf = ({ statistics: { runs, states, transitions, depth }, mode, seconds }: ExploreOutcome): string =>
+const statisticsOf = ({
+  statistics: { runs, priorityRuns, states, transitions, depth },
+  mode,
+  seconds,
+}: ExploreOutcome): string =>
   [
     ...(runs === undefined ? [] : [plural(runs, "run")]),
     ...(mode === "exhaustive"
       ? [plural(states, "state"), plural(transitions, "transition")]
       : [plural(transitions, "step")]),
     `depth ${count(depth)}`,
+    ...(priorityRuns === undefined ? [] : [plural(priorityRuns, "random run")]),
     duration(seconds),
   ].join(" · ");
 
@@ -95,7 +100,7 @@ export function explorationText(exploration: Exploration, paint: Paint, width: n
 function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint, width: number): readonly string[] {
   const options = {
     origin: trace.origin,
-    isUndecided: exploration.outcome.verdict === "error",
+    isUndecided: exploration.outcome.verdict !== "violated",
     actionsHeading: "source",
   };
   const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>

@@ -9,6 +9,7 @@ export {
   type CoveredBranch,
   type CoveredFile,
   type CoveredFunction,
+  codeCoverageJson,
   codeCoverageLcov,
   codeCoverageText,
   type Hits,

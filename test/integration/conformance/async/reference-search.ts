@@ -32,6 +32,7 @@ interface Call {
   resume: (result: unknown) => void;
   sentAt: number;
   hasArrived?: boolean;
+  isDelayed?: boolean;
   abandonedAt?: number;
   answeredAt?: number;
   result?: unknown;
@@ -44,6 +45,7 @@ class Execution {
   readonly started = new Set<string>();
   readonly services: Record<string, Service | undefined> = {};
   readonly left: Program["faults"];
+  readonly delayedStarts = new Set<string>();
   calls: Call[] = [];
   timers: { node: string; due: number; resume: () => void }[] = [];
   now = 0;
@@ -60,7 +62,9 @@ class Execution {
     const nodes = [...Object.keys(clients), ...Object.keys(services)];
     const regular: (() => void)[] = [];
     const faults: (() => void)[] = [];
+    let delayedOptions = 0;
     for (const node of nodes) {
+      if (this.delayedStarts.has(node)) delayedOptions++;
       if (!this.started.has(node)) regular.push(() => this.start(node));
       const [timer] = this.timers.filter((one) => one.node === node).sort((one, other) => one.due - other.due);
       if (timer && timer.due <= this.now)
@@ -73,6 +77,7 @@ class Execution {
         faults.push(() => this.crash(node));
     }
     for (const call of this.calls) {
+      const before = regular.length;
       const rivals = ordered ? this.calls.filter(({ from, to }) => from === call.from && to === call.to) : [];
       const isHeldUp = rivals.some(
         (other) => !other.hasArrived && other.sentAt < call.sentAt && call.sentAt < (other.abandonedAt ?? Infinity),
@@ -86,6 +91,7 @@ class Execution {
           this.remove(call);
           call.resume(call.result);
         });
+      if (call.isDelayed) delayedOptions += regular.length - before;
       if (call.abandonedAt === undefined && this.left.fail > 0)
         faults.push(() => {
           this.left.fail--;
@@ -96,11 +102,16 @@ class Execution {
     const due = Math.min(...this.timers.map((timer) => timer.due));
     const next = this.timers.length > 0 && due > this.now ? [due] : [];
     const isBusy = regular.length > 0;
-    const times = !isBusy ? next : this.left.late > 0 ? [...next, ...stalls.map((ms) => this.now + ms)] : [];
-    for (const time of times.filter((one) => one <= until))
-      (isBusy ? faults : regular).push(() => {
+    // Work that the clock has passed once can be passed again for free.
+    const isFree = delayedOptions === regular.length;
+    const paid = isBusy && this.left.late > 0 ? [...(isFree ? [] : next), ...stalls.map((ms) => this.now + ms)] : [];
+    if (isFree && next[0] <= until) (isBusy ? faults : regular).push(() => void (this.now = due));
+    for (const time of paid.filter((one) => one <= until))
+      faults.push(() => {
         this.now = time;
-        if (isBusy) this.left.late--;
+        this.left.late--;
+        for (const node of nodes) if (!this.started.has(node)) this.delayedStarts.add(node);
+        for (const call of this.calls) call.isDelayed ||= !call.hasArrived || call.answeredAt !== undefined;
       });
     return { regular, faults };
   }
@@ -119,6 +130,7 @@ class Execution {
       now: () => this.now,
     };
     this.started.add(node);
+    this.delayedStarts.delete(node);
     this.services[node] = this.program.services[node]?.(io);
     this.program.clients[node]?.(io, (result) => {
       this.results[node] = result;

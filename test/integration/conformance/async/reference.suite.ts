@@ -1,4 +1,4 @@
-/** Compares `explore` with a search that executes every schedule, on random systems. */
+/** Compares `explore` with a search that executes every schedule, on random systems. Timeouts of 0 and immediates are compared with real Node instead. */
 import { expect, it } from "vitest";
 import { sfc32 } from "../../../../src/base/random/index.ts";
 import { compareGenerated, NothingCompared } from "../../../comparisons.ts";
@@ -28,7 +28,7 @@ function randomProgram(seed: number): Program {
   const pick = <T>(...items: T[]): T => items[next() % items.length]!;
   const hasService = pick(true, false, false);
   function operation(mayCallService: boolean): Operation {
-    const [store, digit, ms] = [pick("x", "x", "y"), pick(1, 2, 3), pick(0, 10, 20)];
+    const [store, digit, ms] = [pick("x", "x", "y"), pick(1, 2, 3), pick(5, 10, 20)];
     const call = pick<Operation>(
       (io, _last, then) => io.call(store, "read", 0, then),
       (io, last, then) => io.call(store, "write", (Number(last) || 0) + 1, then),
@@ -128,7 +128,7 @@ function optionsOf({ stores, clients, services, ...others }: Program) {
   return { stores: stores(), nodes, ...others };
 }
 
-const observe = ({ x, y, a, b }): string => JSON.stringify([x.value, y.value, a, b]);
+const observe = ({ x, y, a, b = undefined }): string => JSON.stringify([x.value, y.value, a, b]);
 
 export function exploreReferenceTests(sample: Sample): void {
   const systems = 30;

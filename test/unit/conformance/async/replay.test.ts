@@ -60,7 +60,7 @@ describe("a saved failure", () => {
   });
 
   it.each([
-    [{ format: "lockstep/explore/2", steps: [] }, "by a newer version of Lockstep"],
+    [{ format: "lockstep/explore/3", steps: [] }, "by a newer version of Lockstep"],
     [{ steps: [] }, "is not a saved failure"],
     [{ format: "lockstep/explore/1", steps: [1] }, "is damaged"],
     ["missing.json", "cannot read the saved failure `missing.json`"],

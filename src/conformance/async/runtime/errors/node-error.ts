@@ -1,7 +1,7 @@
 /** The error for code that cannot be explored. It is not a counterexample: it says nothing about whether the code is right. */
 import type { CallSite } from "../../../lockstep/index.ts";
 
-export type NodeErrorReason = "io" | "nondeterminism" | "endless" | "value" | "merge" | "usage";
+export type NodeErrorReason = "io" | "nondeterminism" | "endless" | "value" | "merge" | "usage" | "restart";
 
 export class NodeError extends Error {
   override readonly name = "NodeError";
@@ -12,6 +12,19 @@ export class NodeError extends Error {
     super(message);
     this.reason = reason;
     this.site = site;
+  }
+}
+
+/**
+ * Ends the current attempt of a search, because something has been learned that invalidates its tables, or must be done
+ * outside a step. The next attempt starts when `prepare` has finished.
+ */
+export class Restart extends NodeError {
+  readonly prepare: () => unknown;
+
+  constructor(prepare: () => unknown = () => {}) {
+    super("restart", "the search must start again");
+    this.prepare = prepare;
   }
 }
 

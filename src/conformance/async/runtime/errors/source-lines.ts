@@ -1,7 +1,7 @@
 /** Finds the line of the user's code that made a call or created an error. */
 import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
-import { type CallSite, framesAbove, shortPath, siteOf, userFrame } from "../../../lockstep/index.ts";
+import { type CallSite, fileOf, framesAbove, shortPath, siteOf, userFrame } from "../../../lockstep/index.ts";
 
 /** Mapping a position through a source map is slow. Positions change when a test runner reloads a file. */
 const sites = new Map<string, CallSite>();
@@ -11,7 +11,7 @@ let ownFolder: string | undefined;
 export const forgetSites = (): void => sites.clear();
 
 /** Whether a file is Lockstep's own: in the folder of the bundle, or in `src`. */
-function isOwn(file: string): boolean {
+export function isOwn(file: string): boolean {
   ownFolder ??= path
     .resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""))
     .replace(/(?:conformance.async.runtime.errors.)?[^\\/]*$/, "");
@@ -23,12 +23,18 @@ export const currentFrames = (): readonly NodeJS.CallSite[] => framesAbove(curre
 
 /** The innermost line of the user's own files that is running or awaiting, or else that of a package. */
 export function callerSite(frames = currentFrames()): CallSite {
-  const frame = userFrame(frames.filter((one) => !isOwn(one.getFileName() ?? "")));
+  const frame = userFrame(frames.filter((one) => !isOwn(fileOf(one))));
   if (!frame) return {};
-  return cached(sites, `${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, () =>
-    siteOf(frame),
-  );
+  return cached(sites, `${fileOf(frame)}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, () => siteOf(frame));
 }
+
+/** The file whose code has called Lockstep. It may be one of Node's, and is empty for a built-in function. */
+export const callerFile = (): string =>
+  shortPath(
+    currentFrames()
+      .map(fileOf)
+      .find((file) => !isOwn(file)) ?? "",
+  );
 
 /** The innermost line of the user's own files in an error's stack, or else that of a package. */
 export function errorSite(error: unknown): CallSite {

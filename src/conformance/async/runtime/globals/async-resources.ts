@@ -5,6 +5,7 @@
 import { type AsyncHook, createHook } from "node:async_hooks";
 import { callerSite } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
+import { immediate } from "../step/steps.ts";
 import { noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
 
@@ -36,6 +37,8 @@ const nativeResources: readonly (readonly [RegExp, string])[] = [
   [/^BLOBREADER$/, "reads a Blob"],
 ];
 
+const keptFunctionAdvice = "It would finish in another thread. Get the module that calls it with the node's `load`.";
+
 export const createResourceHook = (): AsyncHook => createHook({ init });
 
 /** An exception here would end the process, so a refusal is only recorded. */
@@ -54,6 +57,13 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
       "draws real random bytes",
       "It calls a function of `crypto` that cannot be made virtual. Pass the value in, or call `crypto.randomBytes` directly.",
     );
+  else if (/^(?:SCRYPT|PBKDF2|DERIVEBITS|SIGN|VERIFY|KEY\w*GEN|\w+PRIME)REQUEST$/.test(type))
+    // Only a job that runs in the thread pool gets a callback, after it has been announced.
+    Object.defineProperty(resource, "ondone", {
+      get: () => () => {},
+      set: () =>
+        activity.refuse("io", "calls a function of `crypto` that was kept before the search", keptFunctionAdvice),
+    });
   else {
     const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
     if (what) refuseIo(activity, what);
@@ -92,6 +102,7 @@ function adopt(real: RealTimer, activity: Activity): void {
     callback: () => callback.apply(real, given),
     delay: Math.trunc(real._idleTimeout ?? 0),
     repeats: Boolean(real._repeat),
+    ...(key === "_onImmediate" && { task: immediate }),
   });
   if (!real.hasRef()) timer.unref();
   adopted.set(real, timer);

@@ -1,4 +1,6 @@
-/** Replaces functions with hooks that act only while user code runs, and puts the originals back. */
+/** Replaces functions with hooks that act only while user code runs. */
+
+import { PropertyPatches } from "../../../lockstep/index.ts";
 import { type Activity, currentActivity } from "../step/activity.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
@@ -39,8 +41,7 @@ export function hookOf(original: AnyFunction, substitute: Substitute): AnyFuncti
   return hook;
 }
 
-export class Patches {
-  readonly #undo: (() => void)[] = [];
+export class Patches extends PropertyPatches {
   /** One hook for each original, so that `date.constructor === Date` and the like stay true. */
   readonly #hooks = new Map<unknown, AnyFunction>();
 
@@ -55,35 +56,5 @@ export class Patches {
 
   hookAll(owner: object | undefined, substitutes: Readonly<Record<string, Substitute>>): void {
     for (const [key, substitute] of Object.entries(substitutes)) this.hook(owner, key, substitute);
-  }
-
-  replace(owner: object, key: string | symbol, value: object): void {
-    if (key === "__proto__") {
-      const parent = Object.getPrototypeOf(owner);
-      if (Reflect.setPrototypeOf(owner, value)) this.#undo.push(() => Reflect.setPrototypeOf(owner, parent));
-      return;
-    }
-    const before = Reflect.getOwnPropertyDescriptor(owner, key);
-    // The global object of a `vm` context takes an omitted attribute for false.
-    const { enumerable = false, configurable = true, writable = true } = before ?? {};
-    if (!Reflect.defineProperty(owner, key, { value, enumerable, configurable, writable })) return;
-    this.#undo.push(() => {
-      // What a test has installed in the meantime stays.
-      if (Reflect.get(owner, key) !== value) return;
-      if (before) Reflect.defineProperty(owner, key, before);
-      else Reflect.deleteProperty(owner, key);
-    });
-  }
-
-  /** Makes an inherited property read as `value` while user code runs. */
-  shadow(owner: object, key: string, value: unknown): void {
-    if (Object.hasOwn(owner, key)) return;
-    const get = () => (currentActivity() ? value : Reflect.get(Object.getPrototypeOf(owner), key, owner));
-    if (Reflect.defineProperty(owner, key, { get, configurable: true }))
-      this.#undo.push(() => Reflect.deleteProperty(owner, key));
-  }
-
-  restore(): void {
-    for (const undo of this.#undo.splice(0).reverse()) undo();
   }
 }

@@ -1,14 +1,21 @@
 /** The virtual clocks and random sources. */
-import { currentSources } from "../../../lockstep/index.ts";
-import type { Activity } from "../step/activity.ts";
+import { currentSources, temporalClocks, temporalValue } from "../../../lockstep/index.ts";
+import { type Activity, currentActivity } from "../step/activity.ts";
 import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
-import type { Invocation, Patches, Substitute } from "./patches.ts";
+import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
 
-/** What `Date.now()` returns at virtual time 0. */
+/** What `Date.now()` returns at virtual time 0, by default. */
 export const epoch: number = Date.UTC(2030, 0, 1);
 
-const dateNow = (activity: Activity): number => epoch + Math.floor(activity.clock());
+let startTime = epoch;
+
+/** Sets what `Date.now()` returns at virtual time 0. */
+export function setStartTime(time: number): void {
+  startTime = time;
+}
+
+const dateNow = (activity: Activity): number => startTime + Math.floor(activity.clock());
 const nanoseconds = (activity: Activity): bigint => BigInt(Math.round(activity.clock() * 1e6));
 const seconds: Substitute = ({ activity }) => activity.clock() / 1000;
 
@@ -21,6 +28,9 @@ function date({ activity, original, isNew }: Invocation, ...given: unknown[]): u
   if (!isNew) return String(new Date(dateNow(activity)));
   return withoutFakeClass(original(given.length === 0 ? [dateNow(activity)] : given) as Date);
 }
+
+const formatDate: Substitute = ({ activity, original }, given) =>
+  original([given === undefined ? dateNow(activity) : given]);
 
 function fill<Target>({ activity }: Invocation, target: Target, offset = 0, size?: number): Target {
   const bytes = ArrayBuffer.isView(target)
@@ -64,6 +74,12 @@ export const readingSubstitutes: Readonly<Record<string, Substitute>> = {
   "process.hrtime.bigint": ({ activity }) => nanoseconds(activity),
   "process.uptime": seconds,
   "os.uptime": seconds,
+  ...Object.fromEntries(
+    temporalClocks.map((key): [string, Substitute] => [
+      `Temporal.Now.${key}`,
+      ({ activity }, zone) => temporalValue(userRealm(), key, dateNow(activity), zone),
+    ]),
+  ),
   "Math.random": ({ activity }) => activity.random(),
   "crypto.randomUUID": randomUUID,
   "crypto.getRandomValues": (invocation, target) => fill(invocation, target),
@@ -81,7 +97,10 @@ export function hookReadings(patches: Patches, realm: Realm): void {
   // Fake timers replace the global `performance`, but not the one that a module imports.
   const { performance } = process.getBuiltinModule("node:perf_hooks");
   patches.hook(performance, "now", readingSubstitutes["performance.now"]!);
-  patches.shadow(performance, "timeOrigin", epoch);
+  patches.interceptReads(performance, "timeOrigin", (real) => (currentActivity() ? startTime : real));
+  const formats = realm.Intl?.DateTimeFormat.prototype;
+  patches.hook(formats, "formatToParts", formatDate);
+  if (formats) patches.interceptReads(formats, "format", (bound) => hookOf(bound as AnyFunction, formatDate));
   // Fake timers replace `Date` with a function that inherits from the real one.
   patches.hook(realm.Date.prototype.constructor, "now", readingSubstitutes["Date.now"]!);
 }

@@ -1,6 +1,7 @@
 /** Routes every way of setting a timer to the running node's virtual timers. */
 
 import { promisify } from "node:util";
+import { immediate } from "../step/steps.ts";
 import { VirtualTimer } from "../step/virtual-timers.ts";
 import { type Realm, userRealm } from "../values/realm.ts";
 import type { Invocation, Patches, Substitute } from "./patches.ts";
@@ -11,15 +12,17 @@ interface WaitOptions {
   readonly ref?: boolean;
 }
 
+type Delay = number | typeof immediate;
+
 const maxDelay = 2 ** 31 - 1;
 
-/** As in Node, a delay that is too large counts as 1 ms. Unlike in Node, one below 1 ms needs no time to pass. */
+/** As in Node, a delay that is too large counts as 1 ms. One below 1 ms is reported as 0. */
 function delayOf(given: unknown): number {
   const delay = Math.trunc(Number(given));
   return delay > maxDelay ? 1 : delay >= 1 ? delay : 0;
 }
 
-function start({ activity }: Invocation, callback: unknown, delay: number, given: unknown[] = [], repeats = false) {
+function start({ activity }: Invocation, callback: unknown, delay: Delay, given: unknown[] = [], repeats = false) {
   if (typeof callback !== "function")
     throw Object.assign(new (userRealm().TypeError)('The "callback" argument must be of type function'), {
       code: "ERR_INVALID_ARG_TYPE",
@@ -31,7 +34,7 @@ function start({ activity }: Invocation, callback: unknown, delay: number, given
         : function (this: unknown) {
             callback.apply(this, given);
           },
-    delay,
+    ...(delay === immediate ? { delay: 0, task: immediate } : { delay }),
     repeats,
   });
 }
@@ -50,7 +53,7 @@ export const adopted = new WeakMap<object, VirtualTimer>();
 const callbackTimers: Readonly<Record<string, Substitute>> = {
   setTimeout: (invocation, callback, delay, ...given) => start(invocation, callback, delayOf(delay), given),
   setInterval: (invocation, callback, delay, ...given) => start(invocation, callback, delayOf(delay) || 1, given, true),
-  setImmediate: (invocation, callback, ...given) => start(invocation, callback, 0, given),
+  setImmediate: (invocation, callback, ...given) => start(invocation, callback, immediate, given),
   clearTimeout: clear,
   clearInterval: clear,
   clearImmediate: clear,
@@ -62,7 +65,7 @@ const abortError = ({ reason }: AbortSignal): Error =>
     code: "ABORT_ERR",
   });
 
-function wait(invocation: Invocation, delay: unknown, value?: unknown, { signal, ref }: WaitOptions = {}) {
+function waitFor(invocation: Invocation, delay: Delay, value?: unknown, { signal, ref }: WaitOptions = {}) {
   return new (userRealm().Promise)((resolve, reject) => {
     if (signal?.aborted) throw abortError(signal);
     const abort = () => {
@@ -73,13 +76,15 @@ function wait(invocation: Invocation, delay: unknown, value?: unknown, { signal,
       signal?.removeEventListener("abort", abort);
       resolve(value);
     };
-    const timer = start(invocation, end, delayOf(delay));
+    const timer = start(invocation, end, delay);
     if (ref === false) timer.unref();
     signal?.addEventListener("abort", abort, { once: true });
   });
 }
 
-const waitForImmediate: Substitute = (invocation, value, options) => wait(invocation, 0, value, options);
+const wait = (invocation: Invocation, delay: unknown, value?: unknown, options?: WaitOptions) =>
+  waitFor(invocation, delayOf(delay), value, options);
+const waitForImmediate: Substitute = (invocation, value, options) => waitFor(invocation, immediate, value, options);
 
 async function* ticks(invocation: Invocation, delay: unknown, value: unknown, { signal, ref }: WaitOptions = {}) {
   if (signal?.aborted) throw abortError(signal);

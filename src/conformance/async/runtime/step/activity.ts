@@ -1,13 +1,15 @@
 /** The user code that is running: one step of a node, or one synchronous call. Without one, every global is the real one. */
 import type { CallSite } from "../../../lockstep/index.ts";
-import { atSite, NodeError, type NodeErrorReason } from "../errors/node-error.ts";
+import { atSite, NodeError, type NodeErrorReason, Restart } from "../errors/node-error.ts";
 import { callerSite } from "../errors/source-lines.ts";
+import type { NodeProcess } from "./node-process.ts";
 import type { RandomStream } from "./random-stream.ts";
 import type { ThrowOrigin } from "./steps.ts";
 import type { VirtualTimers } from "./virtual-timers.ts";
 
 /** What only a node can do, and not a store or a check. */
 export interface NodeServices {
+  readonly process: NodeProcess;
   readonly timers: VirtualTimers;
   readonly targets: readonly string[];
   call(target: string, method: string, args: readonly unknown[]): Promise<unknown>;
@@ -18,6 +20,10 @@ export interface NodeServices {
 const maxClockReads = 1_000_000;
 
 let current: Activity | undefined;
+let allClockReads = 0;
+
+/** How often user code in this thread has read a virtual clock. */
+export const clockReadCount = (): number => allClockReads;
 
 export const currentActivity = (): Activity | undefined => current;
 
@@ -35,6 +41,13 @@ export function outsideActivity<Result>(run: () => Result): Result {
   return result.value;
 }
 
+/** Returns the error to throw for a restart of the search. The restart happens even if user code catches it. */
+export function restart(prepare?: () => unknown): NodeError {
+  if (!current) return new Restart(prepare);
+  current.refusal ??= new Restart(prepare);
+  return current.refusal;
+}
+
 export type Attempt<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: unknown };
@@ -50,7 +63,7 @@ export function attempt<Value>(run: () => Value): Attempt<Value> {
 export class Activity {
   /** The subject of error messages, such as `node shop`. */
   readonly who: string;
-  readonly stream: RandomStream;
+  stream: RandomStream;
   readonly node: NodeServices | undefined;
   readonly #now: number;
   #clockReads = 0;
@@ -85,6 +98,7 @@ export class Activity {
 
   /** Returns the virtual time in milliseconds, from 0. */
   clock(): number {
+    allClockReads++;
     if (++this.#clockReads > maxClockReads)
       throw this.refuse(
         "endless",
@@ -108,6 +122,18 @@ export class Activity {
     return this.refusal;
   }
 
+  /** Runs `work` with other random values, which the search does not choose and does not count. */
+  withStream<Result>(other: RandomStream, work: () => Result): Result {
+    const { stream, chosenRandom, draws } = this;
+    this.stream = other;
+    this.chosenRandom = undefined;
+    try {
+      return work();
+    } finally {
+      Object.assign(this, { stream, chosenRandom, draws });
+    }
+  }
+
   /** Returns the node's services. Throws in a store or a check, which must not do `what`. */
   requireNode(what: string): NodeServices {
     if (this.node) return this.node;
@@ -117,6 +143,7 @@ export class Activity {
   /** Restores the real globals, and does what was deferred. */
   end(): void {
     current = undefined;
+    this.node?.process.leave();
     for (const run of this.deferred.splice(0)) run();
   }
 }

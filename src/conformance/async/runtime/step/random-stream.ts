@@ -12,6 +12,11 @@ export class RandomStream {
     this.#name = name;
   }
 
+  /** Returns an unrelated stream that depends on this one's name. */
+  fork(name: string): RandomStream {
+    return new RandomStream(`${this.#name} ${name}`);
+  }
+
   /** Returns an integer in `[0, 2 ** 32)`. */
   word(): number {
     if (!this.#next) {

@@ -14,6 +14,7 @@ export function inputText(input: NodeInput, calls: readonly PendingCall[]): stri
   if (input.kind === "timer") return "a timer";
   if (input.kind === "request") return `a call of ${input.method}(${describeArguments(input.args, maxLength)})`;
   const call = calls.find((one) => one.call === input.call);
+  if (input.kind === "callback") return `the callback of ${call ? callText(call) : "a call"}`;
   return `the ${input.ok ? "answer to" : "failure of"} ${call ? callText(call) : "a call"}`;
 }
 

@@ -1,6 +1,7 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
 import type { CallSite } from "../../../lockstep/index.ts";
 import type { Encoded } from "../values/encode.ts";
+import type { NodeProcess, ProcessOptions } from "./node-process.ts";
 
 export type NodeInput = (
   | { readonly kind: "start" }
@@ -9,10 +10,17 @@ export type NodeInput = (
   /** An incoming call of a method of what the node's function returned. */
   | { readonly kind: "request"; readonly method: string; readonly args: Encoded }
   | { readonly kind: "timer"; readonly timer: number }
+  /**
+   * A store runs a method to which the node has passed functions. `prepare` returns that method of a new copy of the
+   * store, and `key` identifies that method and state.
+   */
+  | { readonly kind: "callback"; readonly call: number; readonly key: string; prepare(): (args: unknown[]) => unknown }
 ) & {
   /** What the first calls of `Math.random` return in this step. Later calls use the node's seeded stream. */
   readonly random?: readonly number[];
 };
+
+export const immediate = "immediate";
 
 export interface PendingCall {
   readonly call: number;
@@ -38,7 +46,14 @@ export type NodeEffect =
       readonly error?: unknown;
     }
   /** Replaces a running timer with that number. A timer fires once; an interval sets itself again. */
-  | { readonly kind: "setTimer"; readonly timer: number; readonly delay: number; readonly site: CallSite }
+  | {
+      readonly kind: "setTimer";
+      readonly timer: number;
+      readonly delay: number;
+      /** Set if it waits for no time: `immediate`, or the name of a function that finishes in the thread pool. */
+      readonly task?: string | undefined;
+      readonly site: CallSite;
+    }
   | { readonly kind: "clearTimer"; readonly timer: number }
   | { readonly kind: "return" }
   | {
@@ -64,6 +79,8 @@ export interface NodeState {
   readonly status: "new" | "running" | "returned" | "failed";
   /** Whether the node's function returned an object with methods. */
   readonly hasMethods: boolean;
+  /** Whether a real process would go on: it serves calls, awaits one, or has a timer that was not `unref`ed. */
+  readonly isAlive: boolean;
   /** The calls that have no answer yet. */
   readonly calls: readonly PendingCall[];
   /** The running timers. One without `hasRef` would not keep a real process alive. */
@@ -76,7 +93,35 @@ export interface NodeState {
   readonly shown: Encoded | undefined;
 }
 
-export interface NodeOptions {
+/** What a path of properties leads to in a store or a service. */
+export type Member =
+  | { readonly kind: "method" | "namespace" }
+  /** Anything else. `problem` is a sentence that says what to do. */
+  | { readonly kind: "invalid"; readonly problem: string };
+
+/** The other stores and nodes, as far as a node's handles need to know them. */
+export interface Directory {
+  /** Undefined for a node, whose members are not known before it has run. */
+  memberOf(target: string, path: string): Member | undefined;
+  /** Called when a node reads a member that is not known to exist. `site` is undefined unless the code is the user's. */
+  noteRead(target: string, path: string, site: () => CallSite | undefined): void;
+}
+
+/** The functions of a node in one instance's copy of the module that defines them. */
+export interface NodeCode extends Pick<NodeOptions, "main" | "show"> {
+  /** Called after each step that is not a replay. */
+  readonly afterStep?: (() => void) | undefined;
+}
+
+export interface NodeOptions extends ProcessOptions {
+  /** Without it, a handle has every method, and a name that is not among `targets` is `undefined`. */
+  readonly directory?: Directory | undefined;
+  /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */
+  readonly loadCode?: ((process: NodeProcess) => NodeCode | Promise<NodeCode>) | undefined;
+  /** Numbers the lanes of requests from 1. If it is set, a table merges the orders of independent requests. */
+  readonly lanes?: Map<string, number> | undefined;
+  /** Called by a table after each step that is not a replay. */
+  readonly afterStep?: (() => void) | undefined;
   readonly name: string;
   /** Names the code in error messages (default: `node NAME`). */
   readonly who?: string;

@@ -8,6 +8,8 @@ export interface TimerSettings {
   readonly callback: (this: unknown) => void;
   readonly delay: number;
   readonly repeats: boolean;
+  /** As in the effect `setTimer`. */
+  readonly task?: string;
 }
 
 export interface TimerOwner {
@@ -15,6 +17,8 @@ export interface TimerOwner {
   checkRunning(): void;
   emit(effect: NodeEffect): void;
   site(): CallSite;
+  /** The lane of the running step. */
+  lane(): number;
 }
 
 /** Numbers for `+timeout`, far above those of real timers. */
@@ -37,6 +41,11 @@ export class VirtualTimer {
   /** What `refresh` would start again. Undefined once the timer is cleared. */
   static settingsOf(timer: VirtualTimer): TimerSettings | undefined {
     return timer.#isCleared ? undefined : timer.#settings;
+  }
+
+  /** The timer's number, while it is running. */
+  static idOf(timer: VirtualTimer): number | undefined {
+    return timer.#timers.idOf(timer);
   }
 
   static run(timer: VirtualTimer): void {
@@ -110,6 +119,10 @@ export class VirtualTimers {
     return [...this.#ids].sort(([, one], [, other]) => one - other).map(([timer]) => timer);
   }
 
+  idOf(timer: VirtualTimer): number | undefined {
+    return this.#ids.get(timer);
+  }
+
   has(id: number): boolean {
     return this.#running.has(id);
   }
@@ -120,11 +133,11 @@ export class VirtualTimers {
 
   start(timer: VirtualTimer, delay: number, site?: CallSite): void {
     this.#owner.checkRunning();
-    const id = this.#ids.get(timer) ?? this.#running.firstFree();
+    const id = this.#ids.get(timer) ?? this.#running.firstFree(this.#owner.lane());
     site ??= this.#owner.site();
     this.#ids.set(timer, id);
     this.#running.set(id, { timer, site });
-    this.#owner.emit({ kind: "setTimer", timer: id, delay, site });
+    this.#owner.emit({ kind: "setTimer", timer: id, delay, task: VirtualTimer.settingsOf(timer)!.task, site });
   }
 
   stop(timer: VirtualTimer): void {

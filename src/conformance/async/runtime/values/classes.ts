@@ -6,13 +6,17 @@ const keys = new WeakMap<object, string>();
 const prototypes = new Map<string, object>();
 
 /** Returns `Name@hash`. The hash is that of the source text, so a class that each replay defines again keeps its key. */
-export function classKey(prototype: object): string {
-  const key = cached(keys, prototype, () => {
+export const keyOfClass = (prototype: object): string =>
+  cached(keys, prototype, () => {
     const made: unknown = prototype.constructor;
     if (typeof made !== "function") return "Object@";
     const hash = createHash("sha256").update(Function.prototype.toString.call(made)).digest("hex");
     return `${made.name}@${hash.slice(0, 8)}`;
   });
+
+/** Like `keyOfClass`, and remembers the class for decoding. */
+export function classKey(prototype: object): string {
+  const key = keyOfClass(prototype);
   prototypes.set(key, prototype);
   return key;
 }

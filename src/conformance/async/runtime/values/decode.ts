@@ -1,13 +1,13 @@
 /** Turns the text of `encode.ts` into a fresh value, made with the constructors that the user's code sees. */
 import { classNameOf, errorClasses, prototypeOf } from "./classes.ts";
-import type { Encoded } from "./encode.ts";
+import { callbackMarker, type Encoded } from "./encode.ts";
 import { userRealm, withoutFakeClass } from "./realm.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | Fields;
 export type Fields = { readonly [key: string]: Json };
 
 export type Tagged =
-  | { readonly $: "undefined" }
+  | { readonly $: "undefined" | "callback" }
   | { readonly $: "number" | "bigint" | "ArrayBuffer" | "URL" | "URLSearchParams"; readonly value: string }
   | { readonly $: "Date"; readonly value: Json }
   | { readonly $: "Map" | "Set" | "Headers"; readonly value: readonly Json[] }
@@ -19,19 +19,34 @@ export type Tagged =
   | { readonly $: "instance"; readonly class: string; readonly base?: Json; readonly value: Fields }
   | { readonly $: "Error"; readonly class: string; readonly message: string; readonly value: Fields };
 
-export function decode(text: Encoded): unknown {
-  return text.includes('{"$":') ? revive(JSON.parse(text)) : userRealm().JSON.parse(text);
+/** Returns the prototype of the receiver's own copy of a class, if it has one. */
+type ClassLookup = (key: string) => object | undefined;
+
+export function decode(text: Encoded, ownClass?: ClassLookup): unknown {
+  const classOf: ClassLookup = (key) => ownClass?.(key) ?? prototypeOf(key);
+  return text.includes('{"$":') ? revived(JSON.parse(text), classOf) : userRealm().JSON.parse(text);
 }
 
-function revive(json: Json): unknown {
+function revived(json: Json, classOf: ClassLookup): unknown {
   if (typeof json !== "object" || json === null) return json;
   const realm = userRealm();
+  const revive = (part: Json) => revived(part, classOf);
+  /** Defines the fields, since assignment would run setters, including that of `__proto__`. */
+  function withFields(object: object, fields: Fields, hidden: readonly string[] = []): object {
+    for (const [key, part] of Object.entries(fields)) {
+      const enumerable = !hidden.includes(key);
+      Object.defineProperty(object, key, { value: revive(part), enumerable, writable: true, configurable: true });
+    }
+    return object;
+  }
   if (Array.isArray(json)) return realm.Array.from(json, revive);
   if (!Object.hasOwn(json, "$")) return withFields(new realm.Object(), json as Fields);
   const tagged = json as Tagged;
   switch (tagged.$) {
     case "undefined":
       return undefined;
+    case "callback":
+      return callbackMarker;
     case "number":
       return Number(tagged.value);
     case "bigint":
@@ -65,32 +80,23 @@ function revive(json: Json): unknown {
       return withFields(Object.create(null), tagged.value);
     case "instance": {
       const object = tagged.base === undefined ? new realm.Object() : (revive(tagged.base) as object);
-      const prototype = prototypeOf(tagged.class);
+      const prototype = classOf(tagged.class);
       return withFields(prototype ? Object.setPrototypeOf(object, prototype) : object, tagged.value);
     }
     case "Error":
-      return withFields(errorOf(tagged.class, tagged.message), tagged.value, ["cause", "errors"]);
+      return withFields(errorOf(tagged.class, tagged.message, classOf), tagged.value, ["cause", "errors"]);
   }
 }
 
 const bufferOf = (hex: string): ArrayBuffer => userRealm().Uint8Array.from(Buffer.from(hex, "hex")).buffer;
 
-function errorOf(key: string, message: string): Error {
+function errorOf(key: string, message: string, classOf: ClassLookup): Error {
   const realm = userRealm();
   const error = new realm.Error(message);
   const standard = errorClasses.find((name) => name === key);
-  const prototype = standard ? realm[standard].prototype : prototypeOf(key);
+  const prototype = standard ? realm[standard].prototype : classOf(key);
   if (prototype) Object.setPrototypeOf(error, prototype);
   else error.name = classNameOf(key);
   // The stack of a copy would show only Lockstep, and would differ between a step and its replay.
   return Object.defineProperty(error, "stack", { value: `${classNameOf(key)}: ${message}`, writable: true });
-}
-
-/** Defines the fields, since assignment would run setters, including that of `__proto__`. */
-function withFields(object: object, fields: Fields, hidden: readonly string[] = []): object {
-  for (const [key, json] of Object.entries(fields)) {
-    const enumerable = !hidden.includes(key);
-    Object.defineProperty(object, key, { value: revive(json), enumerable, writable: true, configurable: true });
-  }
-  return object;
 }

@@ -30,6 +30,8 @@ function textOf(json: Json): string {
   switch (tagged.$) {
     case "undefined":
       return "undefined";
+    case "callback":
+      return "[function]";
     case "number":
       return tagged.value;
     case "bigint":

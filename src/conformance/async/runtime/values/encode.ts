@@ -11,6 +11,15 @@ export type Encoded = string;
 /** The handles of stores and nodes, with their names. A handle appears to have every method. */
 export const handleNames = new WeakMap<object, string>();
 
+/** Other objects that Lockstep gives to user code, each with the state that can be reached through it. */
+export const heldValues = new WeakMap<object, () => readonly unknown[]>();
+
+/** Stands for a function among the arguments of a store's method. The function itself stays in the node. */
+export const callbackMarker = Symbol("callback");
+
+/** Whether encoded arguments include `callbackMarker`. In a string, the quotes would be escaped. */
+export const hasCallback = (args: Encoded): boolean => /[[,]\{"\$":"callback"\}/.test(args);
+
 const maxDepth = 500;
 /** Built-in objects whose contents cannot be read at once. */
 const opaqueTags =
@@ -65,7 +74,7 @@ class Encoder {
       case "object":
         return value === null ? "null" : this.#nested(value);
       default:
-        return this.#refuse(`a ${typeof value}`);
+        return value === callbackMarker ? '{"$":"callback"}' : this.#refuse(`a ${typeof value}`);
     }
   }
 

@@ -15,7 +15,7 @@ import timers from "node:timers";
 import { setInterval as every, scheduler, setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
-import { createGzip, gzip, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { decode, epoch } from "../../../../../src/conformance/async/runtime/index.ts";
 import { answer, failure, line, resultOf, runToEnd, start, withTable } from "./drive.ts";
@@ -230,10 +230,6 @@ describe("real I/O", () => {
     ["starts a process", line(), () => spawn(process.execPath, ["--version"])],
     ["starts a process", line(), () => execFileSync(process.execPath, ["--version"])],
     ["starts a worker thread", line(), () => new Worker("", { eval: true })],
-    ["calls `crypto.subtle.digest`", line(), () => crypto.subtle.digest("SHA-256", new Uint8Array(1))],
-    ["calls `crypto.scrypt`", line(), () => crypto.scrypt("a", "b", 8, () => {})],
-    ["calls `zlib.gzip`", line(), () => gzip("text", () => {})],
-    ["calls `zlib`", line(), () => createGzip().write("text")],
     ["loads a module with `import()`", line(), () => import("./imported-late.ts")],
   ])("is refused, even if the error is caught, when a node %s (line %i)", async (what, at, attempt) => {
     async function main() {

@@ -1,4 +1,4 @@
-/** `check compare --coverage`: measures the implementation's coverage, prints it, and saves it as lcov. */
+/** `--coverage` of `compare` and `explore`: measures the coverage of the code, prints it, and saves it as lcov. */
 import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/lockstep/index.ts";
@@ -42,8 +42,8 @@ export function reportCoverage(
   files: CodeCoverage["files"],
   { name, protocol }: Definition,
   { results, skipped, kind }: SearchesResult,
-  { coverage: path, json, quiet }: LockstepRequest,
-  { host, print, printDiagnostics, paint, width }: CommandContext,
+  request: LockstepRequest,
+  context: CommandContext,
 ): { readonly coverage: CodeCoverage; readonly errors: readonly Diagnostic[] } {
   const processes = Object.entries(protocol.processes);
   const coverage: CodeCoverage = {
@@ -51,12 +51,23 @@ export function reportCoverage(
     isPartial: skipped.length > 0 || results.some(({ statistics }) => !statistics.isComplete),
     unmeasured: processes.flatMap(([type, process]) => (isProgram(process) ? [type] : [])),
   };
+  return { coverage, errors: printCoverage(name, coverage, kind === "violated", request, context) };
+}
+
+/** Returns the error if the lcov file could not be written. */
+export function printCoverage(
+  name: string,
+  coverage: CodeCoverage,
+  isViolated: boolean,
+  { coverage: path, json, quiet }: Pick<LockstepRequest, "coverage" | "json" | "quiet">,
+  { host, print, printDiagnostics, paint, width }: CommandContext,
+): readonly Diagnostic[] {
   const isShown = !json && !quiet;
   // After a violation, most gaps only show where the search stopped, and they would hide the counterexample.
-  if (isShown) print(`\n${codeCoverageText(coverage, kind !== "violated" || !coverage.isPartial, paint, width)}`);
-  if (!path) return { coverage, errors: [] };
+  if (isShown) print(`\n${codeCoverageText(coverage, !isViolated || !coverage.isPartial, paint, width)}`);
+  if (!path) return [];
   const failure = saveText(codeCoverageLcov(name, coverage), path, host);
   if (failure) printDiagnostics([failure]);
   else if (isShown) print(`  ${paint.faint(`coverage saved to ${path}`)}`);
-  return { coverage, errors: failure ? [failure] : [] };
+  return failure ? [failure] : [];
 }

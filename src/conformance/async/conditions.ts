@@ -1,0 +1,56 @@
+/** Interprets what `always` and `atEnd` return. Only `false` fails, but other falsy values were probably meant to. */
+import { inspect } from "node:util";
+import type { WorldFunction } from "./options.ts";
+import { Restart } from "./runtime/index.ts";
+import type { SearchPlan } from "./search-plan.ts";
+import type { Settled } from "./stores/index.ts";
+import { type Failure, failureFrom } from "./violations.ts";
+
+export class Condition {
+  readonly #kind: "always" | "atEnd";
+  readonly #fn: WorldFunction;
+  readonly #isStrict: boolean;
+  readonly #plan: SearchPlan;
+
+  constructor(kind: "always" | "atEnd", fn: WorldFunction, isStrict: boolean, plan: SearchPlan) {
+    this.#kind = kind;
+    this.#fn = fn;
+    this.#isStrict = isStrict;
+    this.#plan = plan;
+  }
+
+  failureOf(settled: Settled): Failure | null {
+    const kind = this.#kind;
+    if (!settled.ok) return failureFrom(kind, settled.error);
+    const { value } = settled;
+    const results = this.#plan.results[kind];
+    if (value && value !== true) return null;
+    const isNew = results.size < results.add(value).size;
+    // The states in which it has returned `undefined` have passed, and must fail now.
+    if (this.#isStrict && isNew && value === true && results.has(undefined)) throw new Restart();
+    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, results)))) return null;
+    // Test runners rewrite imported names.
+    const source = String(this.#fn)
+      .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
+      .replace(/\s+/g, " ");
+    return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}` };
+  }
+}
+
+const textOf = (value: unknown): string => (value === "" ? '""' : inspect(value));
+
+/** A condition that only asserts returns `undefined` in every state. */
+const isSuspect = (value: unknown, results: ReadonlySet<unknown>): boolean =>
+  value === undefined ? results.has(true) : typeof value !== "boolean";
+
+/** The warnings for a search without `strict`. */
+export const conditionWarnings = ({ results }: SearchPlan): readonly string[] =>
+  Object.entries(results).flatMap(([kind, values]) =>
+    [...values]
+      .filter((value) => isSuspect(value, values))
+      .map((value) => (value === undefined ? "true in some states and undefined in others" : textOf(value)))
+      .map(
+        (what) =>
+          `\`${kind}\` returned ${what}, which passes, because only false fails; return a boolean, or set \`strict: true\``,
+      ),
+  );

@@ -1,0 +1,337 @@
+/** One copy of each module that a node's instance has loaded. It evaluates them as Node does. */
+import { createRequire } from "node:module";
+import path from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { cached } from "../../../base/source/index.ts";
+import {
+  attempt,
+  classNameOf,
+  currentActivity,
+  heldValues,
+  keyOfClass,
+  type NodeModules,
+  outsideActivity,
+  Restart,
+  restart,
+  userRealm,
+} from "../runtime/index.ts";
+import type { CompiledFile } from "./compiled-file.ts";
+import type { Export, ModuleGraph, ModuleRecord } from "./module-graph.ts";
+import { NodeGlobals } from "./node-globals.ts";
+
+/** What the registries of one search have in common. */
+export interface RegistryHost {
+  readonly graph: ModuleGraph;
+  /** The file from which `load` resolves a path if its caller is unknown. */
+  readonly baseFile: string;
+  readonly hiddenGlobals: readonly (string | symbol)[];
+  /** The registry that holds a module for all nodes, if its package is shared. */
+  sharedRegistryOf(record: ModuleRecord): ModuleRegistry | undefined;
+  externalExportsOf(record: ModuleRecord): unknown;
+  /** Runs the top-level code of a package's module. */
+  evaluatePackage<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
+}
+
+type Accessor = (index: number, value?: unknown) => unknown;
+
+class ModuleCopy {
+  status: "new" | "evaluating" | "evaluated" | "failed" = "new";
+  error: unknown;
+  /** Set while the module or one of its dependencies awaits. */
+  pending: Promise<void> | undefined;
+  /** Node's `module`, unless this is an ES module. */
+  module: { exports: unknown; loaded?: boolean } = { exports: undefined };
+  getVariable: Accessor | undefined;
+  /** By whether `__esModule` is honoured. */
+  readonly namespaces: object[] = [];
+  /** Called when the module has been evaluated. */
+  readonly listeners: (() => void)[] = [];
+}
+
+/** Runs the graph's code, which reads files. A restart must survive a `catch` in user code. */
+function outside<Result>(work: () => Result): Result {
+  try {
+    return outsideActivity(work);
+  } catch (problem) {
+    throw problem instanceof Restart ? restart(problem.prepare) : problem;
+  }
+}
+
+export class ModuleRegistry implements NodeModules {
+  size = 0;
+  /** Replaces the exports of `lockstep`. */
+  library: object | undefined;
+  readonly #host: RegistryHost;
+  readonly #graph: ModuleGraph;
+  readonly #copies = new Map<ModuleRecord, ModuleCopy>();
+  /** The modules that are being evaluated. */
+  readonly #loading = new Set<ModuleRecord>();
+  #globals: NodeGlobals | undefined;
+  /** The registry of shared packages, once this one has used it. */
+  #shared: ModuleRegistry | undefined;
+
+  constructor(host: RegistryHost) {
+    this.#host = host;
+    this.#graph = host.graph;
+  }
+
+  get isLoading(): boolean {
+    return this.#loading.size > 0;
+  }
+
+  /** For a script that is suspended forever in its call of `explore`. */
+  endLoading(): void {
+    this.#loading.clear();
+  }
+
+  /** A module that cannot be found or compiled is a mistake in the scenario, even if the code catches the error. */
+  load(specifier: string, from: string): unknown {
+    const graph = this.#graph;
+    const found = attempt(() =>
+      outside(() => {
+        const record = graph.resolve(graph.recordOf(from ? path.resolve(from) : this.#host.baseFile), specifier);
+        if (graph.compile(record)?.syntax) graph.link(record);
+        return record;
+      }),
+    );
+    if (found.ok) return this.exportsOf(found.value);
+    throw currentActivity()!.refuse("usage", `cannot load \`${specifier}\``, `${(found.error as Error).message}.`);
+  }
+
+  /** Evaluates a module. Returns a promise if it has top-level `await`. */
+  exportsOf(record: ModuleRecord): unknown {
+    const exports = () =>
+      record.compiled?.syntax ? this.#namespaceOf(record, false) : this.#copyOf(record).module.exports;
+    return this.#evaluate(record)?.then(exports) ?? exports();
+  }
+
+  /** The user's own classes are matched by name, because a test runner compiles them to another text. */
+  prototypeOf(key: string): object | undefined {
+    const name = classNameOf(key);
+    let named: object | undefined;
+    for (const [record, { getVariable }] of this.#copies) {
+      const index = record.compiled?.variables.get(name);
+      const found = index === undefined ? undefined : attempt(() => Object(getVariable?.(index)).prototype);
+      if (!found?.ok || !found.value) continue;
+      if (keyOfClass(found.value) === key) return found.value;
+      if (record.package === undefined) named ??= found.value;
+    }
+    return named ?? this.#shared?.prototypeOf(key);
+  }
+
+  get globals(): readonly unknown[] {
+    return this.#globals?.values ?? [];
+  }
+
+  readonly allExports = (): readonly unknown[] =>
+    [...this.#copies.keys()].flatMap((record) => [record.file, ...this.valuesOf(record)]);
+
+  /** The exported values of a module. */
+  valuesOf(record: ModuleRecord): readonly unknown[] {
+    const { getVariable, module } = this.#copyOf(record);
+    const { syntax, variables } = record.compiled ?? {};
+    if (!syntax) return record.kind === "external" ? [] : [module.exports];
+    return [...syntax.exports.values()].flatMap((local) => {
+      const read = typeof local === "string" ? attempt(() => getVariable?.(variables!.get(local)!)) : undefined;
+      return read?.ok ? [read.value] : [];
+    });
+  }
+
+  enter(): void {
+    this.#globals?.enter();
+  }
+
+  leave(): void {
+    this.#globals?.leave();
+  }
+
+  /** Marks a value through which the node can reach all of its modules, for traversals of its state. */
+  #loader<Value extends object>(value: Value): Value {
+    heldValues.set(value, this.allExports);
+    return value;
+  }
+
+  #ownerOf(record: ModuleRecord): ModuleRegistry {
+    const shared = this.#host.sharedRegistryOf(record);
+    if (shared && shared !== this) this.#shared = shared;
+    return shared ?? this;
+  }
+
+  #copyOf(record: ModuleRecord): ModuleCopy {
+    return cached(this.#ownerOf(record).#copies, record, () => new ModuleCopy());
+  }
+
+  #evaluate(record: ModuleRecord): Promise<void> | undefined {
+    const owner = this.#ownerOf(record);
+    if (owner !== this) return owner.#evaluate(record);
+    const copy = this.#copyOf(record);
+    if (copy.status === "failed") throw copy.error;
+    if (copy.status !== "new") return copy.pending;
+    const compiled = record.compiled ?? outside(() => this.#graph.compile(record));
+    const finish = () => {
+      this.#loading.delete(record);
+      copy.status = "evaluated";
+      copy.pending = undefined;
+      for (const listener of copy.listeners.splice(0)) listener();
+    };
+    const fail = (error: unknown): never => {
+      this.#loading.delete(record);
+      // `require` tries a module again that has thrown.
+      Object.assign(copy, { status: compiled?.syntax ? "failed" : "new", error });
+      throw error;
+    };
+    copy.status = "evaluating";
+    this.#loading.add(record);
+    const run = () => (compiled ? this.#runCode(record, compiled, copy) : this.#loadData(record, copy));
+    const isPackage = record.package !== undefined && record.kind !== "external";
+    const result = attempt(() => (isPackage ? this.#host.evaluatePackage(record, this, run) : run()));
+    if (!result.ok) fail(result.error);
+    else if (result.value) copy.pending = result.value.then(finish, fail);
+    else finish();
+    return copy.pending;
+  }
+
+  #loadData(record: ModuleRecord, { module }: ModuleCopy): undefined {
+    if (record.kind === "json")
+      module.exports = userRealm().JSON.parse(outside(() => this.#graph.textOf(record)).trimStart());
+    else if (record.file === "lockstep") module.exports = this.library ?? this.#graph.tools.library;
+    else module.exports = outside(() => this.#host.externalExportsOf(record));
+    if (record.file !== "node:module") return;
+    const create = this.#loader((from: string | URL) =>
+      this.#requireOf(this.#graph.recordOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from))),
+    );
+    const get = (real: object, key: string | symbol) => (key === "createRequire" ? create : Reflect.get(real, key));
+    module.exports = this.#loader(new Proxy(module.exports as object, { get }));
+  }
+
+  #runCode(record: ModuleRecord, compiled: CompiledFile, copy: ModuleCopy): Promise<unknown> | undefined {
+    const { file } = record;
+    this.size += compiled.text.length;
+    if (compiled.globalNames && !this.#globals) {
+      this.#globals = new NodeGlobals(this.#host.hiddenGlobals);
+      this.#globals.enter();
+    }
+    if (record.package === undefined) for (const name of compiled.globalNames ?? []) this.#globals!.claim(name);
+    const importer = this.#importerOf(record, compiled, copy);
+    const require = compiled.isNativeModule ? undefined : this.#requireOf(record);
+    const given = [importer, require, file, path.dirname(file)];
+    if (!compiled.syntax) {
+      const exports = new (userRealm().Object)();
+      const module = { exports, id: file, filename: file, require, loaded: false, parent: {}, children: [], paths: [] };
+      copy.module = module;
+      outside(() => compiled.commonJsFactory()).call(exports, ...given, module, exports);
+      module.loaded = true;
+      return undefined;
+    }
+    const { factory, dependencies, live } = record.link ?? outside(() => this.#graph.link(record));
+    for (const [name, source] of live)
+      Object.defineProperty(importer.live, name, { get: () => this.#read(source, false) });
+    const start = factory(...given) as () => Generator & Promise<void>;
+    const steps = compiled.syntax.hasAwait ? undefined : start();
+    steps?.next();
+    const run = () => (steps ? void steps.next() : start());
+    const pending = dependencies.flatMap((dependency) => this.#evaluate(dependency) ?? []);
+    return pending.length > 0 ? Promise.all(pending).then(run) : run();
+  }
+
+  /** The value of `$mport` in a module (see `compiled-file.ts`). */
+  #importerOf(record: ModuleRecord, { isNativeModule, syntax }: CompiledFile, copy: ModuleCopy) {
+    const honoursMarker = !isNativeModule && !/\.c?js$/.test(record.file);
+    const importer = async (specifier: unknown) => {
+      await undefined;
+      const target = outside(() => this.#graph.resolve(record, String(specifier)));
+      await this.#evaluate(target);
+      return this.#namespaceOf(target, honoursMarker);
+    };
+    importer.live = Object.create(null) as object;
+    importer.meta = syntax && this.#metaOf(record, isNativeModule);
+    importer.bind = (get: Accessor, set: Accessor) => {
+      copy.getVariable = get;
+      for (const [index, source] of record.link?.copied.entries() ?? []) {
+        const assign = () => set(index, this.#read(source, honoursMarker));
+        const { status, listeners } = this.#copyOf(source.owner);
+        if (status === "evaluated" || (source.name === "*" && source.owner.compiled?.syntax)) assign();
+        else listeners.push(assign);
+      }
+    };
+    return this.#loader(importer);
+  }
+
+  #metaOf(record: ModuleRecord, isNativeModule: boolean): object {
+    return {
+      get url() {
+        return pathToFileURL(record.file).href;
+      },
+      get env() {
+        return isNativeModule ? undefined : userRealm().process.env;
+      },
+      filename: record.file,
+      dirname: path.dirname(record.file),
+      resolve: (specifier: string) => {
+        if (/^\.*\//.test(specifier)) return new URL(specifier, pathToFileURL(record.file)).href;
+        const { file } = outside(() => this.#graph.resolve(record, specifier));
+        return path.isAbsolute(file) ? pathToFileURL(file).href : file;
+      },
+    };
+  }
+
+  #requireOf(record: ModuleRecord): object {
+    const require = (specifier: string) => {
+      const target = outside(() => this.#graph.resolve(record, specifier, "require"));
+      if (this.#evaluate(target))
+        throw Object.assign(new Error(`require() cannot load '${specifier}', which has top-level await`), {
+          code: "ERR_REQUIRE_ASYNC_MODULE",
+        });
+      if (!target.compiled?.syntax) return this.#copyOf(target).module.exports;
+      const namespace = this.#namespaceOf(target, false);
+      return Reflect.get(namespace, "module.exports") ?? namespace;
+    };
+    require.resolve = (specifier: string, options?: object) =>
+      outside(() => createRequire(record.file).resolve(specifier, options));
+    require.cache = {};
+    require.extensions = {};
+    return this.#loader(require);
+  }
+
+  #read({ owner, name, variable }: Export, honoursMarker: boolean): unknown {
+    const copy = this.#copyOf(owner);
+    if (variable !== undefined) return copy.getVariable?.(variable);
+    if (name === "*") return this.#namespaceOf(owner, honoursMarker);
+    if (owner.compiled?.syntax) return Reflect.get(this.#namespaceOf(owner, false), name);
+    const exports = Object(copy.module.exports);
+    const hasDefault = exports[Symbol.toStringTag] === "Module" && owner.kind === "external";
+    return name !== "default" || hasDefault || (honoursMarker && exports.__esModule)
+      ? exports[name]
+      : copy.module.exports;
+  }
+
+  #namespaceOf(record: ModuleRecord, honoursMarker: boolean): object {
+    const registry = this.#ownerOf(record);
+    if (registry !== this) return registry.#namespaceOf(record, honoursMarker);
+    const copy = this.#copyOf(record);
+    const isModule = record.compiled?.syntax !== undefined;
+    const index = Number(honoursMarker && !isModule);
+    if (copy.namespaces[index]) return copy.namespaces[index];
+    const namespace = Object.create(null, { [Symbol.toStringTag]: { value: "Module" }, __esModule: { value: true } });
+    copy.namespaces[index] = namespace;
+    heldValues.set(namespace, () => {
+      const values = attempt(() => (record.kind === "external" ? [] : Object.values(namespace)));
+      return [record.file, ...(values.ok ? values.value : this.allExports())];
+    });
+    const add = (name: string, source: Export) =>
+      Reflect.defineProperty(namespace, name, { get: () => this.#read(source, index === 1), enumerable: true });
+    if (isModule)
+      for (const [name, source] of record.exports ?? outside(() => this.#graph.exportsOf(record))) add(name, source);
+    else add("default", { owner: record, name: "default" });
+    // The names that CommonJS exports are known only when it has run.
+    for (const owner of this.#graph.starsOf(record).filter(({ compiled }) => !compiled?.syntax)) {
+      const source = this.#copyOf(owner);
+      const addAll = () => {
+        for (const name of Object.keys(source.module.exports ?? {})) if (name !== "default") add(name, { owner, name });
+      };
+      if (source.status === "evaluated") addAll();
+      else source.listeners.push(addAll);
+    }
+    return namespace;
+  }
+}

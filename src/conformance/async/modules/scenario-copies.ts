@@ -1,0 +1,146 @@
+/** Evaluates the file of `check explore` again in each instance, and takes the node's functions from that copy. */
+
+import {
+  currentActivity,
+  heldValues,
+  holdDifferentData,
+  type NodeCode,
+  NodeError,
+  type NodeProcess,
+  OuterScope,
+  outsideActivity,
+  type Runtime,
+  restart,
+} from "../runtime/index.ts";
+import { ChangedVariables } from "../sharing/changed-variables.ts";
+import { sharedWithCheck } from "../sharing/shared-state.ts";
+import type { ModuleRegistry } from "./module-registry.ts";
+import type { ModuleSystem } from "./module-system.ts";
+
+/** Where a module has the options of one search. */
+export interface ScenarioSource {
+  /** An absolute path. */
+  readonly file: string;
+  /** The name of an export. For a script that calls `explore`, the results of its earlier calls instead. */
+  readonly position: string | readonly unknown[];
+  /** The global variables that the first evaluation has created. */
+  readonly globals: readonly (string | symbol)[];
+}
+
+interface Options {
+  readonly nodes: Readonly<Record<string, NodeCode["main"]>>;
+  readonly shows?: Readonly<Record<string, NodeCode["show"]>>;
+  readonly [name: string]: unknown;
+}
+
+/** The parts of the options that run outside the nodes, and so come from the first evaluation. */
+const outerPartsOf = ({ always, atEnd, as, stores }: Options): object => ({ ...Object(stores), always, atEnd, as });
+
+/** What watching copies may cost, in inspected functions: at first, and for each further copy. */
+const watchBudget = { initial: 1000, perCopy: 0.1 };
+
+export class ScenarioCopies {
+  /** Whether the latest copy is still being evaluated. A refusal then means that the file cannot run in a node. */
+  isEvaluating = false;
+  readonly #runtime: Runtime;
+  readonly #system: ModuleSystem;
+  readonly #source: ScenarioSource;
+  #hasComparedCopies = false;
+  #budget = watchBudget.initial;
+  readonly #harmless = new Set<string>();
+
+  constructor(runtime: Runtime, system: ModuleSystem, source: ScenarioSource) {
+    this.#runtime = runtime;
+    this.#system = system;
+    this.#source = source;
+  }
+
+  codeOf(name: string, process: NodeProcess): NodeCode | Promise<NodeCode> {
+    const registry = process.requireModules() as ModuleRegistry;
+    const { stream } = currentActivity()!;
+    // The first evaluation has already printed the file's output.
+    process.isSilent = true;
+    this.isEvaluating = true;
+    const fail = (error: unknown): never => {
+      const activity = currentActivity()!;
+      activity.refusal ??= new NodeError("usage", String(Object(error).message ?? error));
+      throw activity.refusal;
+    };
+    const finish = (options: Options): NodeCode | Promise<NodeCode> => {
+      const main = options?.nodes?.[name];
+      if (typeof main !== "function") throw new Error(`a second evaluation does not define the node ${name}`);
+      if (currentActivity()!.refusal) throw currentActivity()!.refusal;
+      if (!this.#hasComparedCopies && (stream.position > 0 || currentActivity()!.draws > 0))
+        return this.#compareWithAnother(options, process).catch(fail);
+      process.isSilent = false;
+      this.isEvaluating = false;
+      return { main, show: options.shows?.[name], afterStep: outsideActivity(() => this.#watch(options)) };
+    };
+    try {
+      const options = this.#optionsIn(registry);
+      return options instanceof Promise ? options.then(finish).catch(fail) : finish(options);
+    } catch (error) {
+      return fail(error);
+    }
+  }
+
+  #optionsIn(registry: ModuleRegistry): Options | Promise<Options> {
+    const { graph } = this.#system;
+    const { file, position } = this.#source;
+    const record = graph.recordOf(file);
+    if (typeof position === "string") {
+      const select = (exports: unknown): Options => {
+        const all = Object(exports);
+        return all[position] ?? all.default?.[position] ?? all;
+      };
+      const exports = registry.exportsOf(record);
+      return exports instanceof Promise ? exports.then(select) : select(exports);
+    }
+    return new Promise((resolve, reject) => {
+      let calls = 0;
+      const explore = (options: Options) => {
+        const at = calls++;
+        if (at === position.length) resolve(options);
+        return at < position.length ? Promise.resolve(position[at]) : new Promise(() => {});
+      };
+      registry.library = { ...graph.tools.library, explore };
+      for (const own of [explore, registry.library]) heldValues.set(own, () => []);
+      Promise.resolve(registry.exportsOf(record)).catch(reject);
+    }).finally(() => registry.endLoading()) as Promise<Options>;
+  }
+
+  /** A random value that the stores or conditions use is test data, and a node's copy of it would not match theirs. */
+  async #compareWithAnother(options: Options, process: NodeProcess): Promise<never> {
+    process.leave();
+    process.modules = undefined;
+    const other = await this.#optionsIn(process.requireModules() as ModuleRegistry);
+    if (outsideActivity(() => holdDifferentData(this.#runtime, outerPartsOf(options), outerPartsOf(other))))
+      throw new Error("its stores or conditions use a random value that is drawn when it loads");
+    this.#hasComparedCopies = true;
+    throw restart();
+  }
+
+  /** Returns a function that throws if the node has changed its copy of a variable that a store or a condition reads. */
+  #watch(options: Options): (() => void) | undefined {
+    const { inspector } = this.#runtime;
+    this.#budget += watchBudget.perCopy;
+    if (!inspector || this.#budget < 0) return undefined;
+    const parts = outerPartsOf(options);
+    const { sharedScopes } = this.#runtime;
+    const { reachable, changes } = new OuterScope(inspector, parts, (value) =>
+      sharedScopes.some((scope) => scope.reaches(value)),
+    );
+    const hasData = [...reachable.variables.values()].flat().some(({ value }) => typeof value !== "function");
+    const hasGlobals = [...reachable.objects.keys()].some(({ only }) => only);
+    this.#budget = hasData || hasGlobals ? this.#budget - reachable.variables.size : Number.NEGATIVE_INFINITY;
+    return () => {
+      const found = changes.find().filter(({ name }) => !this.#harmless.has(name));
+      if (found.length === 0) return;
+      for (const [part, root] of Object.entries(parts)) {
+        const [variable] = new ChangedVariables(inspector, reachable, [root], found).read;
+        if (variable !== undefined) throw new NodeError("usage", sharedWithCheck(part, variable));
+      }
+      for (const { name } of found) this.#harmless.add(name);
+    };
+  }
+}

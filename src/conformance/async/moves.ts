@@ -1,0 +1,83 @@
+/** The choices of the search, and what it remembers about where they lead. */
+import type { PendingCall, PendingCalls } from "./pending-calls.ts";
+import type { NodeEffect } from "./runtime/index.ts";
+import type { Failure } from "./violations.ts";
+
+export type MoveKind =
+  | "start"
+  | "arrive"
+  | "answer"
+  | "fail"
+  | "lose"
+  | "timer"
+  | "immediate"
+  | "task"
+  | "crash"
+  | "advance"
+  | "stall";
+
+/** The complete effect of a move that changes only its owner's column and its key column. */
+export interface Shortcut {
+  readonly ownerColumn: number;
+  readonly ownerValue: number;
+  readonly keyValue: number;
+  /** The id of the time at which it holds, or -1 for any. */
+  readonly time: number;
+}
+
+/** A choice of the search. */
+export class Move<Owner> {
+  readonly kind: MoveKind;
+  /** The node whose column enables it: for a call, the caller. Absent if time passes. */
+  readonly owner: Owner | undefined;
+  readonly call: PendingCall | undefined;
+  /** The length of a stall, or the node's number for a timer, an immediate or a task. */
+  readonly argument: number;
+  /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
+  next: Map<number, number> | undefined = undefined;
+  /** The owner's steps, if it runs. */
+  steps: StepCache | undefined = undefined;
+  /** The one column besides the owner's and the time that the move reads, and its effect for each value of that column. */
+  keyColumn = 0;
+  shortcuts: Map<number, Shortcut> | undefined = undefined;
+
+  constructor(kind: MoveKind, owner?: Owner, call?: PendingCall, argument = 0) {
+    this.kind = kind;
+    this.owner = owner;
+    this.call = call;
+    this.argument = argument;
+  }
+}
+
+/** A change that a node's step or crash makes to the calls that others have made to it. */
+export interface CallerEdit {
+  readonly id: number;
+  apply(calls: PendingCalls): PendingCalls;
+}
+
+/** One outcome of giving a node an input. */
+export interface NodeStep {
+  /** The node's next value. */
+  readonly value: number;
+  readonly edits: readonly CallerEdit[];
+  readonly effects: readonly NodeEffect[];
+  readonly failure: Failure | undefined;
+  readonly dependsOnTime: boolean;
+  /** The results of `Math.random` that the search chose. */
+  readonly random: readonly number[];
+}
+
+/** The outcomes of one input in one value. They are kept by time only if they depend on it. */
+export class StepCache {
+  #always: readonly NodeStep[] | undefined;
+  #byTime: Map<number, readonly NodeStep[]> | undefined;
+
+  get(now: number): readonly NodeStep[] | undefined {
+    return this.#always ?? this.#byTime?.get(now);
+  }
+
+  set(now: number | undefined, steps: readonly NodeStep[]): void {
+    if (now === undefined) this.#always = steps;
+    else this.#byTime = (this.#byTime ?? new Map()).set(now, steps);
+  }
+}

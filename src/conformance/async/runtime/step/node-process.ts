@@ -1,0 +1,110 @@
+/** What one instance of a node has as a process of its own: modules, environment variables and async contexts. */
+import type { AsyncLocalStorage } from "node:async_hooks";
+import { heldValues } from "../values/encode.ts";
+
+/** One instance's copies of the modules that it has loaded. */
+export interface NodeModules {
+  /** Whether the top-level code of a module is running, or awaiting. */
+  readonly isLoading: boolean;
+  /** The length of the evaluated source text, as a measure of memory. */
+  readonly size: number;
+  /** Returns the exports of a module, or a promise of them if it has top-level `await`. `from` is the calling file. */
+  load(specifier: string, from: string): unknown;
+  /** The prototype of this instance's copy of a class, by the class's key. */
+  prototypeOf(key: string): object | undefined;
+  /** The names and values of the global variables that the modules have created. */
+  readonly globals: readonly unknown[];
+  /** Everything that the instance can reach by loading a module again. */
+  allExports(): readonly unknown[];
+  /** Puts the instance's global variables in place for a step, and removes them. */
+  enter(): void;
+  leave(): void;
+}
+
+export interface ProcessOptions {
+  /** Overrides variables of the real environment. `undefined` removes one. */
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+  /** Without it, the node has no `load`. */
+  readonly createModules?: (() => NodeModules) | undefined;
+}
+
+/** Before version 24, Node visits every enabled storage for each new promise. */
+type Storage = AsyncLocalStorage<unknown> & { enabled?: boolean; _enable?(): void };
+
+export class NodeProcess {
+  /** Undefined until the node loads a module. */
+  modules: NodeModules | undefined;
+  /** Whether output is dropped. */
+  isSilent = false;
+  readonly #options: ProcessOptions;
+  #env: object | undefined;
+  /** The environment variables that the node has set or deleted. */
+  #envChanges: Map<string | symbol, string | undefined> | undefined;
+  #storages: Set<Storage> | undefined;
+
+  constructor(options: ProcessOptions) {
+    this.#options = options;
+  }
+
+  /** Must be called in a step. */
+  requireModules(): NodeModules {
+    if (!this.modules) {
+      this.modules = this.#options.createModules!();
+      this.modules.enter();
+    }
+    return this.modules;
+  }
+
+  /** The state that the node can reach other than through its variables. */
+  roots(): readonly unknown[] {
+    return [this.#envChanges, ...(this.modules?.globals ?? [])];
+  }
+
+  /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */
+  envOver(real: object): object {
+    if (this.#env) return this.#env;
+    const given = this.#options.env ?? {};
+    const read = (key: string | symbol): unknown =>
+      this.#envChanges?.has(key)
+        ? this.#envChanges.get(key)
+        : Reflect.get(Object.hasOwn(given, key) ? given : real, key);
+    const isSet = (key: string | symbol) => typeof read(key) === "string";
+    const change = (key: string | symbol, value: string | undefined) => {
+      this.#envChanges = (this.#envChanges ?? new Map()).set(key, value);
+      return true;
+    };
+    this.#env = new Proxy(
+      {},
+      {
+        get: (_, key) => read(key),
+        has: (_, key) => read(key) !== undefined,
+        set: (_, key, value) => change(key, String(value)),
+        defineProperty: (_, key, { value }) => change(key, String(value)),
+        deleteProperty: (_, key) => change(key, undefined),
+        ownKeys: () =>
+          [...new Set([...Object.keys(real), ...Object.keys(given), ...(this.#envChanges?.keys() ?? [])])].filter(
+            isSet,
+          ),
+        getOwnPropertyDescriptor: (_, key) =>
+          isSet(key) ? { value: read(key), writable: true, enumerable: true, configurable: true } : undefined,
+      },
+    );
+    heldValues.set(this.#env, () => []);
+    return this.#env;
+  }
+
+  /** Called before the node enables a storage. That storage is then enabled only during this instance's steps. */
+  adoptStorage(storage: Storage): void {
+    if (!storage.enabled) this.#storages = (this.#storages ?? new Set()).add(storage);
+  }
+
+  enter(): void {
+    this.modules?.enter();
+    if (this.#storages) for (const storage of this.#storages) storage._enable?.();
+  }
+
+  leave(): void {
+    this.modules?.leave();
+    if (this.#storages) for (const storage of this.#storages) storage.disable();
+  }
+}

@@ -1,0 +1,104 @@
+/** The two ways in which a random run chooses its moves. */
+import { sfc32 } from "../../base/random/index.ts";
+import { cached } from "../../base/source/index.ts";
+import type { NodeMove } from "./node-column.ts";
+import type { Run } from "./run.ts";
+
+export abstract class Scheduler {
+  readonly #next: () => number;
+
+  constructor(seed: number) {
+    this.#next = sfc32([seed, Math.floor(seed / 2 ** 32), 0x6a09e667], 12);
+  }
+
+  readonly below = (count: number): number => Math.floor(this.fraction() * count);
+
+  /** Undefined if the run ends. A fault may still follow when nothing else is left to do. */
+  abstract choose(run: Run): NodeMove | undefined;
+
+  protected fraction(): number {
+    return this.#next() / 2 ** 32;
+  }
+}
+
+/**
+ * The scheduler of `seeds`. Each run has its own rate of faults, so that they fall both early and late, and its own speed
+ * for each pair of node and target, because many bugs need one party to be much slower than the others.
+ */
+export class WeightedScheduler extends Scheduler {
+  readonly #faultRate = 2 ** -(1 + this.below(6));
+  readonly #skew = [1, 4, 16][this.below(3)]!;
+  readonly #speeds = new Map<string, number>();
+  #isHolding = false;
+
+  choose({ moves, regularCount, checked }: Run): NodeMove | undefined {
+    const faults = moves.slice(regularCount);
+    const { furtherAdvance } = checked.system.clock;
+    // A delayed call may stay slow for many timers, which independent choices would hardly ever produce.
+    if (!this.#isHolding && faults.includes(furtherAdvance)) this.#isHolding = this.fraction() < 0.5;
+    if (this.#isHolding) {
+      const other = moves.slice(0, regularCount).filter(({ call, kind }) => !call?.delay && kind !== "advance");
+      const held = faults.includes(furtherAdvance) ? furtherAdvance : other[this.below(other.length)];
+      this.#isHolding = held !== undefined && this.fraction() >= this.#faultRate / 4;
+      if (this.#isHolding) return held;
+    }
+    if (faults.length > 0 && this.fraction() < this.#faultRate) return faults[this.below(faults.length)];
+    const weights = moves.slice(0, regularCount).map((move) => this.#speedOf(move));
+    let left = this.fraction() * weights.reduce((sum, weight) => sum + weight, 0);
+    for (const [at, weight] of weights.entries()) {
+      left -= weight;
+      if (left < 0) return moves[at];
+    }
+    return moves[regularCount - 1];
+  }
+
+  #speedOf({ owner, call }: NodeMove): number {
+    const key = `${owner?.index} ${call?.target} ${call !== undefined && call.call < 0}`;
+    return cached(this.#speeds, key, () => this.#skew ** this.below(3));
+  }
+}
+
+/**
+ * Probabilistic concurrency testing (PCT). Each chain of steps has a random priority, and the highest one runs. At a few
+ * random steps, the running chain drops below all others. A bug that needs only a few events in a certain order is then
+ * likely to be hit, however long the run is.
+ */
+export class PriorityScheduler extends Scheduler {
+  readonly #priorities = new Map<number, number>();
+  readonly #changePoints: readonly number[];
+  /** The steps from which a fault is injected, in descending order. */
+  readonly #faultPoints: number[];
+  /** The number of further timers that delayed work outlasts. */
+  #patience = 2 ** this.below(10) - 1;
+
+  /** `length` estimates the number of steps, and `faults` is the sum of the budgets. */
+  constructor(seed: number, length: number, faults: number) {
+    super(seed);
+    const points = (count: number) => Array.from({ length: count }, () => this.below(length));
+    this.#changePoints = points(seed % 4);
+    this.#faultPoints = points(this.below(faults + 1)).sort((one, other) => other - one);
+  }
+
+  choose(run: Run): NodeMove | undefined {
+    const { moves, regularCount, steps, checked } = run;
+    const faults = moves.slice(regularCount);
+    const { furtherAdvance } = checked.system.clock;
+    if (faults.includes(furtherAdvance) && this.#patience-- > 0) return furtherAdvance;
+    if (faults.length > 0 && this.#faultPoints.at(-1)! <= steps.length) {
+      this.#faultPoints.pop();
+      return faults[this.below(faults.length)];
+    }
+    const priorities = moves
+      .slice(0, regularCount)
+      .map((move) =>
+        move.call?.delay
+          ? Number.NEGATIVE_INFINITY
+          : cached(this.#priorities, run.chainOf(move), () => this.fraction()),
+      );
+    const highest = Math.max(...priorities);
+    const best = moves.filter((_, at) => priorities[at] === highest);
+    const move = best[this.below(best.length)];
+    if (move && this.#changePoints.includes(steps.length)) this.#priorities.set(run.chainOf(move), -1 - steps.length);
+    return move;
+  }
+}

@@ -1,0 +1,24 @@
+/**
+ * What the attempts of one search have learned. A search starts with optimistic or cheap choices. When one turns out to be
+ * wrong, the code that notices changes the plan and throws `Restart`.
+ */
+
+export class SearchPlan {
+  /** Whether the orders of independent requests are merged. `later` waits until a service has many states. */
+  mergesRequests: "now" | "later" | "never";
+  /** The stores in which something has observed the order of a `Map` or a `Set`. */
+  readonly orderedStores = new Set<string>();
+  /** Whether rows that differ only in the time may count as one, because nothing reads the clock. */
+  mayShiftTime = true;
+  /** Whether a model is searched for every state that fits, and not only for the nearest ones. */
+  searchesWholeModel = false;
+  /** The booleans and falsy values that each condition has returned. */
+  readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>() };
+  /** What `Date.now()` returns at the start. */
+  startTime = 0;
+
+  /** `reduce` is the option of that name. */
+  constructor(reduce: boolean | undefined) {
+    this.mergesRequests = reduce === undefined ? "later" : reduce ? "now" : "never";
+  }
+}

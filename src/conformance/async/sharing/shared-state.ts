@@ -1,0 +1,61 @@
+/**
+ * Watches the state that nodes share because they did not get it from `load`, such as the variables of a test file. It
+ * survives crashes and schedules, so a verdict means nothing if the nodes both write and read it.
+ */
+import type { Change, OuterScope, Runtime } from "../runtime/index.ts";
+
+export interface SharedVariables {
+  /** The user's variables that have changed, and those of them that are read too. */
+  readonly written: readonly string[];
+  readonly read: readonly string[];
+  /** The packages whose own state has changed. */
+  readonly packages: readonly string[];
+}
+
+export const sharedWithCheck = (check: string, variable: string): string =>
+  `\`${check}\` and a node share the variable \`${variable}\`, which has changed. The search runs the nodes many times, so it cannot show that variable to \`${check}\`. Keep it in a store, or return it from the node, and read it from the argument of the condition`;
+
+export class SharedState {
+  readonly #runtime: Runtime;
+  /** For each scope: the code whose reads count, and the changes that have been seen, by name. */
+  readonly #watched = new Map<
+    OuterScope,
+    { readonly roots: readonly unknown[]; readonly changes: Map<string, Change[]> }
+  >();
+
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
+  }
+
+  watch(scope: OuterScope, roots: readonly unknown[]): void {
+    const known = this.#watched.get(scope);
+    this.#watched.set(scope, { roots: [...(known?.roots ?? []), ...roots], changes: known?.changes ?? new Map() });
+  }
+
+  /** Looks for changes. A sample is cheap enough to take after every step. */
+  look(how: "sample" | "find"): void {
+    for (const [scope, { changes }] of this.#watched) {
+      const found = scope.changes[how]();
+      for (const { name } of found) changes.set(name, []);
+      for (const change of found) changes.get(change.name)!.push(change);
+    }
+  }
+
+  /** The changes that have been seen, as far as they concern the watched code, or else `reader`. */
+  async variables(reader?: object): Promise<SharedVariables> {
+    const changed = [...this.#watched].filter(([, { changes }]) => changes.size > 0);
+    if (changed.length === 0) return { written: [], read: [], packages: [] };
+    const { ChangedVariables } = await import("./changed-variables.ts");
+    const all = changed.map(
+      ([{ reachable }, { roots, changes }]) =>
+        new ChangedVariables(
+          this.#runtime.inspector!,
+          reachable,
+          reader ? [reader] : roots,
+          [...changes.values()].flat(),
+        ),
+    );
+    const union = (key: keyof SharedVariables) => [...new Set(all.flatMap((one) => [...one[key]]))];
+    return { written: union("written"), read: union("read"), packages: union("packages") };
+  }
+}

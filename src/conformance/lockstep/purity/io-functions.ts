@@ -1,0 +1,92 @@
+/**
+ * The functions through which Node does real I/O. `explore` refuses their calls, and `compare` warns about them. Where
+ * possible, they are in the layer below Node's public functions, which covers a module that has kept `readFileSync`.
+ */
+import { builtin } from "./builtins.ts";
+import { hasFrame } from "./call-site.ts";
+
+export interface IoFunction {
+  readonly owner: object;
+  readonly key: string;
+  /** What its caller does, as the predicate of a sentence. */
+  readonly what: string;
+}
+
+export const usesFiles = "uses the file system";
+
+const synchronousLoader =
+  /^node:assert$|^node:internal\/(?:modules\/cjs|source_map|assert|errors)\/|[\\/](?:jest-runtime|source-map-support|jiti)[\\/.]|[\\/]@jest[\\/]transform/;
+
+/**
+ * Whether a tool is reading source files, which gives the same result every time: `require`, a source map, or `assert`,
+ * which quotes the failed expression. The stack is empty while another one is being formatted.
+ */
+export const isSourceRead = (frames: readonly NodeJS.CallSite[]): boolean =>
+  frames.length === 0 || hasFrame(frames, synchronousLoader);
+
+export const isStandardOutput = (descriptor: unknown): descriptor is 1 | 2 => descriptor === 1 || descriptor === 2;
+
+/** Calls a function of Node's that is deprecated. Node warns at most once, at the first call. */
+export function withoutDeprecation<Result>(call: () => Result): Result {
+  const { noDeprecation } = process;
+  try {
+    Reflect.set(process, "noDeprecation", true);
+    return call();
+  } finally {
+    if (noDeprecation === undefined) Reflect.deleteProperty(process, "noDeprecation");
+    else Reflect.set(process, "noDeprecation", noDeprecation);
+  }
+}
+
+type Binding = Record<string, { readonly prototype?: object } | undefined>;
+
+/** The native part of one of Node's modules. Undefined under the permission model, and outside Node. */
+export function bindingOf(name: string): Binding | undefined {
+  try {
+    return withoutDeprecation(() => (process as unknown as { binding(name: string): Binding }).binding(name));
+  } catch {
+    return undefined;
+  }
+}
+
+export const methodsOf = (owner: object | undefined, pattern = /^[a-z]/): readonly string[] =>
+  Object.getOwnPropertyNames(owner ?? {}).filter((key) => key !== "constructor" && pattern.test(key));
+
+let known: readonly IoFunction[] | undefined;
+
+export function ioFunctions(): readonly IoFunction[] {
+  known ??= listIoFunctions();
+  return known;
+}
+
+function listIoFunctions(): readonly IoFunction[] {
+  const functions: IoFunction[] = [];
+  const add = (owner: object | undefined, keys: readonly string[], what: string) => {
+    if (owner) functions.push(...keys.map((key) => ({ owner, key, what })));
+  };
+  const files = bindingOf("fs");
+  add(files, methodsOf(files, /^(?!internalModule|legacyMain|getFormat)[a-z]/), usesFiles);
+  // Node 26 reads, writes and copies whole files through job objects.
+  for (const name of methodsOf(files, /Job$/)) add(files?.[name]?.prototype, ["run"], usesFiles);
+  for (const owner of [builtin("node:fs"), builtin("node:fs/promises")])
+    add(owner, ["opendir", "opendirSync", "watch", "watchFile"], usesFiles);
+
+  const net = builtin("node:net");
+  add(net?.Socket.prototype, ["connect"], "opens a network connection");
+  add(net?.Socket.prototype, ["_write", "_writev"], "writes to a socket");
+  add(net?.Server.prototype, ["listen"], "listens on a port");
+  add(builtin("node:dgram")?.Socket.prototype, ["bind", "connect", "send"], "uses a UDP socket");
+  const names = bindingOf("cares_wrap");
+  const channel = names?.ChannelWrap?.prototype;
+  add(names, ["getaddrinfo", "getnameinfo"], "looks up a host name");
+  add(channel, methodsOf(channel, /^query|^getHostByAddr/), "looks up a host name");
+
+  add(bindingOf("spawn_sync"), ["spawn"], "starts a process");
+  add(builtin("node:child_process")?.ChildProcess.prototype, ["spawn"], "starts a process");
+  const threads = builtin("node:worker_threads");
+  add(threads, ["Worker"], "starts a worker thread");
+  add(threads?.MessagePort.prototype, ["postMessage"], "posts a message to a port");
+  add(threads?.BroadcastChannel.prototype, ["postMessage"], "posts a message to a channel");
+  add(globalThis.process, ["send", "_send"], "sends a message to the parent process");
+  return functions;
+}

@@ -1,0 +1,49 @@
+/** Replaces properties with hooks, and puts the originals back. `compare` and `explore` install all hooks through it. */
+
+export class PropertyPatches {
+  readonly #undo: (() => void)[] = [];
+
+  /** Does nothing if the property cannot be redefined. */
+  replace(owner: object, key: string | symbol, value: object): void {
+    if (key === "__proto__") {
+      const parent = Object.getPrototypeOf(owner);
+      if (Reflect.setPrototypeOf(owner, value)) this.#undo.push(() => Reflect.setPrototypeOf(owner, parent));
+      return;
+    }
+    const before = Reflect.getOwnPropertyDescriptor(owner, key);
+    // The global object of a `vm` context takes an omitted attribute for false.
+    const { enumerable = false, configurable = true, writable = true } = before ?? {};
+    if (!Reflect.defineProperty(owner, key, { value, enumerable, configurable, writable })) return;
+    this.#undo.push(() => {
+      // What a test has installed in the meantime stays.
+      if (Reflect.get(owner, key) === value) putBack(owner, key, before);
+    });
+  }
+
+  /** Routes each read of a property through `read`, which receives the real value. Writes go to the real property. */
+  interceptReads(owner: object, key: string | symbol, read: (real: unknown, self: object) => unknown): void {
+    const real: object = Object.create(Object.getPrototypeOf(owner));
+    const before = Reflect.getOwnPropertyDescriptor(owner, key);
+    if (before) Reflect.defineProperty(real, key, before);
+    const isDefined = Reflect.defineProperty(owner, key, {
+      get(this: object) {
+        return read(Reflect.get(real, key, this), this);
+      },
+      set(this: object, value: unknown) {
+        Reflect.set(real, key, value, this === owner ? real : this);
+      },
+      enumerable: before?.enumerable ?? false,
+      configurable: true,
+    });
+    if (isDefined) this.#undo.push(() => putBack(owner, key, Reflect.getOwnPropertyDescriptor(real, key)));
+  }
+
+  restore(): void {
+    for (const undo of this.#undo.splice(0).reverse()) undo();
+  }
+}
+
+function putBack(owner: object, key: string | symbol, descriptor: PropertyDescriptor | undefined): void {
+  if (descriptor) Reflect.defineProperty(owner, key, descriptor);
+  else Reflect.deleteProperty(owner, key);
+}
