@@ -11,5 +11,6 @@ export const nodeVersionTests = [
   "test/unit/apps/cli/code-cache.test.ts",
   "test/unit/conformance/async/**/*.test.ts",
   "test/unit/conformance/lockstep/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
+  "test/integration/conformance/async/real-node.test.ts",
   "test/e2e/installed/{runners,startup}.test.ts",
 ];

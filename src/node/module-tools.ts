@@ -14,9 +14,8 @@ interface BabelPath {
 const keepModuleSyntax = {
   pre({ path }: { readonly path: BabelPath }) {
     path.traverse({
-      Import: (found) => found.replaceWith({ type: "Identifier", name: "import" }),
-      MetaProperty: (found) =>
-        found.node.meta?.name === "import" && found.replaceWith({ type: "Identifier", name: "import.meta" }),
+      Import: (found) => void found.replaceWith({ type: "Identifier", name: "import" }),
+      MetaProperty(found) { if (found.node.meta?.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" }); },
     });
   },
   visitor: {

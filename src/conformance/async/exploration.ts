@@ -62,6 +62,7 @@ class Exploration {
     this.#mode = saved ? "replay" : settings.seeds === undefined ? "exhaustive" : "random";
     this.#code = new UserCode(runtime, settings, source);
     this.#plan = new SearchPlan(settings.reduce);
+    for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
     this.#began = runtime.realNow();
   }
 

@@ -95,6 +95,8 @@ export interface SavedFailure {
   readonly now?: number;
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
+  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
+  readonly predicates?: readonly ("always" | "atEnd")[];
   readonly steps: readonly string[];
 }
 

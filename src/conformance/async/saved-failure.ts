@@ -8,7 +8,7 @@ const format = `lockstep/explore/${version}`;
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
 export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
 
-type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime">>;
+type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   format,
@@ -19,7 +19,7 @@ export const savedFailureOf = (steps: readonly string[], seed: number, extras: E
 
 /** `name` says where the data comes from. */
 export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
-  const { format: given, steps, seed = 0, now, dataTime } = Object(data);
+  const { format: given, steps, seed = 0, now, dataTime, predicates } = Object(data);
   const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
   if (givenVersion === undefined)
     return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
@@ -31,5 +31,10 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     return { problem: `${name} is damaged: \`steps\` must be a list of strings, and \`seed\` an integer` };
   if ([now, dataTime].some((time) => time !== undefined && !Number.isFinite(time)))
     return { problem: `${name} is damaged: \`now\` and \`dataTime\` must be numbers` };
-  return savedFailureOf(steps, seed, { format: given, now, dataTime });
+  if (
+    predicates !== undefined &&
+    !(Array.isArray(predicates) && predicates.every((one) => one === "always" || one === "atEnd"))
+  )
+    return { problem: `${name} is damaged: \`predicates\` must list \`always\` or \`atEnd\`` };
+  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates });
 }

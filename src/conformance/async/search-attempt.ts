@@ -163,6 +163,10 @@ export class SearchAttempt {
       saved,
       start: { now, dataTime },
     } = this.#input;
+    const { settings, plan } = this.#input;
+    const predicates = settings.strict
+      ? (["always", "atEnd"] as const).filter((kind) => plan.results[kind].has(true))
+      : undefined;
     this.thrown = thrown;
     const counterexample = {
       violation,
@@ -170,7 +174,9 @@ export class SearchAttempt {
       isShortest,
       ...(seed === undefined ? {} : { seed }),
       finalState: finalStateOf(run, inspector),
-      replay: isFirstFormat(saved) ? saved! : savedFailureOf(run.labels, run.checked.seed, { now, dataTime }),
+      replay: isFirstFormat(saved)
+        ? saved!
+        : savedFailureOf(run.labels, run.checked.seed, { now, dataTime, predicates }),
     };
     return { verdict: "violated", counterexample };
   }

@@ -4,7 +4,7 @@ import { isModule, type Variable } from "../lockstep/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "./modules/index.ts";
 import type { Settings } from "./options.ts";
 import { encodeData, type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";
-import { hookCompiledImports, preloadNativeImports } from "./sharing/dynamic-imports.ts";
+import { hookCompiledImports, preloadNativeImports, preloadRequiredFiles } from "./sharing/dynamic-imports.ts";
 import { OuterClasses } from "./sharing/outer-classes.ts";
 import { SharedState } from "./sharing/shared-state.ts";
 import { AtomicCalls, StoreScope } from "./stores/index.ts";
@@ -66,6 +66,7 @@ export class UserCode {
     while (this.#scannedScopes < runtime.outerScopes.length) {
       const scope = runtime.outerScopes[this.#scannedScopes++]!;
       hookCompiledImports(runtime, scope, this.#onImport);
+      preloadRequiredFiles(runtime, scope, this.#onImport);
       await preloadNativeImports(runtime, scope, resolve, this.#onImport);
     }
   }

@@ -36,10 +36,10 @@ beforeAll(async () => {
 
 const vitest = "node_modules/vitest/vitest.mjs run vitest.test.ts --root . --testTimeout 200000 --silent=false --pool";
 const runners = [
-  ["Jest", "node_modules/jest/bin/jest.js jest.test.ts --no-cache --no-watchman", /Tests: +6 passed, 6 total/],
-  ["node --test with jiti", "--test --test-reporter tap node.test.mjs", /# pass 6\n# fail 0/],
-  ["Vitest's threads", `${vitest} threads`, /Tests +6 passed \(6\)/],
-  ["Vitest's forks", `${vitest} forks`, /Tests +6 passed \(6\)/],
+  ["Jest", "node_modules/jest/bin/jest.js jest.test.ts --no-cache --no-watchman", /Tests: +8 passed, 8 total/],
+  ["node --test with jiti", "--test --test-reporter tap node.test.mjs", /# pass 8\n# fail 0/],
+  ["Vitest's threads", `${vitest} threads`, /Tests +8 passed \(8\)/],
+  ["Vitest's forks", `${vitest} forks`, /Tests +8 passed \(8\)/],
 ] as const;
 
 it.each(runners)("explore works in %s", async (_, command, summary) => {

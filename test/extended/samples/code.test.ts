@@ -2,6 +2,8 @@
 import { describe } from "vitest";
 import { lockstepEngineTests } from "../../fuzz/lockstep/engines.suite.ts";
 import { replicatedServiceTests } from "../../integration/conformance/async/adapter/timed-services.suite.ts";
+import { realNodeTests } from "../../integration/conformance/async/real-node.suite.ts";
+import { reductionTests } from "../../integration/conformance/async/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/conformance/async/reference.suite.ts";
 import { handshakeConformanceTests } from "../../integration/conformance/cluster/handshake-model.suite.ts";
 import { nodeViewTests } from "../../integration/conformance/lockstep/view.suite.ts";
@@ -12,5 +14,7 @@ describe("lockstep/engines", () => lockstepEngineTests(extendedSample));
 describe("lockstep/matching-reference", () => stepMatchingTests(extendedSample));
 describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));
+describe("async/real-node", () => realNodeTests(extendedSample));
+describe("async/reductions", () => reductionTests(extendedSample));
 describe("adapter/timed-services", () => replicatedServiceTests(extendedSample));
 describe("cluster/handshake-model", () => handshakeConformanceTests(extendedSample));

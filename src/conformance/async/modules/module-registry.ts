@@ -4,9 +4,11 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
 import {
+  atSite,
   attempt,
   classNameOf,
   currentActivity,
+  errorSite,
   heldValues,
   keyOfClass,
   type NodeModules,
@@ -84,18 +86,18 @@ export class ModuleRegistry implements NodeModules {
     this.#loading.clear();
   }
 
-  /** A module that cannot be found or compiled is a mistake in the scenario, even if the code catches the error. */
+  /** A module that cannot be found, compiled or evaluated is a mistake in the scenario, even if the code catches the error. */
   load(specifier: string, from: string): unknown {
     const graph = this.#graph;
-    const found = attempt(() =>
-      outside(() => {
-        const record = graph.resolve(graph.recordOf(from ? path.resolve(from) : this.#host.baseFile), specifier);
-        if (graph.compile(record)?.syntax) graph.link(record);
-        return record;
-      }),
+    const loaded = attempt(() =>
+      this.exportsOf(
+        outside(() => graph.resolve(graph.recordOf(from ? path.resolve(from) : this.#host.baseFile), specifier)),
+      ),
     );
-    if (found.ok) return this.exportsOf(found.value);
-    throw currentActivity()!.refuse("usage", `cannot load \`${specifier}\``, `${(found.error as Error).message}.`);
+    if (loaded.ok) return loaded.value;
+    const site = outsideActivity(() => errorSite(loaded.error));
+    const reason = `${Object(loaded.error).message ?? loaded.error}${site.file === from ? "" : atSite(site)}.`;
+    throw currentActivity()!.refuse("usage", `cannot load \`${specifier}\``, reason);
   }
 
   /** Evaluates a module. Returns a promise if it has top-level `await`. */

@@ -9,12 +9,14 @@ type Scopes = readonly { readonly object: object }[];
 const nodeVariable =
   /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
 
-/** Properties that identify `expect`, `vi` and `jest`, mock functions, and Chai's `assert`. */
-const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isNotOk"];
+/** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
+const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isSinonProxy", "onTestFailed", "isNotOk"];
 
 /** Whether the outermost of a function's scopes is that of one of Node's own modules. */
 export const isNodeScope = (scopes: Scopes): boolean =>
   Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name));
+
+const isNodeTestContext = (value: object): boolean => "diagnostic" in value && "runOnly" in value;
 
 export function platformFilter(): { skips(value: object): boolean; skipsScopes(scopes: Scopes): boolean } {
   const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] };
@@ -23,7 +25,7 @@ export function platformFilter(): { skips(value: object): boolean; skipsScopes(s
   return {
     skips: (value) =>
       modules.has(value) ||
-      value instanceof AsyncLocalStorage ||
+      value instanceof AsyncLocalStorage || isNodeTestContext(value) ||
       toolMarkers.some((marker) => Object.hasOwn(value, marker)),
     skipsScopes: isNodeScope,
   };

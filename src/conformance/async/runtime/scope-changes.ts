@@ -6,6 +6,7 @@ import {
   isModule,
   type Reachable,
   type Reference,
+  type Snapshot,
   type Variable,
   variablesIn,
 } from "../../lockstep/index.ts";
@@ -27,7 +28,7 @@ export interface Change {
 /** A request to the inspector takes about as long as comparing this many properties. */
 const inspectorCost = 300;
 /** What `sample` may spend, in compared properties: at first, and for each further call. */
-const sampleBudget = { initial: 30_000, perCall: 100 };
+const sampleBudget = { initial: 20_000, perCall: 30 };
 
 /** Hooks are no change of state. */
 const isSame = (before: unknown, now: unknown): boolean =>
@@ -36,11 +37,21 @@ const isSame = (before: unknown, now: unknown): boolean =>
 
 const assignment = /([\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|<<|>>>?|&&|\|\||\?\?)?=(?![=>]))|(?:\+\+|--)([\w$]+)/g;
 
+type Snapshots = Iterable<readonly [Snapshot, name: string]>;
+
+/** Whether an object is a function, a prototype or an export without data. A sample skips those. */
+const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
+  (typeof object === "function" || properties.has("constructor") || (only !== undefined && properties.size > 0)) &&
+  [...properties].every(
+    ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
+  );
+
 export class ScopeChanges {
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   /** The functions that assign to a variable of an enclosing scope. */
   #writers: ReadonlyMap<AnyFunction, readonly Variable[]> | undefined;
+  #dataObjects: Snapshots | undefined;
   #cost = 0;
   #budget = sampleBudget.initial;
   #calls = 0;
@@ -54,7 +65,8 @@ export class ScopeChanges {
   sample(): readonly Change[] {
     this.#budget += sampleBudget.perCall;
     if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
-    const changes = this.#changesOf(this.#findWriters());
+    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
+    const changes = this.#changesOf(this.#findWriters(), this.#dataObjects);
     this.#budget = Math.max(this.#budget, 0) - this.#cost;
     return changes;
   }
@@ -77,9 +89,12 @@ export class ScopeChanges {
     return this.#writers;
   }
 
-  #changesOf(functions: Iterable<readonly [AnyFunction, readonly Variable[]]>): readonly Change[] {
+  #changesOf(
+    functions: Iterable<readonly [AnyFunction, readonly Variable[]]>,
+    objects: Snapshots = this.#reachable.objects,
+  ): readonly Change[] {
     this.#cost = 0;
-    const changes = [...this.#changedVariables(functions), ...this.#changedObjects(), ...this.#changedFields()];
+    const changes = [...this.#changedVariables(functions), ...this.#changedObjects(objects), ...this.#changedFields()];
     this.#inspector.releaseObjects();
     return changes;
   }
@@ -98,8 +113,8 @@ export class ScopeChanges {
     }
   }
 
-  *#changedObjects(): Generator<Change> {
-    for (const [before, name] of this.#reachable.objects) {
+  *#changedObjects(objects: Snapshots): Generator<Change> {
+    for (const [before, name] of objects) {
       const { object, only, properties } = before;
       // A search with a global pattern moves its `lastIndex`.
       if (before.isWeak || types.isRegExp(object)) continue;

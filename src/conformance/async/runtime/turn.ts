@@ -26,11 +26,10 @@ export function drainMicrotasks(): void {
 export function runTurn<Result>(work: () => Result, timeout: number | undefined): Promise<Result> {
   return new Promise((resolve, reject) => {
     realNextTick(() => {
-      if (!script) withoutDeprecation(runNextTicks);
-      else runNextTicks();
+      withoutDeprecation(runNextTicks);
       const { prepareStackTrace, stackTraceLimit } = Error;
       isInTurn = true;
-      const outcome = watched(work, timeout);
+      const outcome = withoutDeprecation(() => watched(work, timeout));
       isInTurn = false;
       if (outcome) return outcome.ok ? resolve(outcome.value) : reject(outcome.error);
       // The work may have been terminated while it was capturing a stack.

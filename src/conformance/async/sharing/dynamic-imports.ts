@@ -4,10 +4,10 @@
  */
 import { isBuiltin } from "node:module";
 import { cached } from "../../../base/source/index.ts";
-import { shortPath } from "../../lockstep/index.ts";
+import { packageOf, shortPath } from "../../lockstep/index.ts";
 import {
   type AnyFunction,
-  type Attempt,
+  type Attempt, attempt,
   hookOf,
   type OuterScope,
   type Runtime,
@@ -87,4 +87,16 @@ export async function preloadNativeImports(
       const exports = url && (await import(url).catch(() => undefined));
       if (exports && !isBuiltin(specifier!)) onImport(specifier!, exports);
     }
+}
+
+/** `require` works in a step, but a file of the user's that it loads there would not be watched for shared state. */
+export function preloadRequiredFiles({ inspector }: Runtime, { reachable }: OuterScope, onImport: OnImport): void {
+  for (const [fn, variables] of reachable.variables) {
+    const require = variables.find(({ name }) => name === "require")?.value;
+    if (typeof require !== "function") continue;
+    for (const [, , specifier] of Function.prototype.toString.call(fn).matchAll(/\brequire\((["'])(\.[^"']+)\1\)/g)) {
+      const loaded = packageOf(inspector!.fileOf(fn) ?? "") === undefined && attempt(() => require(specifier));
+      if (loaded && loaded.ok) onImport(specifier!, loaded.value);
+    }
+  }
 }

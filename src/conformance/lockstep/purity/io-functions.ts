@@ -26,7 +26,7 @@ export const isSourceRead = (frames: readonly NodeJS.CallSite[]): boolean =>
 
 export const isStandardOutput = (descriptor: unknown): descriptor is 1 | 2 => descriptor === 1 || descriptor === 2;
 
-/** Calls a function of Node's that is deprecated. Node warns at most once, at the first call. */
+/** Runs code that uses deprecated functions of Node's, without a warning. */
 export function withoutDeprecation<Result>(call: () => Result): Result {
   const { noDeprecation } = process;
   try {

@@ -16,6 +16,9 @@ import { currentSources, type Source } from "./sources.ts";
 /** The maximum total number of properties and entries. */
 const maxValues = 200_000;
 
+/** The frozen copy of the built-in functions that Node's own modules use, and the variables that lead into a loader. */
+const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
+
 /** A variable of an enclosing scope that a function names. */
 export interface Variable {
   readonly name: string;
@@ -164,8 +167,7 @@ export class Reachable {
     const variables = variablesIn(scopes, names);
     this.variables.set(fn, variables);
     for (const variable of variables) {
-      // The frozen copy of the built-in functions that Node's own modules use.
-      if (variable.name === "primordials") continue;
+      if (platformVariable.test(variable.name)) continue;
       this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
       if (isModule(target)) this.#visitModule(target, words);

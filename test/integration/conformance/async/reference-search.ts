@@ -105,7 +105,10 @@ class Execution {
     // Work that the clock has passed once can be passed again for free.
     const isFree = delayedOptions === regular.length;
     const paid = isBusy && this.left.late > 0 ? [...(isFree ? [] : next), ...stalls.map((ms) => this.now + ms)] : [];
-    if (isFree && next[0] <= until) (isBusy ? faults : regular).push(() => void (this.now = due));
+    if (isFree && next[0] <= until)
+      (isBusy ? faults : regular).push(() => {
+        this.now = due;
+      });
     for (const time of paid.filter((one) => one <= until))
       faults.push(() => {
         this.now = time;

@@ -212,3 +212,40 @@ it.each([
   expect([exit, text]).toEqual([code, expect.stringContaining(message)]);
   expect(text).not.toMatch(/^\s+at /m);
 });
+
+describe("module state", () => {
+  const app =
+    "const seen = new Set();\nconst visit = async ({ db }, name) => { seen.add(name); await db.add(name); return seen.size; };";
+  const options = "{ stores: { db: new Set() }, nodes: { a: visit, b: visit }, atEnd: ({ a, b }) => a + b === 2 }";
+
+  it.each([
+    ["own.mjs", `${app} export default ${options};`],
+    ["own.cjs", `${app} module.exports = ${options};`],
+    ["own.ts", `${app} export const system: object = ${options};`],
+    [
+      "own-script.ts",
+      `import { explore } from "lockstep"; ${app} await explore(${options}); await explore(${options});`,
+    ],
+  ])("belongs to each node of %s", async (name, source) => {
+    const { exit, text } = await run([write(name, source)]);
+    expect([exit, text]).toEqual([0, expect.not.stringContaining("warning")]);
+  });
+
+  it("cannot be read by a condition", async () => {
+    const source = `${app} const count = () => seen.size; export default { ...${options}, always: ({ db }) => count() <= db.size };`;
+    const { exit, text } = await run([write("peeks.mjs", source)]);
+    expect([exit, text]).toEqual([150, expect.stringContaining("`always` and a node share the variable `seen`")]);
+  });
+
+  it.each([
+    [
+      "reads.mjs",
+      'import { readFile } from "node:fs/promises"; const id = await readFile(import.meta.filename, "utf8");',
+    ],
+    ["draws.mjs", "const id = crypto.randomUUID();"],
+  ])("is shared, with a warning, if %s cannot run inside a node", async (name, head) => {
+    const source = `${head} export default { stores: { db: new Set([id]) }, nodes: { a: ({ db }) => db.has(id) }, atEnd: ({ a }) => a };`;
+    const { exit, text } = await run([write(name, source)]);
+    expect([exit, text]).toEqual([0, expect.stringContaining("warning: the nodes share the modules")]);
+  });
+});

@@ -1,0 +1,130 @@
+/** State that nodes share through the variables of a test never gives a silent pass. */
+import { Mutex } from "async-mutex";
+import { expect, it, vi } from "vitest";
+import { z } from "zod";
+import { Log, outcomeOf } from "./outcomes.ts";
+
+const outcomeWith = (node: unknown) =>
+  outcomeOf({ stores: { log: new Log() }, nodes: { a: node, b: node }, faults: { crash: 1 } });
+
+class Cell {
+  #value = "";
+  set(value: string) {
+    this.#value = value;
+  }
+  get() {
+    return this.#value;
+  }
+}
+
+it.each([
+  [
+    "a cache",
+    (state = new Map()) =>
+      ({ log }) =>
+        log.add(state.set("k", 1).get("k")),
+  ],
+  [
+    "a lazy id",
+    (state) =>
+      ({ log }) => {
+        state ??= crypto.randomUUID();
+        return log.add(state);
+      },
+  ],
+  [
+    "a counter whose value is used",
+    (state = 0) =>
+      ({ log }) =>
+        log.add(state++),
+  ],
+  [
+    "a flag that is reset",
+    (state = false) =>
+      async ({ log }) => {
+        if (state) return;
+        state = true;
+        await log.add(1);
+        state = false;
+      },
+  ],
+  [
+    "a nested field",
+    (state = { users: { ann: [] } }) =>
+      ({ log }) => {
+        state.users.ann[0] = "in";
+        return log.add(state.users.ann[0]);
+      },
+  ],
+  [
+    "a private field",
+    (state = new Cell()) =>
+      ({ log }) => {
+        state.set("x");
+        return log.add(state.get());
+      },
+  ],
+  [
+    "a mutex from a package",
+    (state = new Mutex()) =>
+      ({ log }) =>
+        state.runExclusive(() => log.add(1)),
+  ],
+])("%s makes the result inconclusive", async (_, create) => {
+  expect(await outcomeWith(create())).toMatchObject({
+    verdict: "inconclusive",
+    cause: "sharedState",
+    reason: expect.stringContaining("`state`"),
+    advice: expect.stringContaining("`load`"),
+  });
+});
+
+function count(metrics) {
+  metrics.calls += metrics.step;
+}
+
+it.each([
+  [
+    "a counter",
+    (_calls = 0) =>
+      ({ log }) => {
+        _calls++;
+        return log.add(1);
+      },
+  ],
+  [
+    "a maximum",
+    (most = 0) =>
+      async ({ log }) => {
+        most = Math.max(most, await log.add(1));
+      },
+  ],
+  [
+    "a list of events",
+    (events = []) =>
+      async ({ log }) => {
+        events.push(await log.add(1));
+      },
+  ],
+  [
+    "a counter in an object that is passed on",
+    (stats = { calls: 0, step: 1 }) =>
+      ({ log }) =>
+        log.add(count(stats)),
+  ],
+  [
+    "a mock function",
+    (spy = vi.fn()) =>
+      ({ log }) =>
+        log.add(spy()),
+  ],
+  [
+    "a schema that compiles itself on first use",
+    (schema = z.object({ n: z.number() })) =>
+      ({ log }) =>
+        log.add(schema.parse({ n: 1 })),
+  ],
+])("%s does not change the verdict", async (_, create) => {
+  const outcome = await outcomeWith(create());
+  expect(outcome.reason ?? outcome.message ?? outcome.verdict).toBe("holds");
+});
