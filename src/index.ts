@@ -12,6 +12,7 @@ export {
   explore,
   type Load,
   type NodeHandles,
+  type NodeWorld,
   type Remote,
 } from "./api/explore.ts";
 export type { ModelOptions } from "./api/internal/jobs.ts";

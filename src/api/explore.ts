@@ -23,17 +23,26 @@ export type RemoteResult<Result, Store> = 0 extends 1 & Result
       ? Item[]
       : Result;
 
-/** A store as a node sees it: its methods, each of which returns a promise, and its namespaces. */
+/** A store as a node sees it: only its methods, each of which returns a promise. */
 export type Remote<Store> = {
   readonly [Name in keyof Store as Name extends string
-    ? Store[Name] extends readonly unknown[] | Date
-      ? never
-      : Store[Name] extends object
-        ? Name
-        : never
+    ? Store[Name] extends (...args: never[]) => unknown
+      ? Name
+      : never
     : never]: Store[Name] extends (...args: infer Args) => infer Result
     ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>>
-    : Remote<Store[Name]>;
+    : never;
+};
+
+/** The objects in a store, whose methods a node calls as in `db.orders.find()`. */
+export type Namespaces<Store> = {
+  readonly [Name in keyof Store as Store[Name] extends readonly unknown[] | Date | ((...args: never[]) => unknown)
+    ? never
+    : Store[Name] extends object
+      ? [Extract<Store[Name][keyof Store[Name]], object>] extends [never]
+        ? never
+        : Name
+      : never]: Remote<Store[Name]> & Namespaces<Store[Name]>;
 };
 
 /**
@@ -43,11 +52,16 @@ export type Remote<Store> = {
 // biome-ignore lint/suspicious/noExplicitAny: a module's type cannot be derived from its path
 export type Load = <Module = any>(specifier: string | URL) => Module;
 
-/** The argument of a node's function. Other nodes are untyped, because their types would depend on this one. */
+/** The handles that a node gets. Other nodes are untyped, because their types would depend on this one. */
 export type NodeHandles<Stores, Names extends PropertyKey = never> = {
   readonly [Name in keyof Stores]: Remote<StoreOf<Stores[Name]>>;
   // biome-ignore lint/suspicious/noExplicitAny: see above
 } & { readonly [Name in Names]: any };
+
+/** The argument of a node's function: the handles with their namespaces, and `load` unless a handle has that name. */
+export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<Stores, Names> & {
+  readonly [Name in keyof Stores]: Namespaces<StoreOf<Stores[Name]>>;
+} & Omit<{ readonly load: Load }, keyof Stores | Names>;
 
 /** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
@@ -70,10 +84,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * changes, or get it from `load`. Other nodes can call the methods of what it returns.
    */
   readonly nodes: { readonly [Name in Names]: unknown } & {
-    readonly [Name in keyof Results]: (
-      handles: NodeHandles<Stores, Names> & Omit<{ readonly load: Load }, keyof Stores | Names>,
-      name: string,
-    ) => Results[Name];
+    readonly [Name in keyof Results]: (handles: NodeWorld<Stores, Names>, name: string) => Results[Name];
   };
   /** How often each fault may happen in one run (default 0). */
   readonly faults?: {

@@ -15,7 +15,9 @@ const keepModuleSyntax = {
   pre({ path }: { readonly path: BabelPath }) {
     path.traverse({
       Import: (found) => void found.replaceWith({ type: "Identifier", name: "import" }),
-      MetaProperty(found) { if (found.node.meta?.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" }); },
+      MetaProperty(found) {
+        if (found.node.meta?.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" });
+      },
     });
   },
   visitor: {

@@ -98,7 +98,7 @@ class RejectionTracker {
     this.record(
       rank,
       span,
-      `the model has no initial state: no state satisfies \`initially ${spanText(span)}\``,
+      `the model has no initial state: no state satisfies \`initially ${spanText(span).replace(/\s*\n\s*/g, " ")}\``,
       index,
     );
   }

@@ -6,6 +6,9 @@ import type { Settings } from "./options.ts";
 import type { UserCode } from "./user-code.ts";
 import { messageOf } from "./violations.ts";
 
+const shortList = (names: readonly string[]): string =>
+  names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
+
 /** Random runs use one system after the other, and only this summary of them is kept. */
 export class ActivitySummary {
   nodeStates = 0;
@@ -89,9 +92,9 @@ export class ActivitySummary {
       assumptions.push(
         `orders of independent requests in ${[...this.#reordered].join(", ")} were merged: requests share no state inside native objects; \`reduce: false\` explores every order`,
       );
-    if (modules?.sharedPackages.length)
+    if (modules?.packages.names.length)
       assumptions.push(
-        `the nodes share one copy of ${modules.sharedPackages.join(", ")}, in which no change of state was seen; \`reduce: false\` gives each its own`,
+        `the nodes share one copy of ${shortList(modules.packages.names)}, in which no change of state was seen; \`reduce: false\` gives each its own`,
       );
     if (Number.isFinite(this.#cutDelay))
       assumptions.push(

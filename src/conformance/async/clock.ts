@@ -18,11 +18,18 @@ interface Delay {
   readonly horizon: number;
 }
 
-/** A delay outlasts `always` advances. It goes on to `most` while a store's deadline or a long timer is still ahead. */
-export const delayLimits = { always: 50, most: 1000 };
+/**
+ * The number of advances that a delay outlasts: in any case; if it is the first, and the code reads the clock, so that it
+ * may have a deadline of its own; and while a store's deadline or a long timer is still ahead.
+ */
+const delayLimits = { always: 50, withClock: 350, most: 1000 };
 
 export interface ClockSetting {
   readonly until: number;
+  /** Whether delays have a limit. A single run needs none, and neither does a search with `until`. */
+  readonly limitsDelays: boolean;
+  /** Whether the code is known to read the clock. */
+  readonly isRead: boolean;
   /** The last virtual time that a store in this row holds as a deadline. */
   deadlineIn(row: Row, now: number): number;
   /** Whether rows that differ only in the time count as one. It must not be asked unless the answer is used. */
@@ -56,7 +63,9 @@ export class Clock {
   /** Whether the delayed work of a row may be passed once more. */
   mayExtendDelay(row: Row): boolean {
     const { advances, elapsed, horizon } = this.#delayIn(row);
-    if (advances < delayLimits.always || Number.isFinite(this.#setting.until)) return true;
+    const { limitsDelays, isRead } = this.#setting;
+    if (!limitsDelays || advances < delayLimits[isRead && row[columns.late] === 1 ? "withClock" : "always"])
+      return true;
     const longest = Math.max(...this.#valuesIn(row).flatMap(({ loop }) => loop.timers.map(({ delay }) => delay)));
     if (advances < delayLimits.most && elapsed <= horizon + 2 * longest) return true;
     this.cutDelay = Math.min(this.cutDelay, elapsed);
@@ -102,9 +111,9 @@ export class Clock {
     return this.#nodes.map((node) => node.values[row[columns.actors + node.index]!]!);
   }
 
-  /** With `until`, a delay has no limit, so all delays are alike. */
+  /** Without a limit, all delays are alike. */
   #idOf(delay: Delay): number {
-    const key = Number.isFinite(this.#setting.until) ? "" : `${delay.advances} ${delay.elapsed} ${delay.horizon}`;
+    const key = !this.#setting.limitsDelays ? "" : `${delay.advances} ${delay.elapsed} ${delay.horizon}`;
     return this.#delays.idOf(key, () => delay) + 1;
   }
 

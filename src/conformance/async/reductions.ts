@@ -24,7 +24,7 @@ export class Reductions {
     this.#isReduced = isReduced;
     this.#mergesIdle = isReduced && mergeIdle;
     this.#mergesRequests = isReduced && plan.mergesRequests === "now";
-    this.#mayShiftTime = this.#mergesIdle && plan.mayShiftTime && !Number.isFinite(until);
+    this.#mayShiftTime = this.#mergesIdle && !plan.isClockRead && !Number.isFinite(until);
   }
 
   /** Whether the data of nodes is inspected. */
@@ -56,8 +56,13 @@ export class Reductions {
   }
 
   verify(): void {
-    if (!this.#hasShiftedTime || clockReadCount() === this.#clockReads) return;
-    this.#plan.mayShiftTime = false;
+    if (this.#hasShiftedTime) this.requireUnreadClock();
+  }
+
+  /** Throws `Restart` if the plan assumes that nothing reads the clock, and something has. */
+  requireUnreadClock(): void {
+    if (this.#plan.isClockRead || clockReadCount() === this.#clockReads) return;
+    this.#plan.isClockRead = true;
     throw new Restart();
   }
 }

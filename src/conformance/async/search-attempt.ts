@@ -68,7 +68,7 @@ export class SearchAttempt {
 
   async decide(runner: Runner): Promise<Verdict> {
     const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem));
-    this.#input.code.modules?.verify();
+    this.#input.code.modules?.packages.check("find");
     for (const system of [this.#reduced, this.#exact]) if (system) this.activity.add(system);
     const vacuity = verdict.verdict === "holds" && this.activity.vacuity(this.search!.counts);
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
@@ -81,6 +81,9 @@ export class SearchAttempt {
     for (const checked of [this.#reduced, this.#exact]) checked?.system.verify();
     this.#input.code.verify();
     const finding = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
+    // A slow call must last longer if the code may have a deadline that no timer shows.
+    if (!finding && Number.isFinite(this.#reduced?.system.clock.cutDelay))
+      this.#reduced!.system.reductions.requireUnreadClock();
     if (!finding) return { verdict: "holds" };
     return this.#finish("cause" in finding ? this.#inconclusive(finding) : this.#violated(finding));
   }
@@ -181,7 +184,10 @@ export class SearchAttempt {
     return { verdict: "violated", counterexample };
   }
 
-  *#inconclusive(finding: Inconclusive): Pausable<Verdict> {
+  *#inconclusive(limit: Inconclusive): Pausable<Verdict> {
+    const costly = this.#input.code.modules?.packages.costly ?? [];
+    const sharing = `each run of a node evaluates ${costly.join(", ")} again, which the option \`share\` avoids`;
+    const finding = costly.length > 0 ? { ...limit, advice: `${limit.advice}; ${sharing}` } : limit;
     const run = finding.cause.startsWith("max") && this.search && (yield* this.search.current());
     const isEndless = run && finding.cause === "maxDepth" && this.#input.settings.maxDepth === undefined;
     const range =

@@ -8,8 +8,8 @@ export class SearchPlan {
   mergesRequests: "now" | "later" | "never";
   /** The stores in which something has observed the order of a `Map` or a `Set`. */
   readonly orderedStores = new Set<string>();
-  /** Whether rows that differ only in the time may count as one, because nothing reads the clock. */
-  mayShiftTime = true;
+  /** Whether the code is known to read the clock. If not, only the distances to the timers matter. */
+  isClockRead = false;
   /** Whether a model is searched for every state that fits, and not only for the nearest ones. */
   searchesWholeModel = false;
   /** The booleans and falsy values that each condition has returned. */

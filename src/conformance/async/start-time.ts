@@ -5,7 +5,7 @@
 import type { Settings } from "./options.ts";
 import type { SavedFailure } from "./outcome.ts";
 import { epoch } from "./runtime/index.ts";
-import { timesIn } from "./stores/index.ts";
+import { timesIn, timesNamedBy } from "./stores/index.ts";
 import type { UserCode } from "./user-code.ts";
 
 export interface StartTime {
@@ -25,7 +25,7 @@ const nearby = 400 * 24 * 3_600_000;
  */
 export function startTimesOf(
   code: UserCode,
-  { now, stores }: Settings,
+  { now, stores, nodes, always, atEnd }: Settings,
   saved: SavedFailure | undefined,
   realTime: number,
 ): StartTime[] {
@@ -42,7 +42,9 @@ export function startTimesOf(
     const created = typeof given === "function" ? atomic.call(call, given as () => unknown) : undefined;
     return [name, timesIn(runtime, created ? created.ok && created.value : given, created !== undefined)] as const;
   });
-  const ofVariables = code.nodeVariables().map(({ name, value }) => [name, timesIn(runtime, value, false)] as const);
+  // An instance that evaluates the scenario dates its own variables from the virtual clock.
+  const functions = [always, atEnd, ...(code.copiesScenario ? [] : nodes.values())];
+  const ofVariables = [...new Set(functions)].flatMap((fn) => timesNamedBy(runtime, fn));
   const distance = (time: number) => Math.abs(time - realTime);
   const [nearest] = [...ofStores, ...ofVariables]
     .flatMap(([holder, times]) => times.map((dataTime) => ({ holder, dataTime })))

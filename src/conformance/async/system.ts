@@ -124,6 +124,8 @@ export class System {
     });
     this.clock = new Clock(this.nodes, {
       until: settings.until,
+      limitsDelays: options.isReduced && !Number.isFinite(settings.until),
+      isRead: plan.isClockRead,
       shiftsTime: () => reductions.shiftsTime(),
       deadlineIn: (row, now) =>
         this.stores

@@ -1,9 +1,9 @@
 /** Prepares the user's functions for a search: their modules, their imports, and the state that they must not share. */
 import path from "node:path";
-import { isModule, type Variable } from "../lockstep/index.ts";
+import { isModule } from "../lockstep/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "./modules/index.ts";
 import type { Settings } from "./options.ts";
-import { encodeData, type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";
+import { type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";
 import { hookCompiledImports, preloadNativeImports, preloadRequiredFiles } from "./sharing/dynamic-imports.ts";
 import { OuterClasses } from "./sharing/outer-classes.ts";
 import { SharedState } from "./sharing/shared-state.ts";
@@ -39,6 +39,10 @@ export class UserCode {
     this.sharedState = new SharedState(runtime);
     this.#settings = settings;
     this.#source = source;
+  }
+
+  get copiesScenario(): boolean {
+    return this.#scenario !== undefined;
   }
 
   async prepare(): Promise<void> {
@@ -82,14 +86,6 @@ export class UserCode {
     return { main: nodes.get(name)!, show: shows.get(name), env, createModules, loadCode };
   }
 
-  /** The variables that the nodes' own functions use, unless each instance has a copy of them. */
-  nodeVariables(): readonly Variable[] {
-    const mains = [...this.#settings.nodes.values()];
-    return this.runtime.outerScopes
-      .flatMap(({ reachable }) => mains.flatMap((main) => reachable.variables.get(main) ?? []))
-      .filter(({ value }) => !isModule(value) && (Object(value) !== value || encodeData(value) !== undefined));
-  }
-
   /** Throws `Restart` if a refusal comes from the top level of the scenario. The nodes then use its first evaluation. */
   recoverFrom({ message }: Error): void {
     if (!this.#scenario?.isEvaluating) return;
@@ -108,6 +104,7 @@ export class UserCode {
 
   close(): void {
     this.classes?.close();
+    this.modules?.packages.close();
   }
 
   /** `outer` is prepared in the same traversal, which is faster. */
@@ -140,6 +137,6 @@ export class UserCode {
     const settings = { tools: await this.#loadTools(), baseFile, hiddenGlobals: scenario?.globals ?? [], share, env };
     this.modules = new ModuleSystem(this.runtime, { ...settings, onExternal: this.#onImport });
     this.classes = new OuterClasses(this.runtime.outerScopes);
-    this.#scenario = scenario && new ScenarioCopies(this.runtime, this.modules, scenario);
+    this.#scenario = scenario && new ScenarioCopies(this.runtime, this.modules, scenario, this.#settings);
   }
 }

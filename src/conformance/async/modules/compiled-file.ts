@@ -35,6 +35,8 @@ export class CompiledFile {
   readonly variables = new Map<string, number>();
   /** If the code mentions the global object: the names of the properties that it assigns, on any object. */
   readonly globalNames: readonly string[] | undefined;
+  /** Whether the code may contain `import()` or `import.meta`. */
+  readonly usesImporter: boolean;
   readonly #file: string;
   /** By realm, and by the text before the code. */
   readonly #factories = new WeakMap<object, Map<string, Factory>>();
@@ -46,6 +48,7 @@ export class CompiledFile {
     this.isNativeModule = isNativeModule;
     if (/\bglobalThis\b|\bglobal\s*[.[;,)]/.test(text))
       this.globalNames = [...new Set(text.match(/(?<=(?<!\bthis)\.)[\w$]+(?=\s*(?:\?\?|\|\|)?=[^=])/g))];
+    this.usesImporter = /\bimport\s*[(.]/.test(text);
     const add = (name: string) => cached(this.variables, name, () => this.variables.size);
     for (const [, declared, assigned] of text.matchAll(classDeclaration)) add(declared ?? assigned!);
     const isCommonJs = !isNativeModule && attempt(() => this.commonJsFactory()).ok;
@@ -58,7 +61,7 @@ export class CompiledFile {
   /** Its parameters are the `commonParameters`, `module` and `exports`. */
   commonJsFactory(): Factory {
     return this.#compile(`(function (${commonParameters}, module, exports) {`, () => {
-      const body = /\bimport\s*\(/.test(this.text) ? new ModuleSyntax(this.text, "commonjs").body : this.text;
+      const body = this.usesImporter ? new ModuleSyntax(this.text, "commonjs").body : this.text;
       return `${body}\n;${importVariable}.bind(${this.#getter()}); })`;
     });
   }

@@ -27,11 +27,13 @@ export interface RegistryHost {
   /** The file from which `load` resolves a path if its caller is unknown. */
   readonly baseFile: string;
   readonly hiddenGlobals: readonly (string | symbol)[];
-  /** The registry that holds a module for all nodes, if its package is shared. */
-  sharedRegistryOf(record: ModuleRecord): ModuleRegistry | undefined;
+  readonly packages: {
+    /** The registry that holds a module for all nodes, if its package is shared. */
+    registryOf(record: ModuleRecord): ModuleRegistry | undefined;
+    noteImport(record: ModuleRecord): void;
+    evaluate<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
+  };
   externalExportsOf(record: ModuleRecord): unknown;
-  /** Runs the top-level code of a package's module. */
-  evaluatePackage<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
 }
 
 type Accessor = (index: number, value?: unknown) => unknown;
@@ -154,7 +156,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   #ownerOf(record: ModuleRecord): ModuleRegistry {
-    const shared = this.#host.sharedRegistryOf(record);
+    const shared = this.#host.packages.registryOf(record);
     if (shared && shared !== this) this.#shared = shared;
     return shared ?? this;
   }
@@ -165,7 +167,10 @@ export class ModuleRegistry implements NodeModules {
 
   #evaluate(record: ModuleRecord): Promise<void> | undefined {
     const owner = this.#ownerOf(record);
-    if (owner !== this) return owner.#evaluate(record);
+    if (owner !== this) {
+      this.#host.packages.noteImport(record);
+      return owner.#evaluate(record);
+    }
     const copy = this.#copyOf(record);
     if (copy.status === "failed") throw copy.error;
     if (copy.status !== "new") return copy.pending;
@@ -182,15 +187,24 @@ export class ModuleRegistry implements NodeModules {
       Object.assign(copy, { status: compiled?.syntax ? "failed" : "new", error });
       throw error;
     };
+    if (compiled?.globalNames) this.#useGlobals(record.package === undefined ? compiled.globalNames : []);
     copy.status = "evaluating";
     this.#loading.add(record);
     const run = () => (compiled ? this.#runCode(record, compiled, copy) : this.#loadData(record, copy));
     const isPackage = record.package !== undefined && record.kind !== "external";
-    const result = attempt(() => (isPackage ? this.#host.evaluatePackage(record, this, run) : run()));
+    const result = attempt(() => (isPackage ? this.#host.packages.evaluate(record, this, run) : run()));
     if (!result.ok) fail(result.error);
     else if (result.value) copy.pending = result.value.then(finish, fail);
     else finish();
     return copy.pending;
+  }
+
+  #useGlobals(claimed: readonly string[]): void {
+    if (!this.#globals) {
+      this.#globals = new NodeGlobals(this.#host.hiddenGlobals);
+      this.#globals.enter();
+    }
+    for (const name of claimed) this.#globals.claim(name);
   }
 
   #loadData(record: ModuleRecord, { module }: ModuleCopy): undefined {
@@ -209,11 +223,6 @@ export class ModuleRegistry implements NodeModules {
   #runCode(record: ModuleRecord, compiled: CompiledFile, copy: ModuleCopy): Promise<unknown> | undefined {
     const { file } = record;
     this.size += compiled.text.length;
-    if (compiled.globalNames && !this.#globals) {
-      this.#globals = new NodeGlobals(this.#host.hiddenGlobals);
-      this.#globals.enter();
-    }
-    if (record.package === undefined) for (const name of compiled.globalNames ?? []) this.#globals!.claim(name);
     const importer = this.#importerOf(record, compiled, copy);
     const require = compiled.isNativeModule ? undefined : this.#requireOf(record);
     const given = [importer, require, file, path.dirname(file)];
@@ -237,7 +246,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   /** The value of `$mport` in a module (see `compiled-file.ts`). */
-  #importerOf(record: ModuleRecord, { isNativeModule, syntax }: CompiledFile, copy: ModuleCopy) {
+  #importerOf(record: ModuleRecord, { isNativeModule, usesImporter }: CompiledFile, copy: ModuleCopy) {
     const honoursMarker = !isNativeModule && !/\.c?js$/.test(record.file);
     const importer = async (specifier: unknown) => {
       await undefined;
@@ -246,7 +255,7 @@ export class ModuleRegistry implements NodeModules {
       return this.#namespaceOf(target, honoursMarker);
     };
     importer.live = Object.create(null) as object;
-    importer.meta = syntax && this.#metaOf(record, isNativeModule);
+    importer.meta = usesImporter && this.#metaOf(record, isNativeModule);
     importer.bind = (get: Accessor, set: Accessor) => {
       copy.getVariable = get;
       for (const [index, source] of record.link?.copied.entries() ?? []) {
@@ -256,7 +265,7 @@ export class ModuleRegistry implements NodeModules {
         else listeners.push(assign);
       }
     };
-    return this.#loader(importer);
+    return usesImporter ? this.#loader(importer) : importer;
   }
 
   #metaOf(record: ModuleRecord, isNativeModule: boolean): object {

@@ -14,6 +14,7 @@ import {
 } from "../runtime/index.ts";
 import { ChangedVariables } from "../sharing/changed-variables.ts";
 import { sharedWithCheck } from "../sharing/shared-state.ts";
+import { timesIn, timesNamedBy } from "../stores/index.ts";
 import type { ModuleRegistry } from "./module-registry.ts";
 import type { ModuleSystem } from "./module-system.ts";
 
@@ -33,6 +34,14 @@ interface Options {
   readonly [name: string]: unknown;
 }
 
+/** The options from the first evaluation. */
+interface OriginalOptions {
+  readonly stores: ReadonlyMap<string, object>;
+  readonly nodes: ReadonlyMap<string, unknown>;
+  readonly always?: unknown;
+  readonly atEnd?: unknown;
+}
+
 /** The parts of the options that run outside the nodes, and so come from the first evaluation. */
 const outerPartsOf = ({ always, atEnd, as, stores }: Options): object => ({ ...Object(stores), always, atEnd, as });
 
@@ -45,11 +54,14 @@ export class ScenarioCopies {
   readonly #runtime: Runtime;
   readonly #system: ModuleSystem;
   readonly #source: ScenarioSource;
+  readonly #original: OriginalOptions;
+  readonly #checkedNodes = new Set<string>();
   #hasComparedCopies = false;
   #budget = watchBudget.initial;
   readonly #harmless = new Set<string>();
 
-  constructor(runtime: Runtime, system: ModuleSystem, source: ScenarioSource) {
+  constructor(runtime: Runtime, system: ModuleSystem, source: ScenarioSource, original: OriginalOptions) {
+    this.#original = original;
     this.#runtime = runtime;
     this.#system = system;
     this.#source = source;
@@ -72,6 +84,7 @@ export class ScenarioCopies {
       if (currentActivity()!.refusal) throw currentActivity()!.refusal;
       if (!this.#hasComparedCopies && (stream.position > 0 || currentActivity()!.draws > 0))
         return this.#compareWithAnother(options, process).catch(fail);
+      if (!this.#checkedNodes.has(name)) outsideActivity(() => this.#compareTimes(name, main));
       process.isSilent = false;
       this.isEvaluating = false;
       return { main, show: options.shows?.[name], afterStep: outsideActivity(() => this.#watch(options)) };
@@ -118,6 +131,21 @@ export class ScenarioCopies {
       throw new Error("its stores or conditions use a random value that is drawn when it loads");
     this.#hasComparedCopies = true;
     throw restart();
+  }
+
+  /** The same holds for a reading of the clock that both the node and the stores or conditions use. */
+  #compareTimes(name: string, main: unknown): void {
+    const runtime = this.#runtime;
+    const { stores, nodes, always, atEnd } = this.#original;
+    const named = (fn: unknown) => timesNamedBy(runtime, fn).flatMap(([, times]) => times);
+    const own = named(main);
+    const moved = named(nodes.get(name)).filter((time) => !own.includes(time));
+    const outer = moved.length === 0 ? [] : [always, atEnd, ...stores.values()];
+    if (
+      outer.flatMap((part) => [...named(part), ...timesIn(runtime, part, false)]).some((time) => moved.includes(time))
+    )
+      throw new Error("a node and its stores or conditions use a time that is read when it loads");
+    this.#checkedNodes.add(name);
   }
 
   /** Returns a function that throws if the node has changed its copy of a variable that a store or a condition reads. */

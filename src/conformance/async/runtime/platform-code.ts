@@ -10,7 +10,14 @@ const nodeVariable =
   /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
 
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
-const toolMarkers = ["addSnapshotSerializer", "useFakeTimers", "_isMockFunction", "isSinonProxy", "onTestFailed", "isNotOk"];
+const toolMarkers = [
+  "addSnapshotSerializer",
+  "useFakeTimers",
+  "_isMockFunction",
+  "isSinonProxy",
+  "onTestFailed",
+  "isNotOk",
+];
 
 /** Whether the outermost of a function's scopes is that of one of Node's own modules. */
 export const isNodeScope = (scopes: Scopes): boolean =>
@@ -25,7 +32,8 @@ export function platformFilter(): { skips(value: object): boolean; skipsScopes(s
   return {
     skips: (value) =>
       modules.has(value) ||
-      value instanceof AsyncLocalStorage || isNodeTestContext(value) ||
+      value instanceof AsyncLocalStorage ||
+      isNodeTestContext(value) ||
       toolMarkers.some((marker) => Object.hasOwn(value, marker)),
     skipsScopes: isNodeScope,
   };

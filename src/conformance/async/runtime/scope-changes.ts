@@ -21,8 +21,8 @@ export interface Change {
   readonly object?: object;
   /** The changed properties, if all of them are numbers and nothing else in the object has changed. */
   readonly numbers?: readonly string[] | undefined;
-  /** Whether only something without a value has got one, as in a lazy initialization. */
-  readonly isFirstValue: boolean;
+  /** The old and new values. Undefined if the entries of a collection have changed. */
+  readonly assignments: readonly (readonly [before: unknown, now: unknown])[] | undefined;
 }
 
 /** A request to the inspector takes about as long as comparing this many properties. */
@@ -103,13 +103,11 @@ export class ScopeChanges {
     for (const [holder, before] of functions) {
       const { scopes } = this.#inspector.internalsOf(holder);
       this.#cost += inspectorCost;
-      for (const { name, value, isTopLevel } of before)
-        if (!isSame(value, variablesIn(scopes, [name])[0]?.value))
-          yield {
-            name,
-            references: [{ holder, variable: name, isTopLevel }],
-            isFirstValue: value === undefined || value === null,
-          };
+      for (const { name, value, isTopLevel } of before) {
+        const now = variablesIn(scopes, [name])[0]?.value;
+        if (!isSame(value, now))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: [[value, now]] };
+      }
     }
   }
 
@@ -135,7 +133,7 @@ export class ScopeChanges {
         object,
         references: this.#referencesTo(object).filter(({ variable }) => !only || only.includes(variable!)),
         numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
-        isFirstValue: hasSameContents && changed.every((key) => (properties.get(key) ?? undefined) === undefined),
+        assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
       };
     }
   }
@@ -146,7 +144,7 @@ export class ScopeChanges {
       const fields = cached(current, object, () => new Map(this.#inspector.privateFieldsOf(object)));
       if (isSame(value, fields.get(key))) continue;
       const numbers = typeof value === "number" ? [key] : undefined;
-      yield { name, object, references: this.#referencesTo(object), numbers, isFirstValue: value === undefined };
+      yield { name, object, references: this.#referencesTo(object), numbers, assignments: [[value, fields.get(key)]] };
     }
     this.#cost += current.size * inspectorCost;
   }

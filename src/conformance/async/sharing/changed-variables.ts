@@ -30,7 +30,10 @@ export class ChangedVariables {
   }
 
   /** Follows references backwards to the nearest variables. Those inside a package's closures belong to their object. */
-  #trace({ name, references, object, numbers, isFirstValue }: Change): void {
+  #trace({ name, references, object, numbers, assignments }: Change): void {
+    const isFirstValue = assignments?.every(
+      ([before, now]) => before === undefined || before === null || (typeof before === "function" && now === undefined),
+    );
     const isCounter = numbers?.every((key) => this.#isCounter(key)) ?? false;
     const seen = new Set<unknown>([object]);
     const ownersOf = (list: readonly Reference[]) => list.filter(({ holder }) => this.#reached.has(holder));

@@ -7,7 +7,8 @@ import { cached } from "../../../base/source/index.ts";
 import { packageOf, shortPath } from "../../lockstep/index.ts";
 import {
   type AnyFunction,
-  type Attempt, attempt,
+  type Attempt,
+  attempt,
   hookOf,
   type OuterScope,
   type Runtime,
@@ -95,8 +96,9 @@ export function preloadRequiredFiles({ inspector }: Runtime, { reachable }: Oute
     const require = variables.find(({ name }) => name === "require")?.value;
     if (typeof require !== "function") continue;
     for (const [, , specifier] of Function.prototype.toString.call(fn).matchAll(/\brequire\((["'])(\.[^"']+)\1\)/g)) {
-      const loaded = packageOf(inspector!.fileOf(fn) ?? "") === undefined && attempt(() => require(specifier));
-      if (loaded && loaded.ok) onImport(specifier!, loaded.value);
+      const loaded =
+        packageOf(inspector!.fileOf(fn) ?? "") === undefined ? attempt(() => require(specifier)) : undefined;
+      if (loaded?.ok) onImport(specifier!, loaded.value);
     }
   }
 }

@@ -1,6 +1,7 @@
 /** Finds the values in some data that could be points in time. */
 import { types } from "node:util";
-import { heapReader, type Runtime } from "../runtime/index.ts";
+import { variablesIn } from "../../lockstep/index.ts";
+import { type AnyFunction, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
 
 const maxValues = 200_000;
 /** An ISO date with a time, or a number of seconds or milliseconds, anywhere in a text such as JSON. */
@@ -29,4 +30,20 @@ export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolea
   }
   runtime.inspector?.releaseObjects();
   return times;
+}
+
+/** The times in the plain data that a function, or one that it calls directly, uses as a variable. */
+export function timesNamedBy(
+  runtime: Runtime,
+  fn: unknown,
+  depth = 1,
+): (readonly [name: string, times: readonly number[]])[] {
+  if (typeof fn !== "function" || !runtime.inspector) return [];
+  const names = new Set(Function.prototype.toString.call(fn).match(/(?<![\w$.])[A-Za-z_$][\w$]*/g));
+  return variablesIn(runtime.inspector.internalsOf(fn as AnyFunction).scopes, names).flatMap(({ name, value }) => {
+    if (typeof value === "function") return depth > 0 ? timesNamedBy(runtime, value, depth - 1) : [];
+    return types.isProxy(value) || encodeData(value) === undefined
+      ? []
+      : [[name, timesIn(runtime, value, false)] as const];
+  });
 }

@@ -172,7 +172,7 @@ export abstract class ExpressionPrinter extends ListPrinter {
   }
 
   #compact(e: Expression): Doc {
-    if (e.kind !== "binary" || !/^[-+*]$/.test(e.operator)) return this.expression(e);
+    if (e.kind !== "binary" || !/^[-+*]$/.test(e.operator)) return align(this.expression(e));
     return [this.#compact(e.left), this.spell(e.symbol), this.#compact(e.right)];
   }
 

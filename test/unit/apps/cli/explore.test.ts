@@ -242,6 +242,7 @@ describe("module state", () => {
       "reads.mjs",
       'import { readFile } from "node:fs/promises"; const id = await readFile(import.meta.filename, "utf8");',
     ],
+    ["dates.mjs", "const id = Date.now(); await new Promise((resolve) => setTimeout(resolve, 5));"],
     ["draws.mjs", "const id = crypto.randomUUID();"],
   ])("is shared, with a warning, if %s cannot run inside a node", async (name, head) => {
     const source = `${head} export default { stores: { db: new Set([id]) }, nodes: { a: ({ db }) => db.has(id) }, atEnd: ({ a }) => a };`;

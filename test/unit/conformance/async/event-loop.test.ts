@@ -28,15 +28,19 @@ describe("one slow call", () => {
 
   it("outlasts a deadline in a store", async () => {
     const lease = () => ({
-      until: Date.now() + 700,
+      until: Date.now() + 3600,
       isValid() {
         return Date.now() < this.until;
       },
     });
-    expect(await resultsOf(({ lease }) => withHeartbeat(lease.isValid()), { faults, stores: { lease } })).toEqual([
-      false,
-      true,
-    ]);
+    const nodes = { app: ({ lease }) => withHeartbeat(lease.isValid()) };
+    await counterexampleOf({ stores: { lease }, nodes, faults, always: ({ app }) => app !== false });
+  });
+
+  it("outlasts a deadline that the code computes", async () => {
+    const app = ({ log }) => withHeartbeat(log.add(1)).then(() => performance.now() < 700);
+    const failing = { stores, nodes: { app }, faults, always: ({ app }) => app !== false };
+    await counterexampleOf({ ...failing, replay: (await counterexampleOf(failing)).replay });
   });
 
   it("does not make a later call slow", async () => {

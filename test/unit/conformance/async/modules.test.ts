@@ -241,9 +241,38 @@ describe("a package", () => {
       "const seen = new Set(); module.exports = (n) => seen.add(n).size",
       ({ a, b }) => a + b === 2,
     ],
+    [
+      "a flag for each key",
+      "const seen = {}; module.exports = (n) => (seen[n] = true) && Object.keys(seen).length",
+      ({ a, b }) => a + b === 2,
+    ],
+    [
+      "a lazily created counter",
+      "let next; module.exports = () => (next ??= ((n) => () => ++n)(0))()",
+      ({ a, b }) => a + b === 2,
+    ],
+    [
+      "an effect on the environment",
+      'process.env.LOADED = "1"; module.exports = () => process.env.LOADED',
+      ({ a }) => a === "1",
+    ],
     ["a random id", "const id = Math.random(); module.exports = () => id", ({ a, b }) => a !== b],
   ])("is not shared if it has %s", async (_, text, atEnd) => {
     expect((await explore(using(text, { atEnd }))).assumptions).toEqual([]);
+  });
+
+  it("is shared if it only creates a global table and fills in code on first use", async () => {
+    const text = "globalThis.table ??= {}; module.exports = (n) => (globalThis.table.double ??= (x) => 2 * x)(n)";
+    const { assumptions } = await explore(using(text, { atEnd: ({ a, b }) => a + b === 6 }));
+    expect([assumptions.length, globalThis.table]).toEqual([1, undefined]);
+  });
+
+  it("that reads the clock has the time at which its node loads it", async () => {
+    const options = using("const start = performance.now(); module.exports = () => start", {
+      faults: { late: 1 },
+      stalls: [7],
+    });
+    expect(await endsOf(options, ({ a }) => a)).toEqual(["0", "7"]);
   });
 
   it("is loaded once if `share` names it", async () => {

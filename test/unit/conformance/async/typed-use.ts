@@ -55,3 +55,14 @@ export const shown = explore({
 
 // @ts-expect-error: there is no such fault
 export const wrong = explore({ nodes: { app() {} }, faults: { loss: 1 } });
+
+export const loaded = explore({
+  stores: { db: { accounts: new Bank() } },
+  nodes: { app: ({ db, load }) => load<{ pay: typeof pay }>("./shop.ts").pay(db.accounts) },
+  env: { REGION: "eu" },
+  now: new Date(),
+  strict: true,
+  atEnd: ({ app }) => app === true,
+});
+
+export const named = explore({ stores: { load: new Bank() }, nodes: { app: ({ load }) => pay(load) } });

@@ -23,6 +23,8 @@ const callerAdvice: readonly (readonly [RegExp, string])[] = [
 function adviceFor({ node }: Activity, what: string, frames: readonly NodeJS.CallSite[]): string {
   if (!node || node.targets.length === 0)
     return "Stores and conditions must keep their state in memory: write an object with the methods that the code calls.";
+  if (what === usesFiles && node.process.modules?.isLoading)
+    return "A module that is loading may only read files, and only synchronously, as with `readFileSync`.";
   if (what === "listens on a port")
     return "Return an object with methods from the node instead; other nodes can call them.";
   return callerAdvice.find(([file]) => hasFrame(frames, file))?.[1] ?? storeAdvice;

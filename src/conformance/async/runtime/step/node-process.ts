@@ -36,6 +36,8 @@ export class NodeProcess {
   modules: NodeModules | undefined;
   /** Whether output is dropped. */
   isSilent = false;
+  /** How often the node has changed an environment variable, or read one that it has changed. */
+  ownEnvUses = 0;
   readonly #options: ProcessOptions;
   #env: object | undefined;
   /** The environment variables that the node has set or deleted. */
@@ -64,12 +66,14 @@ export class NodeProcess {
   envOver(real: object): object {
     if (this.#env) return this.#env;
     const given = this.#options.env ?? {};
-    const read = (key: string | symbol): unknown =>
-      this.#envChanges?.has(key)
-        ? this.#envChanges.get(key)
-        : Reflect.get(Object.hasOwn(given, key) ? given : real, key);
+    const read = (key: string | symbol): unknown => {
+      if (!this.#envChanges?.has(key)) return Reflect.get(Object.hasOwn(given, key) ? given : real, key);
+      this.ownEnvUses++;
+      return this.#envChanges.get(key);
+    };
     const isSet = (key: string | symbol) => typeof read(key) === "string";
     const change = (key: string | symbol, value: string | undefined) => {
+      this.ownEnvUses++;
       this.#envChanges = (this.#envChanges ?? new Map()).set(key, value);
       return true;
     };
