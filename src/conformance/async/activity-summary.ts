@@ -90,7 +90,7 @@ export class ActivitySummary {
       );
     if (this.#reordered.size > 0)
       assumptions.push(
-        `orders of independent requests in ${[...this.#reordered].join(", ")} were merged: requests share no state inside native objects; \`reduce: false\` explores every order`,
+        `orders of independent requests in ${[...this.#reordered].join(", ")} were merged: requests share only data that the inspector can read; \`reduce: false\` explores every order`,
       );
     if (modules?.packages.names.length)
       assumptions.push(

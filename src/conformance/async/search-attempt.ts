@@ -152,6 +152,9 @@ export class SearchAttempt {
   #unsoundMerge(reason: string): Inconclusive {
     const { plan, settings } = this.#input;
     if (plan.mergesRequests === "now" || this.#reduced?.system.reductions.orders.hasMerged) {
+      this.#input.code.warnings.push(
+        "states that looked equivalent were not, so the search was repeated without merging orders",
+      );
       plan.mergesRequests = "never";
       for (const store of settings.stores.keys()) plan.orderedStores.add(store);
       throw new Restart();

@@ -2,6 +2,8 @@
  * Loads the module that `explore FILE` is given, and finds the systems in it: exported options of `explore`, and the
  * calls of `explore` that a script makes itself.
  */
+
+import { createHook } from "node:async_hooks";
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
@@ -79,9 +81,22 @@ export async function loadSystems(
     }
     return loaded;
   }
-  const loaded = await withExploreHandler(onCall, () => Promise.race([load(), abandoned]));
+  const loaded = await unrefIntervalsOf(() => withExploreHandler(onCall, () => Promise.race([load(), abandoned])));
   if (loaded && "diagnostic" in loaded) return loaded;
   return loaded && calls === 0 ? exportedSystems(loaded.exports, path, only, originOf) : { systems: [] };
+}
+
+/** An interval that a module starts when it loads would keep the command from exiting. */
+async function unrefIntervalsOf<Result>(work: () => Promise<Result>): Promise<Result> {
+  const intervals: NodeJS.Timeout[] = [];
+  const init = (_id: number, type: string, _trigger: number, resource: object) => {
+    if (type === "Timeout" && Reflect.get(resource, "_repeat")) intervals.push(resource as NodeJS.Timeout);
+  };
+  const hook = createHook({ init }).enable();
+  return work().finally(() => {
+    hook.disable();
+    for (const interval of intervals) interval.unref();
+  });
 }
 
 function refusalOf(path: string, host: Host): Diagnostic | undefined {

@@ -111,3 +111,9 @@ function closureOf(fn: AnyFunction, inspector: Inspector): Contents | undefined 
   const own = isNodeScope(scopes) ? scopes.slice(0, -1) : scopes;
   return [source, variablesIn(own, names).flatMap(({ name, value }) => [name, value])];
 }
+
+/** Whether a function is an arrow function that mentions `this`. */
+export function capturesThis(fn: object): boolean {
+  const source = sourceOf(fn) ?? "";
+  return /^(?:async\s*)?(?:\(|[\w$]+\s*=>)/.test(source) && /\bthis\b/.test(source.replace(/\s\/\/ .*/g, ""));
+}

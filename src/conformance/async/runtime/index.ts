@@ -6,7 +6,7 @@ export { errorSite, isOwn } from "./errors/source-lines.ts";
 export { type AnyFunction, hookOf } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
-export { type EntryOrder, heapReader } from "./heap-contents.ts";
+export { capturesThis, type EntryOrder, heapReader } from "./heap-contents.ts";
 export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";
 export { NodeInstance } from "./node-instance.ts";

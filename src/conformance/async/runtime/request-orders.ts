@@ -9,7 +9,7 @@
  *     lanes  lane → the number of its sequence of steps; lanes that may share other data have the same number
  */
 import { cached } from "../../../base/source/index.ts";
-import { heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
+import { capturesThis, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import { type NodeInstance, openLanesOf } from "./node-instance.ts";
 import { laneOf } from "./step/numbered.ts";
 import type { NodeEffect, StepResult } from "./step/steps.ts";
@@ -64,7 +64,10 @@ export class RequestOrders {
     const previous = before?.lanes.get(lane);
     const readings = `${result.readsClock ? now : ""} ${result.usesRandom ? randomPosition : ""}`;
     const base = isUnchanged ? before.base : ++this.#count;
-    const next = cached(this.#sequences, `${base} ${previous} ${lane} ${readings} ${input}`, () => ++this.#count);
+    // A step that changes the data has seen the old data, so no later step is like it.
+    const next = isUnchanged
+      ? cached(this.#sequences, `${base} ${previous} ${lane} ${readings} ${input}`, () => ++this.#count)
+      : base;
     const lanes = new Map<number, number>();
     for (const open of [...openLanesOf(facts)].sort((one, other) => one - other)) {
       const sequence = before?.lanes.get(open);
@@ -92,8 +95,24 @@ export class RequestOrders {
     }
     runtime.inspector?.releaseObjects();
     this.#budget -= objects.size;
-    return isReadable ? { objects, parts } : undefined;
+    return isReadable && !hasHiddenReceiver(objects) ? { objects, parts } : undefined;
   }
+}
+
+/**
+ * The inspector does not show the `this` of an arrow function. It counts as visible only if an instance of the class that
+ * contains the function is among the objects.
+ */
+function hasHiddenReceiver(objects: ReadonlySet<unknown>): boolean {
+  const textOf = (fn: unknown) => (typeof fn === "function" ? Function.prototype.toString.call(fn) : "");
+  const arrows = [...objects].filter((fn) => typeof fn === "function" && capturesThis(fn));
+  if (arrows.length === 0) return false;
+  const classes = new Set<unknown>();
+  for (const object of objects)
+    if (typeof object === "object" && !Object.hasOwn(object!, "constructor"))
+      for (let parent = Object.getPrototypeOf(object); parent; parent = Object.getPrototypeOf(parent))
+        classes.add(parent.constructor);
+  return arrows.some((arrow) => ![...classes].some((made) => textOf(made).includes(textOf(arrow))));
 }
 
 /** Built-in functions and their prototypes. The resolvers of a promise are native too, but have no name. */

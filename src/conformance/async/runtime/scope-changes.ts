@@ -35,7 +35,8 @@ const isSame = (before: unknown, now: unknown): boolean =>
   Object.is(before, now) ||
   (typeof before === "function" && (isHook(now as AnyFunction) || isHook(before as AnyFunction)));
 
-const assignment = /([\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|<<|>>>?|&&|\|\||\?\?)?=(?![=>]))|(?:\+\+|--)([\w$]+)/g;
+const assignment =
+  /(?<![\w$.]|\b(?:const|let|var) )([\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|<<|>>>?|&&|\|\||\?\?)?=(?![=>]))|(?:\+\+|--)([\w$]+)/g;
 
 type Snapshots = Iterable<readonly [Snapshot, name: string]>;
 
@@ -116,8 +117,9 @@ export class ScopeChanges {
       const { object, only, properties } = before;
       // A search with a global pattern moves its `lastIndex`.
       if (before.isWeak || types.isRegExp(object)) continue;
+      this.#cost += 5 + before.size;
+      if (before.isCurrent()) continue;
       const now = before.retake();
-      this.#cost += 5 + now.size;
       const keys: (string | symbol)[] = [];
       for (const [key, value] of now.properties) if (!isSame(properties.get(key), value)) keys.push(key);
       for (const key of properties.keys()) if (!now.properties.has(key)) keys.push(key);

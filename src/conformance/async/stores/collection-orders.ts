@@ -21,6 +21,14 @@ const unorderedMembers = new Set<string | symbol>([
 
 const isCollection = (value: unknown): value is Set<unknown> => types.isMap(value) || types.isSet(value);
 
+/** Whether a method is one like `Map.prototype.get`. It needs no hooks, which are slow to install. */
+export const isUnorderedAccess = (method: unknown): boolean =>
+  typeof method === "function" &&
+  unorderedMembers.has(method.name) &&
+  [userRealm().Map, userRealm().Set].some(
+    ({ prototype }) => Reflect.getOwnPropertyDescriptor(prototype, method.name)?.value === method,
+  );
+
 export class CollectionOrders {
   readonly #ordered: Set<string>;
   readonly #isEnabled: boolean;

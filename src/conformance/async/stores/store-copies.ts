@@ -1,7 +1,7 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import type { EntryOrder } from "../runtime/index.ts";
+import { capturesThis, type EntryOrder } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { uncopyableStore } from "./unexplorable.ts";
 
@@ -52,8 +52,7 @@ function hasPrivateMembers(prototype: object | null): boolean {
 function isBound(fn: object): boolean {
   const source = sourceOf(fn);
   if (source.endsWith("{ [native code] }")) return String(Reflect.get(fn, "name")).startsWith("bound ");
-  if (!/\bthis\b/.test(source)) return false;
-  return /^(?:async\s*)?(?:\(|[\w$]+\s*=>)/.test(source);
+  return capturesThis(fn);
 }
 
 export class StoreCopies {

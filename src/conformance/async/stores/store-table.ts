@@ -18,7 +18,7 @@ import {
   type StepResult,
 } from "../runtime/index.ts";
 import type { AtomicCalls, Settled } from "./atomic-calls.ts";
-import type { CollectionOrders } from "./collection-orders.ts";
+import { type CollectionOrders, isUnorderedAccess } from "./collection-orders.ts";
 import { copyOf, isObject, StoreCopies } from "./store-copies.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { timesIn } from "./stored-times.ts";
@@ -160,9 +160,10 @@ export class StoreTable {
     const { orders } = this.#context;
     // A callback may keep a collection, and iterate over it later.
     if (request.hasCallback) orders.observe(this.name);
-    const { answer, error, readsClock, usesRandom } = orders.watch([this.name], () =>
-      this.#call(instances[0]!, state, request, now),
-    );
+    const call = () => this.#call(instances[0]!, state, request, now);
+    const isAccess = isUnorderedAccess(memberAt(instances[0], request.method).value);
+    const { answer, error, readsClock, usesRandom } = isAccess ? call() : orders.watch([this.name], call);
+    if (isAccess && /\{"\$":"(?:Map|Set)"/.test(answer.value)) orders.observe(this.name);
     this.#scope.afterCall();
     const from = { state, request, now, answer };
     if (!this.#copies) instances.push(this.#repeat(this.#instanceIn(state), from));

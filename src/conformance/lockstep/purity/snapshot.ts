@@ -42,6 +42,20 @@ export class Snapshot {
     return new Snapshot(this.object, this.#inspector, this.only);
   }
 
+  /** Whether the object is known to be unchanged. It is faster than `retake`, and false for collections and bytes. */
+  isCurrent(): boolean {
+    const { object, properties } = this;
+    if (this.#bytes || this.isWeak || isCollection(object)) return false;
+    let count = 0;
+    for (const key of this.only ?? Reflect.ownKeys(object)) {
+      const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
+      if (!descriptor || !("value" in descriptor)) continue;
+      if (!properties.has(key) || !Object.is(properties.get(key), descriptor.value)) return false;
+      count++;
+    }
+    return count === properties.size;
+  }
+
   equals(other: Snapshot): boolean {
     return isSameList([...this.properties], [...other.properties]) && this.hasContentsOf(other);
   }

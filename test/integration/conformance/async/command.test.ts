@@ -6,7 +6,8 @@ import { expect, it } from "vitest";
 import { project } from "../../../unit/conformance/async/project.ts";
 
 const cli = path.resolve("dist/cli.js");
-const node = (...words: string[]) => spawnSync(process.execPath, words, { encoding: "utf8", env: {} });
+const node = (...words: string[]) =>
+  spawnSync(process.execPath, words, { encoding: "utf8", env: {}, timeout: 120_000 });
 
 it.each(["mjs", "ts"])("`--coverage` lists the branches of a .%s file that no schedule takes", (extension) => {
   const file = project({
@@ -49,4 +50,11 @@ it("the self-test notices internals that have stopped working", () => {
     status: 150,
     stdout: expect.stringContaining("`process._tickCallback`"),
   });
+});
+
+it("the command exits although the file has started an interval", () => {
+  const file = project({
+    "system.mjs": "setInterval(() => {}, 10); export default { nodes: { app() {} }, until: 30 };",
+  });
+  expect(node(cli, "explore", file).status).toBe(0);
 });

@@ -61,7 +61,7 @@ function generate(seed: number) {
       }
     };`;
   const file = project({ "service.cjs": text, "counter.cjs": "let n = 0; exports.next = () => n++;" });
-  const key = pick([undefined, undefined, undefined, "a"]);
+  const key = pick([undefined, "a"]);
   const client = ({ server }, name) => server.run(key ?? name).catch(() => "failed");
   const options = {
     stores: { db: pick([new Map(), new Map(), () => new Map()]) },
@@ -95,6 +95,8 @@ export function reductionTests(sample: Sample): void {
         const merged = await search({ ...options, reduce: true, mergeIdle }, observe);
         for (const { outcome } of [plain, merged])
           expect(outcome.message ?? outcome.reason ?? outcome.verdict, text).toBe("holds");
+        // The search would hide a wrong merge that it notices, by starting again without merging.
+        expect(merged.outcome.warnings, text).toEqual(plain.outcome.warnings);
         expect(merged.seen, text).toEqual(plain.seen);
         const failing = { ...options, always: (world) => observe(world) !== plain.last };
         const lengthOf = async (reduce: boolean) => (await counterexampleOf({ ...failing, reduce })).steps.length;

@@ -14,6 +14,16 @@ describe("the order of a store's collections", () => {
     expect([await endsWith(), await endsWith(false)]).toEqual([1, 6]);
   });
 
+  it("counts if a caller gets a copy of the collection", async () => {
+    const items = new Set();
+    const nodes = { a: add, b: add, reader: async ({ db }) => [...(await db.index.get("all"))].join("") };
+    const ends = await endsOf(
+      { stores: { db: { items, index: new Map([["all", items]]) } }, nodes },
+      ({ reader }) => reader,
+    );
+    expect(ends).toEqual(['""', '"a"', '"ab"', '"b"', '"ba"']);
+  });
+
   it.each([
     ["spreading", (items) => [...items]],
     ["a method of the prototype", (items) => Array.from(Set.prototype.values.call(items))],
@@ -45,6 +55,44 @@ describe("the orders of a service's requests", () => {
       [],
       [expect.stringContaining("independent requests in server")],
     ]);
+  });
+
+  it("tell the request that has changed the data from an equal one that follows", async () => {
+    function server({ db }) {
+      let isFirst = true;
+      return {
+        async run() {
+          const wasFirst = isFirst;
+          isFirst = false;
+          await db.has(1);
+          return wasFirst;
+        },
+      };
+    }
+    const app = ({ server }) => server.run();
+    const options = {
+      stores: { db: new Set() },
+      nodes: { server, a: app, b: app },
+      reduce: true,
+      atEnd: ({ a, b }) => a !== b,
+    };
+    expect((await explore(options)).assumptions).toHaveLength(1);
+  });
+
+  it("are kept apart if only an arrow function holds the service", async () => {
+    class Service {
+      calls = 0;
+      run = () => ++this.calls > 10;
+    }
+    async function app({ server }) {
+      while (!(await server.run()));
+    }
+    const { assumptions } = await explore({
+      nodes: { server: () => ({ run: new Service().run }), app },
+      reduce: true,
+      maxDepth: 50,
+    });
+    expect(assumptions).toEqual([]);
   });
 
   it("are kept apart if two requests hold an object that no field leads to", async () => {

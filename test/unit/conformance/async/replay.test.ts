@@ -1,6 +1,7 @@
 /** Seeded random runs, and the replay of saved failures. */
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
+import yields from "../../../compat/explore/yields.mjs";
 import { Bank, Checkout } from "./checkout.mjs";
 import { counterexampleOf, Log, outcomeOf } from "./outcomes.ts";
 
@@ -52,6 +53,11 @@ describe("a saved failure", () => {
     expect((await counterexampleOf({ ...checkout(), replay })).steps.length).toBe(9);
     const result = await explore({ ...fixed, replay, atEnd: ({ db }) => db.get("o1") === "paid" });
     expect(result).toMatchObject({ mode: "replay", statistics: { ends: 1 } });
+  });
+
+  it.each([1, 2])("of format %i with an immediate and a timeout of 0 fails", async (version) => {
+    const { steps } = await counterexampleOf({ ...yields, replay: new URL(`yields.${version}.json`, replay) });
+    expect(steps.at(-1).time).toBe(version === 1 ? 10 : 11);
   });
 
   it("that no longer fits is inconclusive", async () => {

@@ -3,6 +3,7 @@
  * depends on it.
  */
 import { getRandomValues, randomBytes, randomInt, randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { setTimeout as importedTimeout } from "node:timers";
 import { types } from "node:util";
 import { runInNewContext } from "node:vm";
@@ -85,6 +86,14 @@ it("warns once for each call site, with its line, when the result does not depen
   const file = "test/unit/conformance/lockstep/clocks-and-timers.test.ts";
   expect(never).toEqual([]);
   expect(warnings).toMatchObject(["Date.now", "Math.random"].map((call) => ({ call, file, line })));
+});
+
+it("warns of real I/O once for each line, and lets it happen", async () => {
+  const Server = serverThat(() => readFileSync(import.meta.filename).length === 0);
+  const { warnings } = await lockstep("lock.spec", { Server }, { set });
+  expect(warnings).toMatchObject([
+    { call: "I/O", message: expect.stringMatching(/test\.ts:\d+ uses the file system/) },
+  ]);
 });
 
 it("warns of timers, and never runs them", async () => {

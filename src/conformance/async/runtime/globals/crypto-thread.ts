@@ -36,7 +36,11 @@ interface Reply {
 const randomCall =
   /^(?:subtle\.)?(?:generate|encapsulate|(?:sign|encrypt|wrapKey) .*(?:ECDSA|RSA-PSS|RSA-OAEP|DSA))|^sign /i;
 
+/** Results that can be computed again are forgotten beyond this number. */
+const maxReplies = 10_000;
+
 export class CryptoThread {
+  readonly #randomReplies = new Map<string, Reply>();
   readonly #replies = new Map<string, Reply>();
   #thread: { readonly worker: Worker; readonly port: MessagePort; readonly signal: Int32Array } | undefined;
 
@@ -45,8 +49,12 @@ export class CryptoThread {
     return attempt(() =>
       outsideActivity(() => {
         let key = `${name} ${encode(withoutKeys(given))}`;
-        if (randomCall.test(key)) key += ` ${activity.stream.fraction()}`;
-        const { value, error } = cached(this.#replies, key, () => this.#ask(name, given));
+        const isRandom = randomCall.test(key);
+        if (this.#replies.size > maxReplies) this.#replies.clear();
+        if (isRandom) key += ` ${activity.stream.fraction()}`;
+        const { value, error } = cached(isRandom ? this.#randomReplies : this.#replies, key, () =>
+          this.#ask(name, given),
+        );
         if (!error) return structuredClone(value);
         if (error.isDomException) throw new DOMException(error.message, error.name);
         const kind = error.name === "TypeError" || error.name === "RangeError" ? error.name : "Error";
