@@ -186,12 +186,12 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly stores?: Stores;
   /**
    * The code to explore. Each function is called at every start of its node, and must create everything that the node
-   * changes. Other nodes can call the methods of what it returns.
+   * changes, or get it from `load`. Other nodes can call the methods of what it returns.
    */
   readonly nodes: {
     readonly [Name in Names]: unknown;
   } & {
-    readonly [Name in keyof Results]: (handles: NodeHandles<Stores, Names>, name: string) => Results[Name];
+    readonly [Name in keyof Results]: (handles: NodeWorld<Stores, Names>, name: string) => Results[Name];
   };
   /** How often each fault may happen in one run (default 0). */
   readonly faults?: {
@@ -199,13 +199,32 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly crash?: number;
     /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
     readonly fail?: number;
-    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. */
+    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
     readonly late?: number;
   };
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /**
+   * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
+   * states (default false, which only warns).
+   */
+  readonly strict?: boolean;
+  /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
+  readonly env?: {
+    readonly [name: string]: string | undefined;
+  };
+  /** Packages that are loaded once for all nodes, because they are slow to evaluate or cannot be evaluated twice. */
+  readonly share?: readonly string[];
+  /** The time at the start (default: 1 January 2030, or the real time if the initial data holds times near it). */
+  readonly now?: Date | number | string;
+  /**
+   * `false` turns off the automatic reductions: ignoring the order of a store's maps and sets, merging the orders of
+   * independent requests, and sharing stateless packages. By default, the last two start when a search gets large, and
+   * with `true` at once.
+   */
+  readonly reduce?: boolean;
   /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */
   readonly stalls?: readonly number[];
   /** The virtual time in milliseconds after which no timer fires (default: no limit). */
@@ -223,7 +242,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * then names this assumption, and a counterexample is confirmed without it.
    */
   readonly mergeIdle?: boolean;
-  /** A model that every run must follow: each change of `as` must be what up to three of its steps do. */
+  /** A model that every run must follow: each change of `as` must be what some of its steps do, and its invariants must hold. */
   readonly model?: string | URL | ModelText;
   /** Returns some of the model's variables. Those of a process are in an object under its name. */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
@@ -273,12 +292,23 @@ export type ExploreResult = Extract<ExploreOutcome, {
 export declare function explore<Stores extends {
   readonly [name: string]: object;
 } = Record<never, never>, Names extends PropertyKey = string, Results = unknown, Shown = unknown>(options: ExploreOptions<Stores, Names, Results, Shown>): Promise<ExploreResult>;
-/** The argument of a node's function. Other nodes are untyped, because their types would depend on this one. */
+/**
+ * Returns the node's own copy of a module and of its imports, or a promise of it if one of them has top-level `await`. A
+ * path is relative to the calling file. For types, write `load<typeof import("./shop.ts")>("./shop.ts")`.
+ */
+export type Load = <Module = any>(specifier: string | URL) => Module;
+/** The handles that a node gets. Other nodes are untyped, because their types would depend on this one. */
 export type NodeHandles<Stores, Names extends PropertyKey = never> = {
   readonly [Name in keyof Stores]: Remote<StoreOf<Stores[Name]>>;
 } & {
   readonly [Name in Names]: any;
 };
+/** The argument of a node's function: the handles with their namespaces, and `load` unless a handle has that name. */
+export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<Stores, Names> & {
+  readonly [Name in keyof Stores]: Namespaces<StoreOf<Stores[Name]>>;
+} & Omit<{
+  readonly load: Load;
+}, keyof Stores | Names>;
 /** A store as a node sees it: only its methods, each of which returns a promise. */
 export type Remote<Store> = {
   readonly [Name in keyof Store as Name extends string ? Store[Name] extends (...args: never[]) => unknown ? Name : never : never]: Store[Name] extends (...args: infer Args) => infer Result ? (...args: Args) => Promise<RemoteResult<Awaited<Result>, Store>> : never;
@@ -545,6 +575,11 @@ export type ExploreOutcome = OutcomeBase & ({
   readonly cause: InconclusiveCause;
   readonly reason: string;
   readonly advice: string;
+  /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
+  readonly repeating?: {
+    readonly first: number;
+    readonly steps: readonly TraceStep[];
+  };
 }
 /** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
  | {
@@ -559,6 +594,12 @@ export interface SavedFailure {
   readonly format: string;
   /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
   readonly seed?: number;
+  /** What `Date.now()` returned at the start, unless it was the default. */
+  readonly now?: number;
+  /** The time in the initial data because of which the run started at the real time. */
+  readonly dataTime?: number;
+  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
+  readonly predicates?: readonly ("always" | "atEnd")[];
   readonly steps: readonly string[];
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
@@ -1287,6 +1328,10 @@ export interface CheckItem {
 }
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
 type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
+/** The objects in a store, whose methods a node calls as in `db.orders.find()`. */
+type Namespaces<Store> = {
+  readonly [Name in keyof Store as Store[Name] extends readonly unknown[] | Date | ((...args: never[]) => unknown) ? never : Store[Name] extends object ? [Extract<Store[Name][keyof Store[Name]], object>] extends [never] ? never : Name : never]: Remote<Store[Name]> & Namespaces<Store[Name]>;
+};
 /** What a caller receives for the result of a method: `undefined` for the store itself, and an array for an iterator. */
 type RemoteResult<Result, Store> = 0 extends 1 & Result ? Result : [Result, Store] extends [Store, Result] ? undefined : Result extends IterableIterator<infer Item> ? Item[] : Result;
 /** The default process types, for a model without generated types. */
@@ -1357,12 +1402,11 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
 /** The saved failure does not fit the code any more. */
  | "staleReplay"
 /** `mergeIdle` merged states that behave differently. */
- | "unsoundMerge";
-/** A line of the user's code. `file` is relative to the working directory if it is inside it. */
-interface SourceLine {
-  readonly file: string;
-  readonly line: number;
-}
+ | "unsoundMerge"
+/** The nodes write and read a variable that they share, and that a crash does not reset. */
+ | "sharedState"
+/** The model was not searched far enough to accept or reject a step. */
+ | "modelBudget";
 interface TraceStep {
   /** The node or store that takes the step. Absent if time passes. */
   readonly actor?: string;
@@ -1371,6 +1415,11 @@ interface TraceStep {
   readonly event: TraceEvent;
   readonly effects: readonly TraceEffect[];
   readonly changes: readonly TraceChange[];
+}
+/** A line of the user's code. `file` is relative to the working directory if it is inside it. */
+interface SourceLine {
+  readonly file: string;
+  readonly line: number;
 }
 interface Typed {
   readonly type: string;
@@ -1465,7 +1514,7 @@ interface ProcessFor<K extends Kind> {
 type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
-type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model";
+type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model" | "invariant";
 /** The bounds within which a verdict holds. */
 interface ExploreBounds {
   readonly faults: {
@@ -1476,6 +1525,8 @@ interface ExploreBounds {
   readonly stalls: readonly number[];
   readonly until?: number;
   readonly ordered: boolean;
+  /** What `Date.now()` returns at the start, unless it is the default. */
+  readonly now?: number;
 }
 interface ExploreStatistics {
   /** The number of distinct states. Random runs and replays count every state that they pass. */
@@ -1491,6 +1542,8 @@ interface ExploreStatistics {
   readonly nodeStates: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
+  /** The number of random runs that were added because the exhaustive search was running out of budget. */
+  readonly priorityRuns?: number;
 }
 interface Violation {
   readonly kind: ViolationKind;
@@ -1529,9 +1582,12 @@ type TraceEvent = {
  | {
   readonly kind: "lose";
   readonly call: TraceCall;
-} | {
+}
+/** `task` is `immediate`, or names a function that finishes in the thread pool. A timeout or an interval has none. */
+ | {
   readonly kind: "timer";
   readonly ms: number;
+  readonly task?: string;
   readonly source?: SourceLine;
 }
 /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
@@ -1556,10 +1612,12 @@ type TraceEffect = {
 } | {
   readonly kind: "setTimer";
   readonly ms: number;
+  readonly task?: string;
   readonly source?: SourceLine;
 } | {
   readonly kind: "clearTimer";
   readonly ms: number;
+  readonly task?: string;
   readonly source?: SourceLine;
 }
 /** `Math.random` returned these values, chosen from the `random` option. */

@@ -179,7 +179,6 @@ describe("the thread pool", () => {
       () => text(Readable.from([zlib.brotliCompressSync(bytes)]).pipe(zlib.createBrotliDecompress())),
     ],
     ["damaged data", () => promisify(zlib.gunzip)(bytes).catch(({ code }) => code)],
-    ["`import()`", async () => Object.keys(await import("./runtime/imported-late.ts"))],
   ])("gives Node's result for %s", async (_, app) => {
     expect(await resultsOf(app)).toEqual([await app()]);
   });

@@ -202,6 +202,16 @@ it("keeps `instanceof` true between a node's copy of a class and the original", 
   ]);
 });
 
+it("lets the test's own code call `import()`, and watches that module as shared", async () => {
+  const file = project({ "a.mjs": "let n = 0; export const one = () => 1; export const next = () => ++n" });
+  const calling = (name: string) => ({
+    stores,
+    nodes: { a: async ({ log }) => log.add((await import(file))[name]()) },
+  });
+  expect(await endsOf(calling("one"), ({ log }) => log.entries)).toEqual(["[1]"]);
+  expect((await outcomeOf(calling("next"))).cause).toBe("sharedState");
+});
+
 it("leaves the name `load` to a store that has it", async () => {
   expect(await endsOf({ stores: { load: new Log() }, nodes: { a: ({ load }) => load.add(1) } }, ({ a }) => a)).toEqual([
     "1",
