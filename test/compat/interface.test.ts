@@ -32,6 +32,8 @@ interface Command {
   readonly fields?: readonly string[];
 }
 
+const releases = ["0f38c42", "7ab3765", "e7064343"];
+
 const fixture = (release: string, name: string) => path.join(import.meta.dirname, release, name);
 const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSync(fixture(release, name), "utf8"));
 
@@ -55,7 +57,9 @@ beforeAll(async () => {
   const modules = path.join(project, "node_modules");
   cpSync(path.join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
   for (const name of ["ts-morph", "@types"]) symlinkSync(path.resolve("node_modules", name), path.join(modules, name));
-  for (const release of ["0f38c42", "7ab3765"]) {
+  for (const release of releases) {
+    // The fixtures of e7064343 have only the inputs and JSON fields that it added.
+    if (release === "e7064343") cpSync(fixture("7ab3765", "commands"), folderOf(release), { recursive: true });
     cpSync(fixture(release, "commands"), folderOf(release), { recursive: true });
     for (const name of ["models", "spec"])
       symlinkSync(path.join(modules, "lockstep", name), path.join(folderOf(release), name));
@@ -68,7 +72,7 @@ afterAll(() => {
   rmSync(project, { recursive: true, force: true });
 });
 
-describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
+describe.each(releases)("release %s", (release) => {
   const { flags, rules } = recorded<Offered>(release, "interface.json");
 
   it.each(Object.entries(flags))("has every flag of `check %s`", async (command, known) => {
@@ -99,8 +103,7 @@ describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
   });
 });
 
-describe("release 7ab3765", () => {
-  const release = "7ab3765";
+describe.each(releases.slice(1))("release %s", (release) => {
   const { tools, modules, link } = recorded<Offered>(release, "interface.json");
   const node = (...args: string[]) => {
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folderOf(release), encoding: "utf8" });
@@ -125,7 +128,7 @@ describe("release 7ab3765", () => {
     expect(node("--input-type=module", "--eval", script).text.split("\n")).toEqual(expect.arrayContaining(expected));
   });
 
-  it("compiles and runs a TypeScript program that uses every export", () => {
+  it("compiles and runs a TypeScript program that uses its exports", () => {
     const file = path.join(folderOf(release), "program.mts");
     const compiled = ts.createProgram([file], {
       strict: true,
@@ -155,7 +158,7 @@ describe("release 7ab3765", () => {
     const opened = readLink(link);
     expect(opened).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
     expect(validateVersion(opened)).toBeUndefined();
-    const text = readFileSync(fixture(release, "commands/faults.spec"), "utf8");
+    const text = readFileSync(path.join(folderOf(release), "faults.spec"), "utf8");
     expect(await unpackTexts(opened)).toEqual(new Map([["faults.spec", text]]));
   });
 });

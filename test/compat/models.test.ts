@@ -79,14 +79,14 @@ async function expectRecorded(session: Session, root: string, recorded: Recorded
   return report;
 }
 
-describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
+describe.each(["0f38c42", "7ab3765", "e7064343"])("release %s", (release) => {
   const root = `test/compat/${release}`;
   const recorded = recordedIn(root);
 
   it.each([...new Set(recorded.map(({ file }) => file))])("%s has its verdicts and counts", async (file) => {
     for (const one of recorded.filter((other) => other.file === file)) {
       const report = await expectRecorded(createSession(), root, one);
-      if (release === "7ab3765") expect(isDeprecated(report)).toBe(false);
+      if (release !== "0f38c42") expect(isDeprecated(report)).toBe(false);
     }
   });
 
