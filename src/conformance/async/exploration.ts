@@ -161,6 +161,7 @@ class Exploration {
     if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
     const { sharedState } = this.#code;
     const { always, atEnd, as } = this.#input.settings;
+    sharedState.look("inherited");
     sharedState.look("find");
     const { read, written, packages } = await sharedState.variables();
     for (const [name, check] of written.length > 0 ? Object.entries({ always, atEnd, as }) : []) {
@@ -174,6 +175,7 @@ class Exploration {
       );
     const names = read.length === 0 && isNondeterministic && packages.length === 0 ? written : read;
     if (names.length === 0) return verdict;
+    sharedState.remember();
     return {
       verdict: "inconclusive",
       cause: "sharedState",

@@ -58,6 +58,7 @@ const compiledFiles = new Map<string, { readonly source: string; readonly compil
 
 export class ModuleGraph {
   readonly tools: ModuleTools;
+  readonly #ownPackage: string | undefined;
   readonly #external: readonly string[];
   readonly #beforeCompile: () => void;
   readonly #records = new Map<string, ModuleRecord>();
@@ -67,8 +68,9 @@ export class ModuleGraph {
   readonly #manifests = new Map<string, { readonly type?: unknown; readonly sideEffects?: unknown }>();
   readonly #dependencies = new Map<ModuleRecord, readonly ModuleRecord[]>();
 
-  /** `external` names further packages that Node loads. */
-  constructor(tools: ModuleTools, external: readonly string[], beforeCompile: () => void) {
+  /** `external` names further packages that Node loads. The package that contains `baseFile` counts as the user's. */
+  constructor(tools: ModuleTools, baseFile: string, external: readonly string[], beforeCompile: () => void) {
+    this.#ownPackage = packageOf(baseFile);
     this.tools = tools;
     this.#external = external;
     this.#beforeCompile = beforeCompile;
@@ -76,7 +78,7 @@ export class ModuleGraph {
 
   recordOf(file: string): ModuleRecord {
     return cached(this.#records, file, () => {
-      const name = packageOf(file);
+      const name = packageOf(file) === this.#ownPackage ? undefined : packageOf(file);
       const isExternal =
         !path.isAbsolute(file) ||
         file.endsWith(".node") ||

@@ -35,7 +35,7 @@ export class ModuleSystem implements RegistryHost {
     this.#settings = settings;
     this.baseFile = settings.baseFile;
     this.packages = new SharedPackages(runtime);
-    this.graph = new ModuleGraph(settings.tools, settings.share, () => {
+    this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, () => {
       this.#compileStart ??= runtime.realNow();
       if (runtime.realNow() - this.#compileStart > maxCompileMilliseconds) throw restart();
     });

@@ -47,6 +47,10 @@ const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
     ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
   );
 
+/** What earlier searches have left in objects, and in the variables of functions. */
+const leftObjects = new WeakMap<object, Snapshot>();
+const leftVariables = new WeakMap<object, Map<string, unknown>>();
+
 export class ScopeChanges {
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
@@ -76,6 +80,31 @@ export class ScopeChanges {
     const writers = this.#findWriters();
     const isData = ({ value }: Variable) => typeof value !== "function" && !isModule(value);
     return this.#changesOf([...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData)));
+  }
+
+  /** Notes the current changes for `inherited`. */
+  remember(): void {
+    const changes = this.find();
+    const objects = new Set(changes.map(({ object }) => object));
+    for (const snapshot of this.#reachable.objects.keys())
+      if (objects.has(snapshot.object)) leftObjects.set(snapshot.object, snapshot.retake());
+    for (const { name, object, references, assignments } of changes)
+      if (!object) cached(leftVariables, references[0]!.holder, () => new Map()).set(name, assignments![0]![1]);
+  }
+
+  /** The changes of earlier searches that were still in place at the start. Making them again would change nothing. */
+  *inherited(): Generator<Change> {
+    for (const [snapshot, name] of this.#reachable.objects) {
+      const { object } = snapshot;
+      if (leftObjects.get(object)?.equals(snapshot))
+        yield { name, object, references: this.#referencesTo(object), assignments: undefined };
+    }
+    for (const [holder, variables] of this.#reachable.variables)
+      for (const { name, value, isTopLevel } of variables) {
+        const left = leftVariables.get(holder);
+        if (left?.has(name) && Object.is(left.get(name), value))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: undefined };
+      }
   }
 
   #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {

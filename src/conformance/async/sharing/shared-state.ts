@@ -33,12 +33,17 @@ export class SharedState {
   }
 
   /** Looks for changes. A sample is cheap enough to take after every step. */
-  look(how: "sample" | "find"): void {
+  look(how: "sample" | "find" | "inherited"): void {
     for (const [scope, { changes }] of this.#watched) {
-      const found = scope.changes[how]();
+      const found = [...scope.changes[how]()];
       for (const { name } of found) changes.set(name, []);
       for (const change of found) changes.get(change.name)!.push(change);
     }
+  }
+
+  /** Lets later searches in this process find the same changes. */
+  remember(): void {
+    for (const { changes } of this.#watched.keys()) changes.remember();
   }
 
   /** The changes that have been seen, as far as they concern the watched code, or else `reader`. */

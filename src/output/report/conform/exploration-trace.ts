@@ -51,7 +51,7 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
     const { first, steps } = outcome.repeating;
     const trace = traceOf(steps, "", undefined, style);
     const rows = trace.rows.map((row, at) => ({ ...row, number: first + at }));
-    return { ...trace, rows, title: "a run does not end", origin: "repeating", end: [] };
+    return { ...trace, rows, title: "a run has not ended", origin: "repeating", end: [] };
   }
   if (outcome.verdict !== "violated") return undefined;
   const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;

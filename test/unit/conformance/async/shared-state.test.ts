@@ -70,13 +70,15 @@ it.each([
       ({ log }) =>
         state.runExclusive(() => log.add(1)),
   ],
-])("%s makes the result inconclusive", async (_, create) => {
-  expect(await outcomeWith(create())).toMatchObject({
-    verdict: "inconclusive",
-    cause: "sharedState",
-    reason: expect.stringContaining("`state`"),
-    advice: expect.stringContaining("`load`"),
-  });
+])("%s makes the result inconclusive, also in a second search", async (_, create) => {
+  const node = create();
+  for (const outcome of [await outcomeWith(node), await outcomeWith(node)])
+    expect(outcome).toMatchObject({
+      verdict: "inconclusive",
+      cause: "sharedState",
+      reason: expect.stringContaining("`state`"),
+      advice: expect.stringContaining("`load`"),
+    });
 });
 
 function count(metrics) {
