@@ -31,9 +31,7 @@ export class ChangedVariables {
 
   /** Follows references backwards to the nearest variables. Those inside a package's closures belong to their object. */
   #trace({ name, references, object, numbers, assignments }: Change): void {
-    const isFirstValue = assignments?.every(
-      ([before, now]) => before === undefined || before === null || (typeof before === "function" && now === undefined),
-    );
+    const isLazy = assignments?.every(isInitialization);
     const isCounter = numbers?.every((key) => this.#isCounter(key)) ?? false;
     const seen = new Set<unknown>([object]);
     const ownersOf = (list: readonly Reference[]) => list.filter(({ holder }) => this.#reached.has(holder));
@@ -43,10 +41,13 @@ export class ChangedVariables {
     let isFound = false;
     while (level.length > 0) {
       const variables = level.filter(({ variable }) => variable !== undefined);
-      const ofPackages = variables.filter(({ holder }) => this.#packageOf(holder) !== undefined);
+      // Code that a package has generated has no file.
+      const ofPackages = variables.filter(
+        ({ holder }) => this.#packageOf(holder) !== undefined || (inside !== undefined && !this.#files.get(holder)),
+      );
       inside ??= this.#packageOf(ofPackages[0]?.holder);
       // A package that fills in a value on first use has no state that the user could move.
-      if (!isFound && inside !== undefined && (isFirstValue || ofPackages.some(({ isTopLevel }) => isTopLevel))) {
+      if (!isFound && inside !== undefined && (isLazy || ofPackages.some(({ isTopLevel }) => isTopLevel))) {
         if (inside !== "lockstep" && !isCounter) this.packages.add(inside);
         return;
       }
@@ -94,4 +95,17 @@ export class ChangedVariables {
       return this.#reached.has(fn) && text.includes(word) ? usesIn(text, matcherFor(fn)) : [];
     });
   }
+}
+
+/** Whether an assignment fills in a value, replaces or drops code, or replaces an object with a copy of it. */
+function isInitialization([before, now]: readonly [unknown, unknown]): boolean {
+  if (before === undefined || before === null) return true;
+  if (typeof before === "function") return now === undefined || typeof now === "function";
+  if (typeof before !== "object" || typeof now !== "object" || now === null) return false;
+  const keys = Object.keys(now);
+  return (
+    keys.length > 0 &&
+    keys.length === Object.keys(before).length &&
+    keys.every((key) => Reflect.get(before, key) === Reflect.get(now, key))
+  );
 }
