@@ -42,7 +42,9 @@ function findNearest(
   model: ModelSide,
 ): Nearest | undefined {
   if (!effects) return undefined;
-  const bounded = closest(candidatesOf(model, states, node, opening, effects));
+  const within = candidatesOf(model, states, node, opening, effects);
+  const bounded = closest(within);
+  const isCut = !within.some(({ explained }) => explained.steps[0]?.label.action.name === input.type);
   const larger = model.larger?.();
   const adopted = larger ? states.map((state) => larger.adopted(state, model.machine)) : [];
   const beyond = larger
@@ -51,7 +53,7 @@ function findNearest(
   const isBetter = (one: Candidate) =>
     !bounded ||
     (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)) ||
-    isCutActionOf(input.type, one, bounded);
+    (isCut && isCutActionOf(input.type, one, bounded));
   const best = closest(beyond.filter(isBetter)) ?? bounded;
   if (!best) return undefined;
   const { before, explained, differences } = best;

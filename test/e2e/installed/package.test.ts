@@ -47,7 +47,7 @@ it("is one folder, without dependencies", () => {
 
 it.each([
   ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 20_000],
-  ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
+  ["persistentMap", "persistentMap().set(1, true).get(1)", 125_000],
 ])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, maxBytes) => {
   const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
   const [bundle] = buildSync({
@@ -55,6 +55,8 @@ it.each([
     bundle: true,
     platform: "node",
     format: "esm",
+    // Indentation depends on whether the bundler wraps a module for lazy loading.
+    minifyWhitespace: true,
     write: false,
   }).outputFiles;
   expect(bundle?.text.length).toBeLessThan(maxBytes);
