@@ -122,7 +122,8 @@ function compute(expr: Expr, scope: Scope): Value {
       return slice(evaluate(expr.sequence, scope), evaluateNumber(expr.low, scope), evaluateNumber(expr.high, scope));
     case "with": {
       let value = evaluate(expr.base, scope);
-      for (const { path, value: part } of expr.changes) value = change(value, path, evaluate(part, scope), scope);
+      for (const { path, value: part } of expr.changes)
+        value = change(value, expr.base, path, evaluate(part, scope), scope);
       return value;
     }
     case "checked":

@@ -34,7 +34,7 @@ export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";
 export { endsFault } from "./model/declarations.ts";
-export { declaredSizeOf } from "./model/declared-sizes.ts";
+export { declaredSizeOf, recordSize } from "./model/declared-sizes.ts";
 export { canFail } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
 export {

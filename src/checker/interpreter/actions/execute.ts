@@ -87,7 +87,10 @@ function storedValue(value: Expr, target: string, scope: Scope): Value {
 function assign({ root, path }: Place, value: Value, scope: Scope, branch: Branch): void {
   const owner = root.owner && (evaluate(root.owner, scope) as string);
   const slot = scope.universe.slot(root.variable, owner);
-  branch.slots[slot] = path.length === 0 ? value : change(branch.slots[slot]!, path, value, scope);
+  branch.slots[slot] =
+    path.length === 0
+      ? value
+      : change(branch.slots[slot]!, { type: root.variable.type, variable: root.variable }, path, value, scope);
 }
 
 function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch: Branch): Flow {

@@ -14,8 +14,8 @@ export function store(expr: Extract<Expr, { kind: "checked" }>, target: string, 
 }
 
 export function requireFit(value: Value, expr: Expr, target: string, scope: Scope): void {
-  const { order } = scope.universe;
-  const found = findTypeMismatch(expr.type, value, order);
+  const { order, model } = scope.universe;
+  const found = findTypeMismatch(model.widening?.storedType(expr.type) ?? expr.type, value, order);
   if (!found) return;
   const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
   const operand = expr.kind === "checked" ? expr.operand : expr;

@@ -2,11 +2,13 @@
  * Reads and updates parts of values: record fields, items of sequences and maps, and slices. Accessing a part that does
  * not exist is a model error.
  */
+
 import { type Map as ImmutableMap, List } from "immutable";
 import { assert, InternalError, type Span, spanText } from "../../../base/source/index.ts";
-import type { Expr, PathStep } from "../../../language/ir/index.ts";
-import { fail, type ShownValue } from "../states/failure.ts";
-import { type CaseValue, MapOrBag, type Value } from "../values/values.ts";
+import { type Expr, never, type PathStep, type Type, type Variable } from "../../../language/ir/index.ts";
+import { fail, ModelFailure, type ShownValue } from "../states/failure.ts";
+import { findTypeMismatch } from "../values/domains.ts";
+import { type CaseValue, equal, MapOrBag, mapValue, none, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
@@ -32,18 +34,46 @@ export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: S
 }
 
 /** Evaluates `collection[index]`. `expr` is that expression, for error messages. */
-export function at(collection: Value, index: Value, expr: Expr, scope: Scope): Value {
+export function at(collection: Value, index: Value, expr: Extract<Expr, { kind: "index" }>, scope: Scope): Value {
   if (collection instanceof MapOrBag && collection.kind === "bag") return collection.entries.get(index, 0);
-  return item(collection, index, expr.span, () => contributingValues(expr, scope), scope);
+  return item(collection, expr.collection, index, expr.span, () => contributingValues(expr, scope), scope);
 }
 
-function item(collection: Value, index: Value, span: Span, values: () => readonly ShownValue[], scope: Scope): Value {
+/** The type of a value, and the variable that contains it if that is known. */
+interface Origin {
+  readonly type: Type;
+  readonly variable?: Variable | undefined;
+}
+
+/** The value of a map for a key that only its widened type has. */
+function newEntry({ type, variable }: Origin, key: Value, scope: Scope): Value | undefined {
+  const {
+    model: { widening },
+    order,
+  } = scope.universe;
+  if (!widening || type.kind !== "map" || findTypeMismatch(widening.storedType(type.key), key, order)) return undefined;
+  if (type.value.kind === "option") return none;
+  const entry = widening.newEntry(type, variable);
+  if (entry?.key) scope.locals.set(entry.key.id, key);
+  return entry && evaluate(entry.value, scope);
+}
+
+function item(
+  collection: Value,
+  origin: Origin,
+  index: Value,
+  span: Span,
+  values: () => readonly ShownValue[],
+  scope: Scope,
+): Value {
   const { text } = scope.universe.order;
   if (collection instanceof MapOrBag) {
-    const value = collection.entries.get(index);
-    if (value === undefined)
-      fail("missing", `${spanText(span)} does not exist: ${text(index)} is not a key of the map`, span, values());
-    return value;
+    const value = collection.entries.get(index) ?? newEntry(origin, index, scope);
+    if (value !== undefined) return value;
+    const message = `${spanText(span)} does not exist: ${text(index)} is not a key of the map`;
+    const exceeded =
+      origin.type.kind === "map" ? findTypeMismatch(origin.type.key, index, scope.universe.order)?.type : undefined;
+    throw new ModelFailure({ kind: "error", rule: "missing", message, span, values: values(), exceeded });
   }
   const list = collection as List<Value>;
   const position = index as number;
@@ -61,28 +91,33 @@ export function slice(sequence: Value, low: number, high: number): Value {
 }
 
 /** Returns a copy of `value` with the part at `path` replaced by `part`. */
-export function change(value: Value, path: readonly PathStep[], part: Value, scope: Scope): Value {
+export function change(value: Value, origin: Origin, path: readonly PathStep[], part: Value, scope: Scope): Value {
   const [step, ...rest] = path;
   if (!step) return part;
+  const within = rest.length === 0 ? origin : { type: typeAt(origin.type, step), variable: origin.variable };
   if (step.kind === "field") {
-    const changed = rest.length === 0 ? part : change(fieldOf(value, step.name), rest, part, scope);
+    const changed = rest.length === 0 ? part : change(fieldOf(value, step.name), within, rest, part, scope);
     if (List.isList(value)) return value.set(Number(step.name), changed);
     return (value as ImmutableMap<string, Value>).set(step.name, changed);
   }
   const index = evaluate(step.index, scope);
   const shown = () => [{ text: spanText(step.index.span), value: index }];
-  const inner = item(value, index, step.span, shown, scope);
-  const changed = rest.length === 0 ? part : change(inner, rest, part, scope);
-  if (value instanceof MapOrBag) return value.with(index, changed);
+  const inner = item(value, origin, index, step.span, shown, scope);
+  const changed = rest.length === 0 ? part : change(inner, within, rest, part, scope);
+  if (value instanceof MapOrBag)
+    return isAbsent(origin, index, changed, scope) ? mapValue(value.entries.delete(index)) : value.with(index, changed);
   return (value as List<Value>).set((index as number) - 1, changed);
 }
 
-/** The part of `value` at `path`. */
-export function follow(value: Value, path: readonly PathStep[], scope: Scope): Value {
-  let part = value;
-  for (const step of path) {
-    if (step.kind === "field") part = fieldOf(part, step.name);
-    else part = item(part, evaluate(step.index, scope), step.span, () => [], scope);
-  }
-  return part;
+/** A widened map has no entry for a further key whose value is `None`, so that equal maps have equal entries. */
+const isAbsent = ({ type }: Origin, key: Value, value: Value, { universe: { model, order } }: Scope): boolean =>
+  model.widening !== undefined &&
+  type.kind === "map" &&
+  equal(value, none) &&
+  findTypeMismatch(type.key, key, order) !== undefined;
+
+function typeAt(type: Type, step: PathStep): Type {
+  if (step.kind === "index") return type.kind === "map" ? type.value : "item" in type ? type.item : never;
+  if (type.kind === "tuple") return type.items[Number(step.name)]!;
+  return type.kind === "record" ? type.fields.find(({ name }) => name === step.name)!.type : never;
 }

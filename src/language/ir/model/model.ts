@@ -13,14 +13,28 @@ import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
-import type { Action, Binder, Citation, Message, Variable } from "./declarations.ts";
+import type { Action, Binder, Citation, Local, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
-import type { ProcessKind } from "./types.ts";
+import type { ProcessKind, Type } from "./types.ts";
 
 export type * from "./behaviours.ts";
 export type * from "./code.ts";
 export type * from "./declarations.ts";
 export type * from "./histories.ts";
+
+/** How a model stores values beyond its declared types while code is checked against it. Only the interpreter supports it. */
+export interface Widening {
+  /** The type against which a stored value is checked. */
+  storedType(declared: Type): Type;
+  /** What a map of this type holds for a further key until that is assigned. `variable` contains the map. */
+  newEntry(map: Type, variable: Variable | undefined): NewEntry | undefined;
+}
+
+export interface NewEntry {
+  /** The local by which `value` refers to the key. */
+  readonly key?: Local;
+  readonly value: Expr;
+}
 
 export interface Model {
   readonly name: string;
@@ -30,6 +44,7 @@ export interface Model {
   readonly cites: readonly Citation[];
   /** The parameters in declaration order, with their values in this configuration. */
   readonly parameters: readonly Parameter[];
+  readonly widening?: Widening;
   readonly processes: readonly ProcessKind[];
   readonly messages: readonly Message[];
   readonly networks: readonly Network[];

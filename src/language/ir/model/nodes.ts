@@ -5,8 +5,8 @@
 
 export type ModelNode = Readonly<Record<string, unknown>>;
 
-/** Yields each object that is reachable from `start`, once. */
-export function* reachableFrom(start: unknown): Generator<ModelNode> {
+/** Yields each object that is reachable from `start`, once. The field `skipped` is not followed. */
+export function* reachableFrom(start: unknown, skipped?: string): Generator<ModelNode> {
   const seen = new Set<object>();
   const waiting: unknown[] = [start];
   while (waiting.length > 0) {
@@ -16,6 +16,6 @@ export function* reachableFrom(start: unknown): Generator<ModelNode> {
     if (!Array.isArray(value)) yield value as ModelNode;
     const keys = Object.keys(value);
     for (let at = keys.length - 1; at >= 0; at--)
-      if (keys[at] !== "span") waiting.push((value as ModelNode)[keys[at]!]);
+      if (keys[at] !== "span" && keys[at] !== skipped) waiting.push((value as ModelNode)[keys[at]!]);
   }
 }
