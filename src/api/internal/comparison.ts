@@ -84,7 +84,7 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const named = search && request.protocol.searches?.[search.name];
   const protocol = withSearch(withSearch(request.protocol, named ?? {}), overrides);
   const { set, processes, goal } = protocol;
-  const selection = { config: configOf(protocol), set, ...choice };
+  const selection = { config: configOf(protocol), set, ...choice, needsClaims: true };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;

@@ -24,6 +24,8 @@ export interface ModelChoice extends ModelOptions {
   readonly settings?: readonly string[];
   readonly faults?: readonly string[];
   readonly largeSets?: boolean;
+  /** Whether to include the model's `reachable` claims if the configuration's `checks` clause lists none. */
+  readonly needsClaims?: boolean;
   /**
    * Whether the model will be searched. A search checks only the property whose violation the configuration expects,
    * whereas code is checked against all properties.
@@ -34,7 +36,7 @@ export interface ModelChoice extends ModelOptions {
 /** Returns the selected configurations, or diagnostics. */
 export function jobsOf(
   path: string,
-  { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isSearched }: ModelChoice,
+  { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims, isSearched }: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
   const given = settingTexts(set);
@@ -42,7 +44,7 @@ export function jobsOf(
   if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
-  const choice = { config, all: false, only, settings: parsed, model, largeSets, continue: !isSearched };
+  const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: !isSearched };
   const selected = selectJobs(path, library, choice);
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];

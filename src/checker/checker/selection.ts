@@ -21,6 +21,7 @@ import {
   lower,
   type Model,
   type Program,
+  propertyUsesHistory,
   settingName,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
@@ -119,6 +120,8 @@ interface SelectionOptions {
   readonly model?: string;
   /** Allow sets of any size. Only the interpreter supports them. */
   readonly largeSets?: boolean;
+  /** Keep the model's `reachable` claims even if the configuration's `checks` clause lists none. */
+  readonly needsClaims?: boolean;
 }
 
 /** Resolves `choice` against the file at `path`. */
@@ -282,7 +285,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     path,
     configuration,
     member,
-    model: restrict(model, wanted),
+    model: restrict(model, wanted && choice.needsClaims ? withClaims(wanted, model) : wanted),
     sources: [...new Set([unit, ...program.models.values(), ...program.theories.values()].map(sourceOf))],
     settings: override(settings, choice.settings),
     wanted,
@@ -357,6 +360,16 @@ function unknownProperty(name: string, model: Model): readonly Diagnostic[] {
       hint: near ? `did you mean \`${near}\`?` : undefined,
     },
   ];
+}
+
+/** Adds all claims if none is wanted. Claims that need a history's monitor are left out, since it may have been omitted. */
+function withClaims(wanted: readonly string[], model: Model): readonly string[] {
+  const claims = model.properties.filter(({ kind }) => kind === "reachable");
+  if (claims.some(({ name }) => isListed(name, wanted))) return wanted;
+  const usable = claims.filter(
+    (claim) => !model.histories.some((history) => propertyUsesHistory(claim, history, model)),
+  );
+  return [...wanted, ...usable.map(({ name }) => name)];
 }
 
 /** Returns the model with only the wanted properties. */
