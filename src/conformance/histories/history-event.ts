@@ -58,6 +58,9 @@ const argumentLike = new Set(
 export class EventReader {
   /** Fields of Jepsen invocations that were treated as annotations and ignored. */
   readonly annotations = new Set<string>();
+  readonly #invocationFields = new Set<string>();
+  /** Fields that only successful Jepsen completions have, and that were ignored. */
+  readonly resultAnnotations = new Set<string>();
   readonly #options: EventOptions;
   readonly #loggerValues = new Map<string, Datum | undefined>();
 
@@ -105,6 +108,11 @@ export class EventReader {
     const [from, to] = timesOf(record.time ?? timeFieldOf(record));
     const index = typeof record.index === "number" ? record.index : undefined;
     const name = wordOf(f);
+    if (kind === "ok")
+      for (const field in record) {
+        const isKnown = jepsenBookkeeping.has(field) || this.#invocationFields.has(field);
+        if (!isKnown && !this.#options.ignoredFields?.includes(field)) this.resultAnnotations.add(field);
+      }
     if (kind !== "invoke") return { value: { kind, client, name: name || undefined, from, to, index, result: value } };
     // Elle's transactions need no name.
     if (name === "" && !(f === null && isList(value))) return { problem: "an operation must have a name, `f`" };
@@ -115,6 +123,7 @@ export class EventReader {
     };
     for (const field in record) {
       if (jepsenBookkeeping.has(field)) continue;
+      this.#invocationFields.add(field);
       const isArgument = argumentLike.has(field) && !this.#isLoggersField(record, field);
       if (isArgument || field === this.#options.keyField) given[field] = record[field];
       else if (!this.#options.ignoredFields?.includes(field)) this.annotations.add(field);

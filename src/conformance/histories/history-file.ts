@@ -41,6 +41,8 @@ export interface HistoryFile {
   readonly input?: InputSummary;
   /** Fields of Jepsen's invocations that were ignored. */
   readonly annotations: readonly string[];
+  /** Further fields of its successful completions that were ignored. */
+  readonly resultAnnotations?: readonly string[];
   readonly timeConflict?: TimeConflict;
 }
 
@@ -88,6 +90,7 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
     cutAt,
     input: ledger.summary(),
     annotations: [...events.annotations],
+    resultAnnotations: [...events.resultAnnotations],
     timeConflict: times.conflict,
   };
 }

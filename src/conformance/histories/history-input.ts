@@ -38,9 +38,7 @@ export function prepareHistory(
   };
   const notes = [
     ...(detected === "certain" ? ["values were read as [key value] pairs; --no-keyed turns that off"] : []),
-    ...(file.annotations.length > 0
-      ? [`ignored fields of invocations: ${file.annotations.slice(0, 10).join(", ")}`]
-      : []),
+    ...ignoredFieldsNote("invocations", file.annotations),
   ];
   let input: HistoryInput = { ...file, alternatives: [], hasInvalidOperations: false, notes };
   const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
@@ -80,6 +78,8 @@ export function prepareHistory(
       };
     }
   }
+  const unchecked = new Set([...(interpretation.object.uncheckedFields ?? []), ...(file.resultAnnotations ?? [])]);
+  input = { ...input, notes: [...notes, ...ignoredFieldsNote("results", [...unchecked])] };
   if (input.diagnostics.length > 0)
     return choices.clock || (timeConflict && !options.order) ? input : { ...input, about: interpretation };
 
@@ -88,4 +88,11 @@ export function prepareHistory(
     options,
   );
   return Array.isArray(others) ? { ...input, about: interpretation, alternatives: others } : refused(others);
+}
+
+const maxListedFields = 10;
+
+function ignoredFieldsNote(of: string, fields: readonly string[]): readonly string[] {
+  const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : "";
+  return fields.length === 0 ? [] : [`ignored fields of ${of}: ${fields.slice(0, maxListedFields).join(", ")}${more}`];
 }

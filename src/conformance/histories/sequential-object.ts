@@ -65,6 +65,8 @@ export interface Specification {
 export interface SequentialObject extends ObjectBehaviour {
   /** Whether each key is an independent object. */
   readonly isOnePerKey: boolean;
+  /** The fields of results that are not checked, other than those in `ignoredFields`. */
+  readonly uncheckedFields?: readonly string[];
   /**
    * Reports an operation whose meaning is only a guess, because it has an unused argument or a result of an unexpected
    * shape.

@@ -2,7 +2,9 @@
  * Formats the statistics of a random simulation as text and JSON: the number and depth of walks, and the actions never
  * taken.
  */
+
 import type { Simulation } from "../../checker/checker/index.ts";
+import type { Verdict } from "../../checker/counterexample/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { count, plural } from "./text/numbers.ts";
 
@@ -16,6 +18,23 @@ export function simulationTexts(model: Model, simulation: Simulation): readonly 
     `${plural(walks, "random walk")} of at most ${plural(depth, "state")}, seed ${seed}`,
     ...(found ? [`violation found in walk ${count(found.walk)}, after ${plural(found.steps, "step")}`] : []),
     `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never taken: ${never.join(", ")}`}`,
+  ];
+}
+
+/** Names the properties about which walks without a violation say nothing. */
+export function undecidedByWalks(model: Model, { properties, findings }: Verdict): readonly string[] {
+  if (findings.length > 0) return [];
+  const decided = new Set(properties.filter(({ verdict }) => verdict !== "unknown").map(({ name }) => name));
+  const note = (title: string, list: readonly { readonly name: string }[]) => {
+    const names = list.map(({ name }) => name).filter((name) => !decided.has(name));
+    return names.length === 0 ? [] : [`${title}: ${names.join(", ")}`];
+  };
+  return [
+    ...note("not checked, because walks cannot decide temporal properties", model.behaviours.properties),
+    ...note(
+      "not reached in any walk",
+      model.properties.filter(({ kind }) => kind === "reachable"),
+    ),
   ];
 }
 

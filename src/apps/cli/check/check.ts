@@ -150,6 +150,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
   const warned = reportWarnings(unreported, request, context);
   results.saveCoverage();
+  if (jobs.length > 0) results.reportMissingTrace();
   errors.push(...results.errors);
   const hasSummary = (jobs.length > 1 || deep > 0) && !errors.some(({ rule }) => rule === "queue");
   if (!request.json && hasSummary && !request.quiet) printSummary(verdicts, faulty, deep, context);

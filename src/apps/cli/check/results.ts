@@ -92,6 +92,12 @@ export class Results {
       this.#reportSaved(saveText(this.#lcov, path, this.#context.host), `coverage saved to ${path}`);
   }
 
+  /** Says so if `--trace-out` was given but no result had a trace. */
+  reportMissingTrace(): void {
+    if (this.#traceOut !== undefined)
+      this.#reportSaved(undefined, `nothing was written to ${this.#traceOut}, because there is no counterexample`);
+  }
+
   #saveFirstTrace({ job, verdict }: JobResult): void {
     const path = this.#traceOut;
     if (path === undefined) return;

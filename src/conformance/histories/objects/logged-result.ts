@@ -23,6 +23,8 @@ export interface ResultContext extends Conventions {
   readonly written: WrittenValues;
   /** The result of `namesReportingSuccess`. */
   readonly reportingSuccess: ReadonlySet<string>;
+  /** Collects the fields of results that are not checked, other than those that the user asked to ignore. */
+  readonly uncheckedFields: Set<string>;
 }
 
 /** `answer` is undefined if the operation returns nothing or the log has no result. */
@@ -39,7 +41,7 @@ interface Reply {
   readonly payload: readonly (readonly [name: string, value: Datum])[];
 }
 
-function replyOf(record: Fields, { ignoredFields = [] }: Conventions): Reply {
+function replyOf(record: Fields, { ignoredFields = [], uncheckedFields }: ResultContext): Reply {
   const tagName = ["kind", "type", "status"].find(
     (name) => typeof record[name] === "string" && !ignoredFields.includes(name),
   );
@@ -48,8 +50,10 @@ function replyOf(record: Fields, { ignoredFields = [] }: Conventions): Reply {
   const payload: [string, Datum][] = [];
   let isAbsent = tag !== undefined && meansAbsence(tag);
   for (const [name, value] of Object.entries(record)) {
-    if (name === tagName || ignoredFields.includes(name) || isMetadata(name)) continue;
-    if (typeof value === "boolean" && (isSuccessFlag(name) || name === tag) && !isValueField(name)) flags.push(value);
+    if (name === tagName || ignoredFields.includes(name)) continue;
+    if (isMetadata(name)) uncheckedFields.add(name);
+    else if (typeof value === "boolean" && (isSuccessFlag(name) || name === tag) && !isValueField(name))
+      flags.push(value);
     else if (typeof value === "boolean" && isPresenceFlag(name)) isAbsent ||= !value;
     else if (value !== null || isValueField(name)) payload.push([name, value]);
   }
@@ -93,6 +97,10 @@ export function meaningOfResult(
   if (context.ignoredResults?.includes(name)) return isAttempt ? { answer: true } : {};
   const result = resultOf(logged, context);
   if (result === undefined) return isAttempt ? { answer: true } : {};
+  const whole = logged.taggedResult ?? logged.result;
+  if (whole !== result && isFields(whole))
+    for (const field of Object.keys(whole))
+      if (field !== context.resultField && !context.ignoredFields?.includes(field)) context.uncheckedFields.add(field);
   const unclear = (what: string, hint: string): Problem => ({
     problem: `\`${name}\` completes with ${formatDatum(result)}, ${what}`,
     hint: isFields(result)
@@ -113,7 +121,9 @@ export function meaningOfResult(
       `\`--ignore-result ${name}\` treats every result as success`,
     );
   }
-  const answer = returnedValue(logged, result, type, context);
+  const uncheckedFields = new Set<string>();
+  const answer = returnedValue(logged, result, type, isFields(result) ? { ...context, uncheckedFields } : context);
+  for (const field of uncheckedFields) context.uncheckedFields.add(field);
   if (answer !== undefined) return { answer };
   if (isOpen(type, context))
     return unclear(
@@ -156,6 +166,7 @@ function successOf(logged: Operation, result: Datum, context: ResultContext): bo
   // A refusal may include the current value, but extra data in a success could contradict it.
   const others = payload.filter((field) => !isFlag(field));
   if (others.some(([name]) => meansFailure(name))) return undefined;
+  if (vote === false) for (const [name] of others) context.uncheckedFields.add(name);
   return vote && others.some(([, value]) => !repeatsArgument(logged, value)) ? undefined : vote;
 }
 
@@ -180,10 +191,13 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
     const [only, another] = Object.values(result).filter((value) => typeof value === "boolean");
     if (another === undefined) return only;
   }
+  if (isAbsent) for (const [name] of payload) context.uncheckedFields.add(name);
   if (isAbsent) return fits(null) ? null : undefined;
   if (flags.includes(false) || meansFailure(tag) || payload.some(([name]) => meansFailure(name))) return undefined;
   const [field, another] = payload;
   if (field && !another && (isTagged || isValueField(field[0])) && fits(field[1])) return field[1];
   // Fall back to the result without its `kind`: the only other field, or a record.
-  return isTagged && logged.result !== undefined && fits(logged.result) ? logged.result : undefined;
+  if (!isTagged || logged.result === undefined || !fits(logged.result)) return undefined;
+  context.uncheckedFields.clear();
+  return logged.result;
 }

@@ -84,7 +84,17 @@ function objectFor(
       !repeatsArgument(one, one.result),
   );
   const reportingSuccess = namesReportingSuccess(operations);
-  const context: CallContext = { ...conventions, object, open, takesKey, written, addsReturnSums, reportingSuccess };
+  const uncheckedFields = new Set<string>();
+  const context: CallContext = {
+    ...conventions,
+    object,
+    open,
+    takesKey,
+    written,
+    addsReturnSums,
+    reportingSuccess,
+    uncheckedFields,
+  };
   const hasKeys = !takesKey && operations.some(({ call }) => (call.key ?? null) !== null);
   const calls = new Map<Operation, LoggedCall>();
   const problems = new Map<Operation, Problem>();
@@ -119,6 +129,7 @@ function objectFor(
   return {
     ...behaviour,
     isOnePerKey: !takesKey,
+    uncheckedFields: [...uncheckedFields],
     meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
     ambiguity: (operation) => ambiguities.get(operation),
     takesValueAsClient: (operation) => withValueAsClient.has(operation),

@@ -1,0 +1,50 @@
+/** Checks that a verdict lists what it did not check. */
+import { expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { calls, event, op, runHistory } from "../../conformance/histories/history-command.ts";
+import { createFakeHost } from "./fake-host.ts";
+
+const model = `model Sim
+state q: 0..2 = 0
+action flip { q := 1 - q }
+property Busy: always eventually q = 2
+reachable One: q = 1
+reachable Two: q = 2
+`;
+
+async function walk(text: string) {
+  const host = createFakeHost(new Map([["m.spec", text]]));
+  const exit = await main(["m.spec", "--simulate", "--walks", "5", "--trace-out", "t.json"], host);
+  return { exit, output: host.written.map(({ text }) => text).join(""), isWritten: host.files.has("t.json") };
+}
+
+it("names what random walks left undecided, and the trace that was not written", async () => {
+  const { exit, output, isWritten } = await walk(model);
+  expect([exit, isWritten]).toEqual([3, false]);
+  expect(output).toContain("walks cannot decide temporal properties: Busy\n");
+  expect(output).toContain("not reached in any walk: Two\n");
+  expect(output).toContain("nothing was written to t.json");
+});
+
+it("writes the trace of a violation", async () => {
+  const { exit, output, isWritten } = await walk(`${model}invariant Zero: q = 0\n`);
+  expect([exit, isWritten]).toEqual([12, true]);
+  expect(output).not.toContain("nothing was written");
+});
+
+const withRevision = op("write", "1") + op("read", "nil", "{:value 1, :revision 9}");
+
+it.each([
+  ["metadata", withRevision, [], "revision"],
+  ["the rest of a record", withRevision, ["--result-field", "value"], "revision"],
+  ["an acknowledgement", calls(['{"kind":"write","value":1}', '{"ok":true,"term":2}']), [], "term"],
+  ["a refusal", op("write", "1") + op("cas", "[2 3]", "{:swapped false, :current 7}"), [], "current"],
+  ["a completion", event("invoke", "write", "1") + event("ok", "write", "1", 0, ", :rev 3"), [], "rev"],
+  ["a field that the user dropped", withRevision, ["--ignore-field", "revision"], undefined],
+  ["a record that is compared", op("write", "{:version 1}") + op("read", "nil", "{:version 1}"), [], undefined],
+])("lists the ignored fields of results: %s", async (_, history, options, fields) => {
+  const { exit, text } = await runHistory(history, options);
+  expect([exit, /ignored fields of results: (\w+)/.exec(text)?.[1]], text).toEqual([0, fields]);
+  const { output } = await runHistory(history, [...options, "--json"]);
+  expect(output.includes("ignored fields of results")).toBe(fields !== undefined);
+});
