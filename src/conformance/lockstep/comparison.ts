@@ -5,7 +5,7 @@
 
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { withoutBounds, withoutGhosts } from "../logs/index.ts";
+import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
@@ -90,7 +90,7 @@ async function compare(
   const unbounded = (nodes: readonly CodeNode[]) => {
     const options = { isOneEnough: true, isCaching, maxMatchStates };
     largerSide ??= new ModelSide(
-      recorder.observe(createMachine(withoutGhosts(withoutBounds(larger())))),
+      recorder.observe(createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())))))),
       nodes,
       options,
     );

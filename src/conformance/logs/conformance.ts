@@ -6,13 +6,16 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../../checker/explore/index.ts";
+import { showType } from "../../language/ir/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
 import { withCheckpoints } from "./checkpoints.ts";
+import { fixedLimitOf } from "./fixed-limit.ts";
 import { LogTooWide } from "./log/items.ts";
 import { LogErrors } from "./log/log-errors.ts";
 import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
+import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -20,7 +23,7 @@ import type { ConformanceOutcome } from "./outcome.ts";
 import { PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, prepareSearch } from "./prepare-search.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
-import { explainRejection } from "./rejection.ts";
+import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
 import { TooFewMembers } from "./values.ts";
 
@@ -84,11 +87,13 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
       if (problem instanceof LogTooWide)
         return { kind: "refused", diagnostics: [{ rule: "trace-order", message: problem.message }] };
       if (!(problem instanceof OutOfBounds)) throw problem;
+      if (fitter.widen(problem)) continue;
       const { start } = problem.failure.span;
       first.set(start, first.get(start) ?? problem.message);
       const count = errors.get(problem.message) ?? 0;
       const factor = growthFactor(progress.explained, survey.events);
       const grown = count < 2 && (count === 0 ? fitter.grow(problem.limit, factor) : fitter.grow(undefined));
+      if (!grown && fitter.widen(problem, true)) continue;
       errors.set(problem.message, grown ? count + 1 : 3);
     }
   }
@@ -113,11 +118,42 @@ function decide(round: Round): ConformanceOutcome {
     progress.phase = "explanation";
     request.checkpoint?.();
     progress.rejection = explainRejection(attempt);
+    const limit = attempt.result.verdict === "rejected" && limitBehind(round, finished, progress.rejection);
+    if (limit) {
+      const result = { ...attempt.result, verdict: "unknown" as const, limits: [limit] };
+      return { kind: "held", conformance: progress.conformance({ ...finished, attempt: { ...attempt, result } }) };
+    }
     progress.phase = "remedies";
     if (attempt.result.verdict === "rejected" && request.seekRemedies)
       findRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
   }
   return { kind: "held", conformance: progress.conformance(finished) };
+}
+
+/** A repeated search only has to get further than the first. It may take twice as many search nodes, plus these. */
+const extraSearchNodes = 1000;
+
+/** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */
+function limitBehind(
+  { request, survey, fitted, genuineErrors, progress }: Round,
+  finished: FinishedPass,
+  rejection: Rejection,
+): string | undefined {
+  const { attempt } = finished;
+  const limits = { ...request.limits, places: 2 * attempt.result.places + extraSearchNodes };
+  // If the check is stopped here, the rejection is not yet certain.
+  progress.decided = { ...finished, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown" } } };
+  const limit = fixedLimitOf(attempt, rejection, (lean) =>
+    prepareSearch({ ...request, limits }, survey, { ...fitted, lean }, genuineErrors, {}).run(),
+  );
+  progress.decided = finished;
+  if (limit?.kind === "domain") {
+    const { span, of: exceeded } = limit;
+    const message = `a choice is outside ${showType(exceeded)}`;
+    if (!genuineErrors.has(message))
+      throw new OutOfBounds({ kind: "error", rule: "range", message, span, values: [], exceeded }, false);
+  }
+  return limit && fixedLimitText(limit);
 }
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */

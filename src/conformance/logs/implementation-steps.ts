@@ -225,7 +225,7 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
       ...complete,
       isOrdered: false,
       take: (state, by, parameters) => {
-        refused.push(...outOfRangeParameters(by.action, self, { name: by.action.name, parameters }));
+        refused.push(...outOfRangeParameters(by.action, self, { name: by.action.name, parameters, isInferred: true }));
         return take(state, by, parameters);
       },
     });

@@ -14,13 +14,16 @@ export type { SentMessage } from "./matching/outbox.ts";
 export { defaultMaxMatchStates, type MatchOutcome, type MatchProblem, type TargetValue } from "./matching/problem.ts";
 export { findMatches, findNearMisses } from "./matching/search.ts";
 export { boundingParameters } from "./model/bounds.ts";
+export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
+export { fixedLimitText, outgrownLimit, valuesIn } from "./model/enumerated-limits.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
 export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } from "./model/mapping.ts";
 export { eachRead, eachStatement, variablesOf } from "./model/reads.ts";
 export { mappingTypes } from "./model/type-writer.ts";
+export { withWidenedChoices } from "./model/widened-choices.ts";
+export { isSizedBy, withWidenedTypes } from "./model/widened-types.ts";
 export {
   ConversionError,
-  defaultEntries,
   type NameResolver,
   readFields,
   throwTypeMismatch,

@@ -280,7 +280,11 @@ export class Matcher {
       if (explained && matches.explanations.length === 0) filterMatching(nearMissesOfHeldEvent(this.machine, event));
       return { ...matches, mismatches, refusals };
     }
-    if (!followUps) for (const action of sequence.flat()) refusals.push(...outOfRangeParameters(action, self, asked));
+    if (!followUps)
+      for (const action of sequence.flat())
+        refusals.push(
+          ...outOfRangeParameters(action, self, asked ?? { name: action.name, parameters: parametersOf(action) }),
+        );
     if (!followUps && (explained ? sequence.length > maxEnumeratedActions : isOpen(parsed))) {
       const event = { ...context(parametersOf), sequence, take };
       const matches = matchNamedActions(this.machine, event);

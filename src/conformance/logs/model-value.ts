@@ -17,8 +17,9 @@ import {
   type Value,
   variant,
 } from "../../checker/interpreter/index.ts";
-import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
+import type { SymmetricType, Type } from "../../language/ir/index.ts";
 import { showJson } from "../input/index.ts";
+import { defaultEntries } from "./model/default-entries.ts";
 
 /** Thrown if a value does not fit its type. Callers catch it and add the value's location. */
 export class ConversionError extends Error {
@@ -71,7 +72,7 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
     case "bag":
       return bagValue(ImmutableMap(List(readItems(type.item, given, resolver)).countBy((item) => item)));
     case "map":
-      return mapValue(defaultEntries(type).concat(readEntries(type, given, resolver)));
+      return withEntries(type, defaultEntries(type), readEntries(type, given, resolver));
     case "never":
       return throwTypeMismatch(given, "nothing");
     default:
@@ -79,24 +80,16 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
   }
 }
 
-const defaultEntriesCache = new WeakMap<Type, ImmutableMap<Value, Value>>();
-
-/**
- * Returns the default entries of a map. A map from numbers or names to options may omit keys whose value is `None`,
- * because an implementation does not know which keys the model's bounds allow.
- */
-export function defaultEntries(type: Extract<Type, { kind: "map" }>): ImmutableMap<Value, Value> {
-  const blank =
-    defaultEntriesCache.get(type) ??
-    ImmutableMap<Value, Value>(type.value.kind === "option" ? keysOf(type.key).map((key) => [key, none]) : []);
-  defaultEntriesCache.set(type, blank);
-  return blank;
-}
-
-function keysOf(type: Type): readonly Value[] {
-  if (type.kind === "int") return Array.from({ length: cardinality(type) }, (_, at) => type.low + at);
-  if (type.kind === "process") return type.kinds.flatMap(({ members }) => members);
-  return type.kind === "symmetric" ? type.members : [];
+/** Returns the map with these entries changed. `None` for a key beyond the model's range means the same as no entry. */
+export function withEntries(
+  type: Extract<Type, { kind: "map" }>,
+  before: ImmutableMap<Value, Value>,
+  changes: readonly [Value, Value][],
+): Value {
+  const absent = changes.filter(
+    ([key, value]) => value === none && Number.isInteger(key) && !defaultEntries(type).has(key),
+  );
+  return mapValue(before.concat(changes).deleteAll(absent.map(([key]) => key)));
 }
 
 /** Reads exactly these fields. An unknown field is an error, so that no data is dropped silently. */

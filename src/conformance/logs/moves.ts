@@ -6,7 +6,7 @@
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
@@ -15,6 +15,7 @@ import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/
 import { type Matcher, type Matches, nodeActionKinds } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import { checkBounds } from "./model/out-of-bounds.ts";
+import { limitText } from "./model/widened-types.ts";
 import { ObservedResets } from "./observed-resets.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
@@ -415,7 +416,10 @@ export class Moves {
         this.#machine.take(searchNode.state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
       () => ({ steps: [], refusals: [], cut: 0 }),
     );
-    checkBounds(attempt.refusals, this.context.genuineErrors);
+    checkBounds(attempt.refusals, this.context.genuineErrors, false);
+    for (const { failure } of attempt.refusals)
+      if (failure?.exceeded && declaredSizeOf(failure.exceeded))
+        this.limits.add(`steps that the log omits were tried only within ${limitText(failure.exceeded)}`);
     return attempt.steps;
   }
 

@@ -19,7 +19,7 @@ import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
-import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
+import { initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
 import type { SearchNode } from "./search-node.ts";
 
@@ -191,8 +191,7 @@ export class PathCheck {
     }
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
     assert(failure, "the full model cannot replay a step of the model without ghosts");
-    if ((failure.rule === "range" || failure.rule === "capacity") && !this.#genuineErrors.has(failure.message))
-      throw new OutOfBounds(failure);
+    if (isBoundsError(failure, this.#genuineErrors)) throw new OutOfBounds(failure);
     this.#failed = { place: searchNode, failure };
     this.violatedIn ??= this.states + 1;
     this.#state = undefined;

@@ -176,7 +176,7 @@ function restartSearch(
       if (
         problem instanceof TooFewMembers
           ? fitter.grow(problem.members)
-          : problem instanceof OutOfBounds && fitter.grow(problem.limit)
+          : problem instanceof OutOfBounds && (fitter.widen(problem) || fitter.grow(problem.limit))
       )
         continue;
       if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)

@@ -12,6 +12,8 @@ import type { ValueReader } from "./values.ts";
 export interface RequestedAction {
   readonly name: string;
   readonly parameters: ReadonlyMap<string, Value>;
+  /** Set if the values were derived from what the code did, and so may be its mistake. */
+  readonly isInferred?: boolean;
 }
 
 /**
@@ -46,7 +48,13 @@ export function* outOfRangeParameters(
     if (low <= value && value <= high) continue;
     const reason = `${local.name} = ${value} is outside ${low}..${high}`;
     const location = { span: domain.span, values: [] };
-    const failure = { kind: "error", rule: "range", message: reason, ...location } as const;
+    const failure = {
+      kind: "error",
+      rule: "range",
+      message: reason,
+      exceeded: asked.isInferred ? undefined : domain.of,
+      ...location,
+    } as const;
     yield { label: { action, self, parameters: [], picks: [], forged: false }, reason, failure, ...location };
   }
 }

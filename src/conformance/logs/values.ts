@@ -5,13 +5,7 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import {
-  type ImmutableMap,
-  type ImmutableSet,
-  type List,
-  mapValue,
-  type Value,
-} from "../../checker/interpreter/index.ts";
+import type { ImmutableMap, ImmutableSet, List, Value } from "../../checker/interpreter/index.ts";
 import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
 import { isObject } from "./log/parse-line.ts";
 import {
@@ -21,6 +15,7 @@ import {
   readItems,
   throwTypeMismatch,
   toModelValue,
+  withEntries,
 } from "./model-value.ts";
 
 /** Thrown if the log has more distinct values than the type has members, so the model must be enlarged. */
@@ -75,7 +70,7 @@ export class ValueReader {
         .subtract(this.#readList(type.item, json["#remove"]));
     if (type.kind === "map" && json["#put"] !== undefined) {
       const { entries } = before as { readonly entries: ImmutableMap<Value, Value> };
-      return mapValue(entries.concat(readEntries(type, { "#map": json["#put"] }, this.#resolver)));
+      return withEntries(type, entries, readEntries(type, { "#map": json["#put"] }, this.#resolver));
     }
     return this.read(type, json);
   }

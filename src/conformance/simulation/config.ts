@@ -20,7 +20,14 @@ import {
   traceHeaderOf,
   Values,
 } from "../lockstep/index.ts";
-import { withoutBounds, withoutGhosts } from "../logs/index.ts";
+import {
+  allowOmittingAddedKeys,
+  isSizedBy,
+  withoutBounds,
+  withoutGhosts,
+  withWidenedChoices,
+  withWidenedTypes,
+} from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Code, TypedData } from "../protocol/runtime/index.ts";
 import { enabledFaultsOf } from "./enabled-faults.ts";
@@ -80,10 +87,11 @@ export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): 
 }
 
 /** Sets up runs in which the implementation executes alongside its model. */
-export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): WalkSetup {
+export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: Models): WalkSetup {
   const values = new Values(protocol.values, protocol.messages);
   // Messages and actions are compared by identity, so the nodes must use the model that follows their steps.
   const ample = larger(ampleBounds);
+  allowOmittingAddedKeys(ample, model);
   const nodes = nodesOf(model, protocol.processes).map(
     (one) => new CodeNode(protocol.processes[one.code]!, one, ample, values),
   );
@@ -93,10 +101,13 @@ export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): W
   const sideOf = (sized: Model, isOneEnough = false) =>
     new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates });
   const unbounded = () => {
-    huge ??= sideOf(larger(hugeBounds), true);
+    huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds))), true);
     return huge;
   };
-  return createWalkSetup(protocol, { nodes, model: sideOf(ample), unbounded, values });
+  const widened = withWidenedTypes(ample, (type, end) =>
+    isSizedBy(type, bounding, end) ? 0 : Math.max(ampleBounds, type.kind === "int" ? type.high - type.low : 0),
+  );
+  return createWalkSetup(protocol, { nodes, model: sideOf(widened), unbounded, values }, bounding);
 }
 
 export function createSimulationConfig(

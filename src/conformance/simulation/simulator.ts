@@ -43,7 +43,7 @@ export interface SimulatedFailure {
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
     Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isUnfinished" | "expectsAnswer" | "isAnswered">> {
-  /** Describes the limit on matching, if that ended a model-driven run. */
+  /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;

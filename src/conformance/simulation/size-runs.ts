@@ -20,7 +20,7 @@ export interface RunTotals {
   cutShortSeeds: number[];
   /** Seeds whose output was not checked, because a client was still waiting at the end of the run. */
   unfinishedSeeds: number[];
-  /** Describes the limit on matching, if that ended a model-driven run. */
+  /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   matchLimit?: string | undefined;
   /** This flag and the next two are true if they are true for any run. */
   isActive: boolean;

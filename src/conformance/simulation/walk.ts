@@ -6,6 +6,7 @@
 
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import {
+  type Bound,
   Calls,
   type CodeNode,
   type Divergence,
@@ -20,6 +21,7 @@ import {
   type Successor,
   Successors,
 } from "../lockstep/index.ts";
+import { fixedLimitText, outgrownLimit, valuesIn } from "../logs/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
@@ -29,23 +31,29 @@ import { createRandom, type Random } from "./random.ts";
 export interface WalkSetup {
   readonly protocol: Protocol;
   readonly sides: Omit<Sides, "calls">;
+  /** The parameters that were raised for the walk. */
+  readonly bounding: ReadonlySet<string>;
   readonly successors: Successors;
   /** The initial product states, or a divergence that exists from the start. */
   readonly first: ReturnType<Successors["first"]>;
 }
 
-export function createWalkSetup(protocol: Protocol, sides: Omit<Sides, "calls">): WalkSetup {
+export function createWalkSetup(
+  protocol: Protocol,
+  sides: Omit<Sides, "calls">,
+  bounding: ReadonlySet<string>,
+): WalkSetup {
   const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
   // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
   new InvariantChecker(protocol, parametersOf(sides.model.machine.model), () => 0);
-  return { protocol, sides, successors, first: successors.first() };
+  return { protocol, sides, bounding, successors, first: successors.first() };
 }
 
 export interface WalkOutcome {
   readonly violation?: RuleViolation;
   /** For a violation, the divergence that describes it. */
   readonly divergence?: Divergence;
-  /** Describes the limit on matching, if that ended the walk. */
+  /** Describes the limit on matching, or the limit of the model, that left the walk undecided. */
   readonly matchLimit?: string;
   /** The number of implementation steps. */
   readonly steps: number;
@@ -73,6 +81,8 @@ export class ModelWalk {
   #now = 0;
   #steps = 0;
   #isActive = false;
+  /** Describes the first limit that cut a step of the code and could not be raised. */
+  #fixedLimit: string | undefined;
 
   constructor(setup: WalkSetup) {
     const { protocol, sides } = setup;
@@ -122,6 +132,7 @@ export class ModelWalk {
         for (const successor of successors.of(pair)) {
           if (successor.kind === "divergence") return this.#ended(successor.divergence);
           if (successor.kind === "pair") candidates.push(successor);
+          if (successor.kind === "cut") this.#noteCut(successor.bound);
         }
         const next = choose(candidates);
         if (!next) break;
@@ -141,7 +152,25 @@ export class ModelWalk {
       if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
       throw implementationError;
     }
-    return { steps: this.#steps, isActive: this.#isActive, path: this.#path };
+    return { matchLimit: this.#fixedLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
+  }
+
+  #noteCut(bound: Bound): void {
+    const { sides, bounding } = this.#setup;
+    if (sides.model.cutCauses.enumerated.has(bound) && !bound.settings.some(({ name }) => bounding.has(name)))
+      this.#fixedLimit ??= fixedLimitText(bound.text);
+  }
+
+  /** Describes a limit that the walk has outgrown, if that may be why the model cannot follow. */
+  #outgrownLimit({ pair, breach, implementationError }: Divergence): string | undefined {
+    if (breach || implementationError) return undefined;
+    const { machine } = this.#setup.sides.model;
+    const type = outgrownLimit(
+      machine,
+      pair.states.flatMap((state) => valuesIn(machine, state)),
+      machine.model.actions,
+    );
+    return type && fixedLimitText(type);
   }
 
   #ended(divergence: Divergence): WalkOutcome {
@@ -149,7 +178,8 @@ export class ModelWalk {
   }
 
   #reported(divergence: Divergence): WalkOutcome {
-    const matchLimit = matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached);
+    const matchLimit =
+      matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached) ?? this.#outgrownLimit(divergence);
     if (matchLimit !== undefined) return { matchLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
     const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);

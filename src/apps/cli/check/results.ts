@@ -95,7 +95,7 @@ export class Results {
   /** Says so if `--trace-out` was given but no result had a trace. */
   reportMissingTrace(): void {
     if (this.#traceOut !== undefined)
-      this.#reportSaved(undefined, `nothing was written to ${this.#traceOut}, because there is no counterexample`);
+      this.#reportSaved(undefined, `nothing was written to ${this.#traceOut}, because there is no trace`);
   }
 
   #saveFirstTrace({ job, verdict }: JobResult): void {

@@ -44,13 +44,15 @@ export class BoundNames {
     return cached(this.#byCause, expression, () => this.#named(sizeSpansIn(expression), expression.span));
   }
 
-  ofFailure({ overflow, exceeded, rule, span }: Failure): Bound {
+  ofFailure({ overflow, exceeded, span }: Failure): Bound {
     if (overflow) return this.#ofNetwork(overflow.network);
-    return cached(this.#byCause, exceeded ?? span, () => {
-      const type = exceeded ?? (rule === "missing" ? this.#keyTypeAt(span) : undefined);
-      const declared = type && declaredSizeOf(type);
-      return declared ? this.#named([declared.size], declared.declaration) : this.#named([], span);
-    });
+    return (exceeded && this.ofType(exceeded)) ?? cached(this.#byCause, span, () => this.#named([], span));
+  }
+
+  /** Undefined if the type has no declared size. */
+  ofType(type: Type): Bound | undefined {
+    const declared = declaredSizeOf(type);
+    return declared && cached(this.#byCause, type, () => this.#named([declared.size], declared.declaration));
   }
 
   #ofNetwork(network: Network): Bound {
@@ -69,13 +71,6 @@ export class BoundNames {
     const name = `${kind}.${condition.left.kind === "read" ? "total" : "atOnce"}`;
     const value = String(condition.right.value);
     return this.#interned(`${name} = ${value}`, [{ name, value }]);
-  }
-
-  /** The key type of the map variable in an access such as `votes[round]`. */
-  #keyTypeAt(span: Span): Type | undefined {
-    const words = wordsOfText(spanText(span));
-    const { type } = this.#model.variables.find(({ name, type }) => type.kind === "map" && words.includes(name)) ?? {};
-    return type?.kind === "map" ? type.key : undefined;
   }
 
   /** Names a bound by the parameters that occur in `spans`. Numbers take precedence over switches. */

@@ -11,7 +11,7 @@ import {
   type State,
   type Step,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, type Expr, type Type } from "../../../language/ir/index.ts";
 import { eachStatement } from "../../logs/index.ts";
 import type { AttemptCauses } from "../model/bound.ts";
 import { hasSamePicks, retake } from "../model/retake.ts";
@@ -24,6 +24,8 @@ export interface CutStep {
 }
 
 export class CutCauses implements AttemptCauses {
+  /** The bounds that cut a step because an action enumerates values up to them. Widening a type does not lift these. */
+  readonly enumerated = new Set<Bound>();
   readonly #machine: Machine;
   readonly #names: BoundNames;
   readonly #first = new Map<Bound, CutStep>();
@@ -48,6 +50,12 @@ export class CutCauses implements AttemptCauses {
     });
     const stop = stops.find(({ isDeclared }) => isDeclared) ?? stops[0];
     return stop ? this.#recorded(stop.bound, { state: stop.state, labels }) : unknownBound;
+  }
+
+  ofEnumeratedType(type: Type): Bound {
+    const bound = this.#names.ofType(type) ?? unknownBound;
+    this.enumerated.add(bound);
+    return bound;
   }
 
   ofAttempt({ cuts = [], refusals }: Attempt, action: Action): readonly Bound[] {
@@ -99,8 +107,10 @@ export class CutCauses implements AttemptCauses {
     const [declared] = full ? [this.#names.ofObstacle(full, action)] : this.ofAttempt(attempt, action);
     if (declared) return { bound: declared, isDeclared: true };
     const refusal = attempt.refusals.find(({ formula }) => formula);
-    if (refusal) return { bound: this.#names.ofObstacle(refusal, action), isDeclared: false };
     const domain = this.#lackingParameter(action, state, label) ?? lackingPick(action, attempt, label);
+    if (refusal && !(domain && refusal.formula !== action.guard))
+      return { bound: this.#names.ofObstacle(refusal, action), isDeclared: false };
+    if (domain) this.enumerated.add(this.#names.ofExpression(domain));
     return { bound: domain ? this.#names.ofExpression(domain) : unknownBound, isDeclared: false };
   }
 

@@ -1,4 +1,5 @@
 /** Compares one step or crash of an implemented node with the model, and returns the resulting successors. */
+
 import type { State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import { withinBound } from "../bounds/bound-names.ts";
@@ -8,6 +9,7 @@ import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
+import { enumeratedLimitOf } from "./enumerated-cut.ts";
 import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
   asImplementationError,
@@ -127,7 +129,7 @@ export class NodeSteps {
         const lost = pair.states.flatMap((state) => model.lose(withoutSteps(state), [text]));
         return lost.length > 0 ? { found: lost } : { found: [], why: "divergence" };
       }
-      const why = this.#withLargerBounds(whole, query, pair, (side, states) => {
+      const why = this.#withLargerBounds(whole, query, pair, event, (side, states) => {
         return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
       });
       return { found: [], why };
@@ -160,7 +162,7 @@ export class NodeSteps {
     checkNames(node, whole, followed);
     model.clocks.checkDurations(followed, node, whole.started, this.#sides.waits);
     if (followed.length === 0) {
-      const why = this.#withLargerBounds(whole, uncached(node), pair, (side, states) => {
+      const why = this.#withLargerBounds(whole, uncached(node), pair, event, (side, states) => {
         return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
       });
       return [unfollowedSuccessor(pair, event, why)];
@@ -201,7 +203,7 @@ export class NodeSteps {
           const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
           if (found.length > 0) return { found };
           if (unsent) return { found: [], why: "unsent" };
-          const why = this.#withLargerBounds(part, query, pair, (side, states) => {
+          const why = this.#withLargerBounds(part, query, pair, { node, opening, effects: whole }, (side, states) => {
             const [partly, wholly] = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)];
             const adopted = side.adoptedOpening(opening);
             const larger = side.followFailure(failure, states, node, adopted, partly, wholly);
@@ -247,6 +249,7 @@ export class NodeSteps {
     about: StepEffects,
     query: Query,
     pair: ProductState,
+    { node, opening, effects }: Pick<CodeEvent, "node" | "opening"> & { readonly effects: StepEffects },
     follow: (side: ModelSide, states: readonly State[]) => Explained["steps"] | undefined,
   ): Unfollowed {
     const side = this.#sides.unbounded();
@@ -255,7 +258,9 @@ export class NodeSteps {
     const { machine, cutCauses } = this.#sides.model;
     const states = pair.states.map((state) => side.adopted(state, machine));
     const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
-    return steps ? cutCauses.ofLargerSteps(pair.states, steps) : "divergence";
+    if (steps) return cutCauses.ofLargerSteps(pair.states, steps);
+    const type = enumeratedLimitOf(side, states, node, opening, effects);
+    return type ? cutCauses.ofEnumeratedType(type) : "divergence";
   }
 
   /** Converts a match result to successors. There are several if a full network can drop different messages. */

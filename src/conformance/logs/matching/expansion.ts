@@ -1,4 +1,5 @@
 /** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
+
 import { cached } from "../../../base/source/index.ts";
 import {
   type Attempt,
@@ -16,6 +17,7 @@ import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
 import { mayRise } from "./trends.ts";
+import { valueDistance } from "./value-distance.ts";
 
 export interface PartialMatch<Start extends Path> {
   readonly start: Start;
@@ -30,8 +32,16 @@ export interface PartialMatch<Start extends Path> {
   readonly deviations: number;
   /** The names of the actions taken that matter even if they change nothing, in order of name. */
   readonly marks: readonly string[];
+  /** Set once a step has stored a value beyond its declared type. */
+  readonly beyond?: {
+    /** The number of such steps that came no closer to the code's values and sent none of its messages. */
+    readonly detours: number;
+    readonly closest: number;
+  };
 }
 
+/** Widened types have no limit of their own, so this one keeps the search finite. */
+const maxDetours = 4;
 const noParameters: readonly Row[] = [new Map()];
 /** A tolerant search enumerates the parameters of an action with at most this many instances. */
 const maxTolerated = 256;
@@ -106,6 +116,7 @@ export class Expansion<Start extends Path> {
     for (const by of actions)
       for (const step of this.#stepsOf(by, match)) {
         const next = this.#after(match, step);
+        if (next.beyond && next.beyond.detours > maxDetours) continue;
         if (next.unobserved > match.unobserved && queuesTooMany(problem, outbox, next.outbox)) continue;
         if (next.deviations === match.deviations) branches.push({ by, step, outbox: next.outbox, next });
         else if (this.#isTolerant && (by.writes.size > 0 || problem.sequence)) deviating.push(next);
@@ -236,7 +247,10 @@ export class Expansion<Start extends Path> {
       changed.includes(one) ? !equal(one.value, state.get(one.variable, one.owner)) : match.differing.includes(one);
     const differing = changed.length === 0 ? match.differing : this.#problem.targets.filter(differs);
     const deviates = outbox.invented > match.outbox.invented || changed.some((one) => this.#isPassed(one, state));
-    const isObserved = changed.length > 0 || outbox.done.some((isDone, at) => isDone !== match.outbox.done[at]);
+    const hasSent = outbox.done.some((isDone, at) => isDone !== match.outbox.done[at]);
+    const isObserved = changed.length > 0 || hasSent;
+    const { machine, sequence, maxUnobserved = Infinity } = this.#problem;
+    const isLimited = !machine.model.widening || sequence || hasSent || (!isObserved && maxUnobserved !== Infinity);
     return {
       start: match.start,
       state,
@@ -247,7 +261,23 @@ export class Expansion<Start extends Path> {
       unobserved: match.unobserved + (isObserved ? 0 : 1),
       deviations: match.deviations + (deviates ? 1 : 0),
       marks: this.#marked(match.marks, step),
+      beyond: isLimited ? match.beyond : this.#beyond(match, state),
     };
+  }
+
+  #beyond({ state: before, beyond }: PartialMatch<Start>, state: State): PartialMatch<Start>["beyond"] {
+    const { machine, targets } = this.#problem;
+    this.#slots ??= this.#writtenSlots();
+    const isBeyond = this.#slots.some(([variable, owner]) => {
+      const value = state.get(variable, owner);
+      return value !== before.get(variable, owner) && !machine.isOfType(variable.type, value);
+    });
+    if (!isBeyond) return beyond;
+    const distanceIn = (one: State) =>
+      targets.reduce((sum, { variable, owner, value }) => sum + valueDistance(one.get(variable, owner), value), 0);
+    const { detours = 0, closest = distanceIn(before) } = beyond ?? {};
+    const distance = distanceIn(state);
+    return distance < closest ? { detours, closest: distance } : { detours: detours + 1, closest };
   }
 
   #differing(state: State): readonly TargetValue[] {

@@ -7,6 +7,7 @@
 import type { Json } from "../../../base/log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
 import {
+  declaredSizeOf,
   lower,
   type Model,
   type Program,
@@ -19,8 +20,11 @@ import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from
 import { isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
 import { boundingParameters } from "./bounds.ts";
+import { allowOmittingAddedKeys } from "./default-entries.ts";
 import { leanModel, withoutBounds } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
+import type { OutOfBounds } from "./out-of-bounds.ts";
+import { isSizedBy, limitText, withWidenedTypes } from "./widened-types.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are the invariants and step invariants that are evaluated along the path. */
@@ -37,6 +41,8 @@ export interface FittedModel {
   readonly budgets: ReadonlyMap<string, number | undefined>;
   /** The bounds that were raised above the model's values. */
   readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
+  /** The types whose limits were removed because no parameter raises them, by source text and line. */
+  readonly widened: readonly string[];
 }
 
 /** Bounds stop growing at this value. */
@@ -48,6 +54,9 @@ export class ModelFitter {
   readonly #fixed: readonly Setting[];
   readonly #before = new Map<string, number>();
   readonly #bounds = new Map<string, number>();
+  readonly #widened = new Set<string>();
+  /** The model before any bound was raised. */
+  readonly #original: Model | undefined;
   readonly #declaredFaults: Model["faults"];
   readonly #observesResets: boolean;
   /** Mismatches between the header and the model. */
@@ -63,6 +72,7 @@ export class ModelFitter {
     const set = new Set(this.#fixed.map(settingName));
     this.#declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
     const model = lower(program, unit, this.#fixed, { largeSets: true }).value;
+    this.#original = model;
     for (const name of boundingParameters(unit)) {
       const shown = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
       if (set.has(name) || !Number.isSafeInteger(shown)) continue;
@@ -93,6 +103,7 @@ export class ModelFitter {
       const message = "a handshake is a joint step of two nodes, but each event in a log belongs to one node";
       return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
     }
+    if (this.#original) allowOmittingAddedKeys(value, this.#original);
     const grown = lifted.filter(({ from, to }) => from !== to);
     // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
     const needsMonitor = (one: Property | TemporalProperty) =>
@@ -104,13 +115,30 @@ export class ModelFitter {
     const unevaluated = [...value.properties, ...value.behaviours.properties]
       .filter(({ name }) => !properties.some((one) => one.name === name))
       .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
-    const whole = withoutBounds({ ...value, properties });
+    const unbounded = withoutBounds({ ...value, properties });
+    const widened = [...this.#widened];
+    const whole =
+      widened.length === 0
+        ? unbounded
+        : withWidenedTypes(unbounded, (type) => (widened.includes(limitText(type)) ? Infinity : 0));
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {
-      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, lifted: grown },
+      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, lifted: grown, widened },
       diagnostics,
     };
+  }
+
+  /**
+   * Removes the limit of the exceeded type, and returns whether that is a change. A limit that a bounding parameter sets
+   * is left to `grow`, unless `isLastResort`.
+   */
+  widen({ failure: { exceeded }, end, isLogged }: OutOfBounds, isLastResort = false): boolean {
+    if (!isLogged || !exceeded || exceeded.kind === "symmetric" || !declaredSizeOf(exceeded)) return false;
+    const text = limitText(exceeded);
+    if (this.#widened.has(text) || (!isLastResort && isSizedBy(exceeded, this.#bounds, end))) return false;
+    this.#widened.add(text);
+    return true;
   }
 
   /**

@@ -52,7 +52,7 @@ export function comparisonResult(
 export function comparisonContent(result: ComparisonResult) {
   const { model, statistics, search } = result;
   const bounds = boundsText(model, { cut: statistics.cut });
-  const verdict = verdictOf(result, bounds === "" ? "" : ` for ${bounds}`);
+  const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
   return { verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict, notes: notesOf(result) };
 }
 

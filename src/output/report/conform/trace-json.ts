@@ -36,6 +36,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     places: result.places,
     choices: result.choices,
     lifted: fitted.lifted,
+    ...(fitted.widened.length > 0 ? { widened: fitted.widened } : {}),
     oneOrderIsEnough: notLocal === undefined,
     taken: Object.fromEntries(takenByName(conformance)),
     neverTaken: neverTaken(conformance),

@@ -238,6 +238,7 @@ function noteLines(report: ConformanceReport): readonly string[] {
     notes.push(
       `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
+  if (fitted.widened.length > 0) notes.push(`types widened to fit this log: ${fitted.widened.join(", ")}`);
   notes.push(...pathNotes(report));
   if (notLocal !== undefined && !survey.header.order.includes("lines"))
     notes.push(`all event orders were searched, because ${notLocal}`);

@@ -221,3 +221,29 @@ describe("a search that its bounds stop before every claim", () => {
     expect((await lockstep(eagerRaft, {}, { set })).reachable?.reached).toEqual(["LeaderElected", "SecondLeader"]);
   });
 });
+
+it("uses the model's claims against an empty pass if the configuration lists none", async () => {
+  const model = modelOf(`process Node as node {
+      volatile n: 0..2 = 0
+      volatile done: Bool = False
+      action add bound n < 2 { n += 1 }
+      action finish { done := True }
+    }
+    invariant Small: node.n ≤ 2
+    reachable Done: node.done
+    check default { } checks Small expect holds`);
+  const code: Process = {
+    recover: () => ({ n: 0, done: false }),
+    step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 1, done: n > 5 } } : undefined),
+  };
+  expect((await errorOf(run(model, code))).message).toMatch(/^\?.*reaches\s+no\s+`reachable`/s);
+});
+
+it.each([
+  ["a value that no sequence of steps reaches", "action up { n += 2 }\naction down { n -= 2 }"],
+  ["a value outside a choice without a condition", "action roll { pick d in Count { n := d } }"],
+  ["a guard that tests membership of the type", "action add when n + 1 ∈ Count { n += 1 }"],
+])("does not take %s for a limit", async (_, actions) => {
+  const model = modelOf(`type Count = 0..2\nprocess Node as node {\nvolatile n: Count = 0\n${actions}\n}`);
+  expect((await errorOf(run(model))).message).toMatch(/^✗/);
+});

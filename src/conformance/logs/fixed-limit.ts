@@ -1,0 +1,47 @@
+/** Decides whether a log failed to match only because of a limit that cannot be widened. That is not a rejection. */
+
+import { declaredSizeOf, type Expr, type Model, type Type } from "../../language/ir/index.ts";
+import { outgrownLimit, valuesIn } from "./model/enumerated-limits.ts";
+import { withWidenedChoices } from "./model/widened-choices.ts";
+import { withWidenedTypes } from "./model/widened-types.ts";
+import type { LogSearch } from "./prepare-search.ts";
+import type { Rejection } from "./rejection.ts";
+
+/** Returns the type or domain that stops the log, if any. `searchWith` repeats the search with another model. */
+export function fixedLimitOf(
+  search: LogSearch,
+  { prefixes }: Rejection,
+  searchWith: (model: Model) => LogSearch,
+): Type | Expr | undefined {
+  const { machine, result } = search;
+  const { model } = machine;
+  for (const { from, blocked } of prefixes) {
+    const before = outgrownLimit(machine, valuesIn(machine, from.state), model.actions);
+    if (before) return before;
+    for (const { refusals, mismatches } of blocked) {
+      const exceeded = refusals.find(({ failure }) => failure?.exceeded?.kind === "int")?.failure?.exceeded;
+      if (exceeded && declaredSizeOf(exceeded)) return exceeded;
+      const { steps = [], differences = [] } = mismatches[0] ?? {};
+      const agreeing = valuesIn(
+        machine,
+        steps.at(-1)?.target ?? from.state,
+        differences.map(({ name }) => /^[^.[]*/.exec(name)![0]),
+      );
+      const during = outgrownLimit(
+        machine,
+        agreeing,
+        steps.map(({ label }) => label.action),
+      );
+      if (during) return during;
+    }
+  }
+  const choices = new Set<Expr>();
+  withWidenedChoices(model, (domain) => choices.add(domain).has(domain));
+  const getsFurther = (domains: readonly Expr[]) => {
+    const wider = searchWith(withWidenedTypes(withWidenedChoices(model, (domain) => domains.includes(domain)))).result;
+    return wider.verdict === "accepted" || (wider.furthest?.explained ?? 0) > (result.furthest?.explained ?? 0);
+  };
+  const all = [...choices];
+  if (all.length === 0 || !getsFurther(all)) return undefined;
+  return all.find((_, at) => at === all.length - 1 || getsFurther(all.slice(0, at + 1)));
+}

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { limitTests } from "./limits.suite.ts";
+
+limitTests(standardSample);

@@ -1,0 +1,41 @@
+/** Checks the verdict on logs that exceed a type which no parameter sizes. `test/fuzz/lockstep` varies the type. */
+import { expect, it } from "vitest";
+import { logOf, runConform } from "./command-run.ts";
+
+const model = `model Ticker
+type Count = 0..2
+process Node as node {
+  volatile n: Count = 0
+  action add bound n < 2 { n += 1 }
+  MORE
+}`;
+const add = (n: number) => ({ node: "node", action: "add", set: { n } });
+const put = { node: "node", action: "put", args: { v: 50 }, set: { n: 50 } };
+
+it.each([
+  ["a longer run", "", [1, 2, 3, 4].map(add), 0, "types widened to fit this log: `0..2` (line 2)"],
+  ["a wrong value beyond the type", "", [1, 2, 3, 9].map(add), 12, "✗"],
+  ["an argument beyond the type", "action put(v in Count) { n := v }", [put], 3, "exceeds `0..2` (line 2)"],
+  ["a gap that exceeds the type", "", [{ gap: "node", from: 1, to: 5 }, add(6)], 3, "only within `0..2` (line 2)"],
+])("decides %s", async (_, more, events, exit, phrase) => {
+  const log = logOf("Ticker", ["node"], events, { variables: ["n"] });
+  const { code, text } = await runConform(model.replace("MORE", more), log);
+  expect(text).toContain(phrase);
+  expect(code).toBe(exit);
+});
+
+it.each([
+  [[1, 2, 3, 5, 9], 0],
+  [[1, 2, 3, 1], 12],
+])("raises the parameter of a choice that runs out: %j", async (values, exit) => {
+  const text = model
+    .replace("0..2", "0..Most\nparam Most = 2")
+    .replace("MORE", "action jump { pick b in Count where b > n { n := b } }");
+  const log = logOf(
+    "Ticker",
+    ["node"],
+    values.map((n) => ({ ...add(n), action: "jump" })),
+    { variables: ["n"] },
+  );
+  expect((await runConform(text, log)).code).toBe(exit);
+});
