@@ -360,6 +360,8 @@ reachable Dropped: ∃ s ∈ Server, e ∈ Epoch:
   broadcasts[e] ≠ [] ∧ s.deliveries[1] ≠ None ∧ s.deliveries[1].value.epoch > e
 /// A server that missed the start of an epoch joins it later.
 reachable LateFollower: ∃ l ∈ Server: l.leader = Some(l) ∧ l.committed > 0 ∧ l.synced = Server
+/// A follower accepts the initial history of an epoch.
+reachable Synchronized: ∃ s ∈ Server: s.currentEpoch > 0 ∧ s.leader ≠ None ∧ s.leader ≠ Some(s)
 /// A heartbeat reaches a follower that has missed a commit.
 reachable Reminded: ¬Heartbeats ∨ ∃ l ∈ Server: ∃ s ∈ following(l): s.delivered < l.committed ∧ enabled(s.on Ping)
 
