@@ -32,8 +32,14 @@ export async function lockSearchFolder(folder: string): Promise<(() => void) | L
   const name = ["lock", process.pid, startOf(process.pid), machine, randomBytes(4).toString("hex")].join(".");
   const unlock = () => rmSync(join(folder, name), { force: true });
   for (let attempt = 1; ; attempt++) {
-    writeFileSync(join(folder, name), "", { flag: "wx" });
-    const holder = otherHolder(folder, name, machine);
+    let holder: LockHolder | undefined;
+    try {
+      writeFileSync(join(folder, name), "", { flag: "wx" });
+      holder = otherHolder(folder, name, machine);
+    } catch (error) {
+      unlock();
+      throw error;
+    }
     if (!holder) return unlock;
     unlock();
     if (attempt === retries.attempts) return holder;
