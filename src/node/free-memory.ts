@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { freemem, totalmem } from "node:os";
+import { posix } from "node:path";
 
 /** The memory statistics of the machine or container, in bytes. */
 export interface MemoryReport {
@@ -18,43 +19,84 @@ export interface MemoryReport {
   readonly reclaimable?: number | undefined;
 }
 
-/** The part of the memory that is assumed to be obtainable, whatever is reported as available. */
+/** Outside a container, the part of the memory that is assumed to be obtainable, whatever is reported as available. */
 const minShare = 0.25;
 
-export function estimateFreeMemory({
-  available,
-  total,
-  limit = total,
-  used,
-  reclaimable = total,
-}: MemoryReport): number {
-  const size = Math.min(total, limit);
-  const floor = Math.min(size * minShare, limit - used, reclaimable);
-  return Math.min(size, Math.max(available, floor));
+export function estimateFreeMemory({ available, total, limit, used, reclaimable = total }: MemoryReport): number {
+  if (limit !== undefined) return Math.max(0, Math.min(limit - used, reclaimable));
+  return Math.min(total, Math.max(available, Math.min(total * minShare, total - used, reclaimable)));
 }
 
 export function freeMemory(): number {
+  const total = totalmem();
   // Without a limit, Node returns 0, undefined or 2^64, depending on its version.
   const constrained = process.constrainedMemory?.() || Number.POSITIVE_INFINITY;
-  const limit = constrained < totalmem() ? constrained : undefined;
-  const usedInContainer = () =>
-    numberIn("/sys/fs/cgroup/memory.stat", "anon") ?? numberIn("/sys/fs/cgroup/memory/memory.stat", "total_rss");
-  const kilobytes = numberIn("/proc/meminfo", "MemAvailable:");
-  return estimateFreeMemory({
+  const kilobytes = numberIn(readKernelFile("/proc/meminfo"), "MemAvailable:");
+  const report = {
     available: process.availableMemory?.() ?? freemem(),
-    total: totalmem(),
-    limit,
-    used: (limit === undefined ? undefined : usedInContainer()) ?? process.memoryUsage.rss(),
+    total,
+    limit: constrained < total ? constrained : undefined,
+    used: process.memoryUsage.rss(),
     reclaimable: kilobytes === undefined ? undefined : kilobytes * 1024,
-  });
+  };
+  return Math.min(estimateFreeMemory(report), estimateFreeMemory({ ...report, ...tightestCgroup(total) }));
 }
 
-/** The number after `name` in a file of the Linux kernel. */
-function numberIn(file: string, name: string): number | undefined {
+/** The limit that `ulimit -v` sets on Linux, in bytes. */
+export const addressSpaceLimit = (): number | undefined =>
+  numberIn(readKernelFile("/proc/self/limits"), "Max address space");
+
+/** Version 1 comes first, because a system that has both versions accounts for memory there. */
+const cgroupVersions = [
+  {
+    membership: /^\d+:(?:\w+,)*memory(?:,\w+)*:(\/.*)$/m,
+    mount: "/sys/fs/cgroup/memory",
+    limits: ["memory.limit_in_bytes"],
+    usage: ["total_rss", "total_shmem"],
+  },
+  {
+    membership: /^0::(\/.*)$/m,
+    mount: "/sys/fs/cgroup",
+    limits: ["memory.max", "memory.high"],
+    usage: ["anon", "shmem", "slab_unreclaimable"],
+  },
+] as const;
+
+interface Cgroup {
+  readonly limit: number;
+  readonly used: number;
+}
+
+/**
+ * Of the process's cgroup and its ancestors, returns the one with the least room under a limit below `total`. A container
+ * may have its own cgroup mounted as the root, in which case the other folders do not exist.
+ */
+export function tightestCgroup(total: number, read = readKernelFile): Cgroup | undefined {
+  const memberships = read("/proc/self/cgroup");
+  const version = cgroupVersions.find(({ membership }) => membership.test(memberships));
+  if (!version) return undefined;
+  let tightest: Cgroup | undefined;
+  for (let path = version.membership.exec(memberships)![1]!; ; path = posix.dirname(path)) {
+    const file = (name: string) => read(posix.join(version.mount, path, name));
+    const limit = Math.min(...version.limits.map((name) => Number(file(name)) || total));
+    if (limit < total) {
+      const statistics = file("memory.stat");
+      const used = version.usage.reduce((sum, name) => sum + (numberIn(statistics, name) ?? 0), 0);
+      if (!tightest || limit - used < tightest.limit - tightest.used) tightest = { limit, used };
+    }
+    if (path === "/") return tightest;
+  }
+}
+
+function numberIn(text: string, name: string): number | undefined {
+  const found = new RegExp(`^${name} +(\\d+)`, "m").exec(text);
+  return found ? Number(found[1]) : undefined;
+}
+
+function readKernelFile(path: string): string {
   try {
-    const found = new RegExp(`^${name} +(\\d+)`, "m").exec(readFileSync(file, "utf8"));
-    return found ? Number(found[1]) : undefined;
+    return readFileSync(path, "utf8");
   } catch {
-    return undefined; // Not Linux.
+    return ""; // Not Linux, or a cgroup without this file.
   }
 }

@@ -101,9 +101,9 @@ describe("free memory", () => {
     ["is a quarter of a Mac that reports few free pages", { available: 0.1, total: 16, used: 0.1 }, 4],
     ["is the reported amount, if that is larger", { available: 12, total: 16, used: 0.1 }, 12],
     ["is low on a Linux machine that is really full", { available: 0.5, total: 16, used: 0.1, reclaimable: 0.5 }, 0.5],
-    ["is a quarter of a container full of cache", { available: 0, total: 64, limit: 2, used: 0.25 }, 0.5],
+    ["includes the file cache of a container", { available: 0, total: 64, limit: 2, used: 0.25 }, 1.75],
     ["is what other processes leave free in a container", { available: 0, total: 64, limit: 2, used: 1.875 }, 0.125],
-    ["is never more than a container's limit", { available: 30, total: 64, limit: 2, used: 0.25 }, 2],
+    ["is never more than a container has left", { available: 30, total: 64, limit: 2, used: 0.25 }, 1.75],
   ])("%s", (_, report, expected) => {
     const bytes = Object.fromEntries(Object.entries(report).map(([name, size]) => [name, size * GiB]));
     expect(estimateFreeMemory(bytes as typeof report) / GiB).toBe(expected);
