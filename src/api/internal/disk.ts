@@ -44,7 +44,7 @@ export async function checkJobOnDisk(
   const { disk, resume = false, checkpointEvery: checkpointSeconds } = request;
   const path = typeof disk === "string" ? disk : fileURLToPath(disk);
   const wanted = { path, resume, checks: [identityOf(job, request)], checkpointSeconds, resumeOption: "resume: true" };
-  const watch = new Supervisor(environment, {});
+  const watch = new Supervisor(environment, request);
   const { value: folder, diagnostics } = await openDiskFolder(wanted, watch).finally(() => watch.end());
   if (!folder) return { diagnostics };
   let isFinished = false;

@@ -53,7 +53,7 @@ export async function decideAbstractFairness(
   refinement: Property,
   abstract: AbstractBehaviour,
   { graph, core, numbering, pause, followed, workersOn }: RefinementContext,
-): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding }> {
+): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
   const heldUp = new Set<string>();
@@ -78,7 +78,8 @@ export async function decideAbstractFairness(
   for (const { condition, formula } of open) {
     const { fairness } = machine.model.behaviours;
     const found = await findBehaviour(refined.graph, formula, true, fairness, pause, shared);
-    if (found.kind === "stopped" || found.kind === "large") return { verdict: { name, verdict: "unknown" } };
+    if (found.kind === "large") return { verdict: { name, verdict: "unknown" }, open: "formula" };
+    if (found.kind === "stopped") return { verdict: { name, verdict: "unknown" } };
     if (found.kind === "none") {
       for (const one of found.heldUp) heldUp.add(one);
       continue;

@@ -26,6 +26,7 @@ import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { checksProperty, type Job } from "./selection.ts";
 import { type Simulation, simulateModel } from "./simulate.ts";
+import { limitOf } from "./stopped.ts";
 import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
 import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
@@ -56,7 +57,7 @@ export interface JobResult {
 
 interface UnfinishedTask {
   readonly task: "scenarios" | "warnings" | "profile" | "coverage";
-  readonly limit: "time" | "interrupted";
+  readonly limit: "time" | "memory" | "interrupted";
 }
 
 /** Returns the witness behaviours of the `possible` properties. */
@@ -135,8 +136,9 @@ async function runJob(
       if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Cancelled("interrupted");
       return await work();
     } catch (error) {
-      if (!(error instanceof Cancelled)) throw error;
-      unfinished.push({ task, limit: error.limit });
+      const limit = limitOf(error);
+      if (limit === undefined) throw error;
+      unfinished.push({ task, limit });
       return undefined;
     }
   };

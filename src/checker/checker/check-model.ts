@@ -1,9 +1,11 @@
 /** Checks all properties of a model: safety first, then temporal properties. */
 
+import { assert } from "../../base/source/index.ts";
 import { stepClasses } from "../../language/ir/index.ts";
-import type { Verdict } from "../counterexample/index.ts";
+import { type Verdict, verdictKind } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
+import { withInterpreterFallback } from "./fallback.ts";
 import { checkLiveness } from "./liveness.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { SearchRequest } from "./request.ts";
@@ -15,6 +17,11 @@ export async function checkModel(
   environment: CheckerEnvironment,
 ): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
-  const { verdict, graph } = await checkSafety(machine, request, environment, classes);
-  return classes ? await checkLiveness(machine, verdict, graph, classes, request, environment) : verdict;
+  const result = await withInterpreterFallback(request, environment, async (asked) => {
+    const { verdict, graph } = await checkSafety(machine, asked, environment, classes);
+    return classes ? await checkLiveness(machine, verdict, graph, classes, asked, environment) : verdict;
+  });
+  const isDecided = result.properties.every(({ verdict }) => verdict !== "unknown");
+  assert(isDecided || verdictKind(result) !== "holds", "a model holds only if every property was decided");
+  return result;
 }

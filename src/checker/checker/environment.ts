@@ -47,6 +47,8 @@ interface Computer {
   readonly cores: number;
   /** Free memory, in bytes. */
   freeMemory(): number;
+  /** The limit that `ulimit -v` sets, in bytes, if there is one. */
+  addressSpaceLimit?(): number | undefined;
   /** The CPU time used by all threads of this process. Undefined in a browser. */
   cpuSeconds(): number | undefined;
   /** The peak memory of this process, in bytes. Undefined in a browser. */

@@ -5,6 +5,7 @@ import type { Model } from "../../language/ir/index.ts";
 import { type Finding, reorder, type Trace } from "../counterexample/index.ts";
 import type { Violation } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 /** Converts a violation to a finding, keeping the steps in the order in which the search found them. */
 export function findingOf(violation: Violation<State, Step, Label, Failure>, { model }: Machine): Finding {
@@ -27,13 +28,13 @@ export function findingOf(violation: Violation<State, Step, Label, Failure>, { m
   }
 }
 
-/** Reorders the steps of a finding so that they are easier to follow. */
-export function reordered(finding: Finding, machine: Machine): Finding {
+/** Reorders the steps of a finding so that they are easier to follow, as far as the limits allow. */
+export async function reordered(finding: Finding, machine: Machine, watch: Supervisor): Promise<Finding> {
   if (!("trace" in finding) || !finding.trace) return finding;
   const isOfStep =
     finding.kind === "violated" &&
     (finding.property.kind === "step invariant" || finding.property.kind === "refinement");
-  return { ...finding, trace: reorder(finding.trace, machine, isOfStep ? 1 : 0) };
+  return { ...finding, trace: await watch.bestOf(reorder(finding.trace, machine, isOfStep ? 1 : 0)) };
 }
 
 function propertyOf(model: Model, name: string) {

@@ -22,7 +22,6 @@ import {
   buildCompiledGraph,
   type GraphSize,
   graphBuildBytes,
-  type Pause,
   shiftFor,
 } from "../explore/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
@@ -31,6 +30,7 @@ import type { CheckerEnvironment } from "./environment.ts";
 import type { Naming } from "./numbering.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
+import type { Supervisor } from "./supervisor.ts";
 import { renamingsAmong } from "./symmetry.ts";
 
 /** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
@@ -61,7 +61,7 @@ export async function writeGraph(
   { statistics, symmetry }: Verdict,
   request: SearchRequest,
   environment: CheckerEnvironment,
-  pause: Pause,
+  watch: Supervisor,
 ): Promise<ImagedGraph | "memory" | undefined> {
   const { model } = machine;
   const known = graphSize(model, statistics);
@@ -78,7 +78,7 @@ export async function writeGraph(
       steps: known.steps * statesPerOrbit,
       hasMore: known.hasMore || sorts.length > 0,
     };
-    const result = await attempt(machine, classes, size, followed, request, environment, pause);
+    const result = await attempt(machine, classes, size, followed, request, environment, watch);
     if (!("kind" in result)) return result;
     if (result.kind === "memory") return "memory";
     if (result.kind === "stopped") return undefined;
@@ -95,7 +95,7 @@ async function attempt(
   followed: TrackedMembers | undefined,
   request: SearchRequest,
   environment: CheckerEnvironment,
-  pause: Pause,
+  { pause, cancellable }: Supervisor,
 ): Promise<ImagedGraph | { readonly kind: "memory" | "stopped" | "larger" | "names matter" }> {
   const { model } = machine;
   const refinements = fairRefinements(model);
@@ -103,7 +103,7 @@ async function attempt(
   const labels = labelsOf(model, classes);
   const { states } = size;
   const shift = shiftFor(states, labels.length);
-  const initial = machine.initialStates().states;
+  const initial = cancellable(() => machine.initialStates().states);
   return withSufficientCapacity(model, async (layout) => {
     const kept = request.exact ? states * layout.wordCount * 4 : 0;
     if (graphTableBytes(states) + kept > maxTableBytes) return { kind: "memory" } as const;
@@ -117,7 +117,7 @@ async function attempt(
         shift,
         exact: request.exact,
       });
-    const assembly = assemble(states);
+    const assembly = cancellable(() => assemble(states));
     const bytesLeft = memoryFor(request, environment) - graphBuildBytes(assembly, size, shift === undefined);
     if (bytesLeft < 0) return { kind: "memory" } as const;
     const { computer } = environment;
@@ -125,7 +125,13 @@ async function attempt(
     const from = request.spreadFrom ?? workerSettings.from;
     const help =
       computer && workers > 1
-        ? { from, workers, start: computer.startWorker, assemble: () => assemble(workerSettings.successors) }
+        ? {
+            from,
+            workers,
+            start: computer.startWorker,
+            sleep: computer.sleep,
+            assemble: () => assemble(workerSettings.successors),
+          }
         : undefined;
     const encode = (state: State) => layout.encode(toPlain(layout, state));
     const seed = request.seed ?? 0;
@@ -141,7 +147,7 @@ async function attempt(
         exchanges: naming.followed.adjacentSwaps(places.names),
       });
     const written = await buildCompiledGraph(
-      { assembly, encode, annotations, help },
+      { assembly, encode, annotations, help, cancellable },
       initial,
       size,
       labels,

@@ -28,6 +28,7 @@ import type { CheckerEnvironment } from "./environment.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
+import { limitOf } from "./stopped.ts";
 import { Supervisor } from "./supervisor.ts";
 import { withLivenessSymmetry } from "./symmetry.ts";
 import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
@@ -65,6 +66,9 @@ class LivenessChecker {
   readonly #watch: Supervisor;
   readonly #environment: CheckerEnvironment;
   readonly #classes: StepClasses;
+  readonly #findings: Finding[] = [];
+  /** The results of the temporal properties so far, in order. */
+  readonly #results: PropertyResult[] = [];
   #sideBySide: ParallelCaseSearch | undefined;
 
   constructor(
@@ -88,25 +92,29 @@ class LivenessChecker {
    * built first.
    */
   async run(recorded: ImagedGraph | undefined): Promise<Verdict> {
-    const { model } = this.#machine;
+    try {
+      return await this.#run(recorded);
+    } catch (error) {
+      const limit = limitOf(error);
+      if (limit === undefined) throw error;
+      return { ...this.#ended(limit), ...(limit === "memory" && { isAllocationRefused: true }) };
+    }
+  }
+
+  async #run(recorded: ImagedGraph | undefined): Promise<Verdict> {
     const labelOf = labelling(this.#machine, this.#classes);
     const built =
       recorded ??
       (this.#request.engine === "interpreter"
         ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch.pause)
-        : await writeGraph(
-            this.#machine,
-            this.#classes,
-            this.#verdict,
-            this.#request,
-            this.#environment,
-            this.#watch.pause,
-          ));
-    if (built === undefined) return this.#ended([], model.behaviours.properties.map(unknown));
-    if (built === "memory") return this.#ended([], model.behaviours.properties.map(unknown), "memory");
+        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#environment, this.#watch));
+    if (built === undefined) return this.#ended();
+    if (built === "memory") return this.#ended("memory");
     const numbering = numberingOf(built, labelOf);
-    if (built.failed)
-      return this.#ended([failingAtom(this.#machine, built, numbering)], model.behaviours.properties.map(unknown));
+    if (built.failed) {
+      this.#findings.push(failingAtom(this.#machine, built, numbering));
+      return this.#ended();
+    }
     const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
     return {
       ...verdict,
@@ -127,25 +135,25 @@ class LivenessChecker {
 
   async #decideAll({ graph, abstract, naming }: ImagedGraph, numbering: Numbering): Promise<Verdict> {
     const { behaviours } = this.#machine.model;
-    const { pause } = this.#watch;
-    const findings: Finding[] = [];
-    const verdicts: PropertyResult[] = [];
+    const { pause, cancellable } = this.#watch;
+    const findings = this.#findings;
     this.#watch.enter("behaviours");
     const isCut = this.#verdict.statistics.cut > 0;
-    const checker = new TemporalChecker(this.#machine, graph, numbering, pause, isCut, await this.#workersOn(graph));
+    const workers = await this.#workersOn(graph);
+    if (await pause()) return this.#ended();
+    const checker = cancellable(() => new TemporalChecker(this.#machine, graph, numbering, pause, isCut, workers));
     const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
-    checker.foresee(narrowed);
-    const stopped = checker.timelock();
+    const stopped = cancellable(() => {
+      checker.foresee(narrowed);
+      return checker.timelock();
+    });
     if (stopped) findings.push(stopped);
     let open: "bounds" | "formula" | undefined;
     for (const [at, property] of behaviours.properties.entries()) {
-      if (this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue)) {
-        verdicts.push(unknown(property));
-        continue;
-      }
+      if ((findings.length > 0 && !this.#request.continue) || (await pause())) break;
       this.#watch.show(property.name);
       const decided = await checker.decide(narrowed[at]!);
-      verdicts.push(this.#ofEach(decided.verdict, naming));
+      this.#results.push(this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push({ ...decided.finding, property });
       open ??= decided.open;
     }
@@ -168,8 +176,9 @@ class LivenessChecker {
           });
       refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push(decided.finding);
+      open ??= decided.open;
     }
-    return this.#ended(findings, verdicts, this.#watch.limit ?? open, refined);
+    return this.#ended(this.#watch.limit ?? open, refined);
   }
 
   /** Starts workers for `graph`, after stopping those for the previous graph. */
@@ -198,15 +207,14 @@ class LivenessChecker {
   }
 
   #ended(
-    findings: readonly Finding[],
-    verdicts: readonly PropertyResult[],
     limit: Verdict["limit"] = this.#watch.limit,
     refined: ReadonlyMap<string, PropertyResult> = this.#undecided,
   ): Verdict {
     const { statistics } = this.#verdict;
+    const verdicts = this.#machine.model.behaviours.properties.map((one, at) => this.#results[at] ?? unknown(one));
     return {
       ...this.#verdict,
-      findings: [...this.#verdict.findings, ...findings],
+      findings: [...this.#verdict.findings, ...this.#findings],
       ...(limit === undefined ? {} : { limit }),
       properties: [...this.#verdict.properties.map((item) => refined.get(item.name) ?? item), ...verdicts],
       statistics: {

@@ -30,10 +30,6 @@ export async function profile(
   const searchable = asSearchable(machine);
   const watch = new Supervisor(environment, request);
   watch.enter("profile");
-  const states = machine.initialStates().states.filter((state) => {
-    const inside = searchable.inside(state);
-    return "value" in inside && inside.value;
-  });
   const kinds = model.properties.map(({ kind }) => kind);
   const options = {
     ...extentOf(verdict, request.continue),
@@ -45,6 +41,12 @@ export async function profile(
     cancellable: watch.cancellable,
   };
   try {
+    const states = watch.cancellable(() =>
+      machine.initialStates().states.filter((state) => {
+        const inside = searchable.inside(state);
+        return "value" in inside && inside.value;
+      }),
+    );
     return await withSufficientCapacity(model, async (layout) => {
       const initial: Uint32Array[] = [];
       for (const state of states) {

@@ -3,6 +3,7 @@ import { bool, type Expr, type Model, type Property } from "../../language/ir/in
 import { limitsOf } from "../engine/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import type { CheckerEnvironment } from "./environment.ts";
+import { withInterpreterFallback } from "./fallback.ts";
 import { checkSafety } from "./safety.ts";
 
 /** The limits of the search, in states. The interpreter is used for models that the compiled engine does not support. */
@@ -24,7 +25,11 @@ export async function reachesAny(
   const request = { engine, maxStates: maxStates[engine], deadlock: false, exact: false, workers: 1 } as const;
   // A model error also ends the search. It is then repeated, and continues past all errors.
   for (const continues of [false, true]) {
-    const { verdict } = await checkSafety(createMachine(searched), { ...request, continue: continues }, environment);
+    const verdict = await withInterpreterFallback(
+      { ...request, continue: continues },
+      environment,
+      async (asked) => (await checkSafety(createMachine(searched), asked, environment)).verdict,
+    );
     if (verdict.findings.some(({ kind }) => kind === "violated")) return true;
     if (verdict.limit !== undefined) return undefined;
     if (verdict.findings.length === 0) break;

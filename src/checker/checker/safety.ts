@@ -4,14 +4,15 @@
  */
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
-import { recordMarks, type SymmetryUse, type Verdict } from "../counterexample/index.ts";
-import { type Attempt, Cancelled, type Outcome, type Resources, savedAttempt, search } from "../explore/index.ts";
+import { type Finding, recordMarks, type SymmetryUse, type Verdict } from "../counterexample/index.ts";
+import { type Attempt, type Outcome, type Resources, savedAttempt, search } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { compileAndSearch } from "./compiled.ts";
 import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
+import { limitOf } from "./stopped.ts";
 import { Supervisor } from "./supervisor.ts";
 import { skippedForOrderDependence, skippedForSmallModel } from "./symmetry.ts";
 
@@ -34,12 +35,15 @@ export async function checkSafety(
     const found = await runReduced(machine, request, environment, watch, classes);
     const { outcome, resources, marks, symmetry, graph } = found;
     const { statistics } = outcome;
+    const findings: Finding[] = [];
+    for (const violation of outcome.kind === "violated" ? outcome.violations : [])
+      findings.push(await reordered(findingOf(violation, machine), machine, watch));
+    const interrupt = watch.limit === "interrupted" ? watch.limit : undefined;
+    const limit = outcome.kind === "holds" ? undefined : (outcome.limit ?? interrupt);
     const verdict: Verdict = {
-      findings:
-        outcome.kind === "violated"
-          ? outcome.violations.map((item) => reordered(findingOf(item, machine), machine))
-          : [],
-      limit: outcome.kind === "holds" ? undefined : outcome.limit,
+      findings,
+      limit,
+      ...(limit === "memory" && resources?.isAllocationRefused && { isAllocationRefused: true }),
       found: outcome.kind === "inconclusive" ? outcome.found : undefined,
       properties: outcome.properties,
       symmetry,
@@ -59,8 +63,9 @@ export async function checkSafety(
     };
     return graph ? { verdict, graph } : { verdict };
   } catch (error) {
-    if (!(error instanceof Cancelled)) throw error;
-    return { verdict: emptyVerdict(machine, error.limit, watch.seconds) };
+    const limit = limitOf(error);
+    if (limit === undefined) throw error;
+    return { verdict: emptyVerdict(machine, limit, watch.seconds) };
   } finally {
     watch.end();
   }
@@ -71,6 +76,7 @@ function emptyVerdict({ model }: Machine, limit: Verdict["limit"], seconds: numb
   return {
     findings: [],
     limit,
+    ...(limit === "memory" && { isAllocationRefused: true }),
     properties: model.properties.map(({ name }) => ({ name, verdict: "unknown" })),
     statistics: { states: 0, transitions: 0, depth: 0, seconds, cut: 0 },
   };

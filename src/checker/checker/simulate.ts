@@ -72,21 +72,40 @@ const defaults = { walks: 10_000, depth: 100, seed: 1 };
 /** The maximum number of states to visit when searching for a shorter trace. */
 const maxShorteningStates = 2_000_000;
 
+interface SimulatedModel {
+  readonly verdict: Verdict;
+  readonly simulation: Simulation;
+}
+
 export async function simulateModel(
   machine: Machine,
   request: SimulationRequest,
   environment: WalkEnvironment,
-): Promise<{ readonly verdict: Verdict; readonly simulation: Simulation }> {
+): Promise<SimulatedModel> {
+  const watch = new Supervisor(environment, request);
+  try {
+    return await simulate(machine, request, environment, watch);
+  } finally {
+    watch.end();
+  }
+}
+
+async function simulate(
+  machine: Machine,
+  request: SimulationRequest,
+  environment: WalkEnvironment,
+  watch: Supervisor,
+): Promise<SimulatedModel> {
   const { walks, depth, seed } = { ...defaults, ...defined(request) };
-  const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment);
+  const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment, watch);
   const { outcome, statistics } = result;
   const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], machine) : undefined;
-  const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment) : undefined;
+  const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment, watch) : undefined;
   const finding = shorter?.finding ?? first;
   return {
     verdict: {
-      findings: finding ? [reordered(finding, machine)] : [],
-      limit: outcome.kind === "inconclusive" ? outcome.limit : undefined,
+      findings: finding ? [await reordered(finding, machine, watch)] : [],
+      limit: outcome.kind === "inconclusive" ? outcome.limit : watch.limit === "interrupted" ? watch.limit : undefined,
       properties: outcome.properties,
       statistics: {
         states: statistics.states,
@@ -125,32 +144,28 @@ async function takeWalks(
   machine: Machine,
   request: SimulationRequest & typeof defaults,
   environment: WalkEnvironment,
+  watch: Supervisor,
 ): Promise<Done> {
   const { model } = machine;
-  const watch = new Supervisor(environment, request);
   watch.enter("random walks");
-  try {
-    return await withSufficientCapacity(model, (layout) => {
-      const { walks, depth } = request;
-      const options = {
-        ...walkOptions(request, environment),
-        cancellable: watch.cancellable,
-        source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
-      };
-      return randomWalks<State, Step, Label, Failure>(
-        asSearchable(machine),
-        walkable(layout),
-        options,
-        async (seen) => {
-          watch.show(seen);
-          await watch.pause();
-          return watch.limit ?? "continue";
-        },
-      );
-    });
-  } finally {
-    watch.end();
-  }
+  return withSufficientCapacity(model, (layout) => {
+    const { walks, depth } = request;
+    const options = {
+      ...walkOptions(request, environment),
+      cancellable: watch.cancellable,
+      source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
+    };
+    return randomWalks<State, Step, Label, Failure>(
+      asSearchable(machine),
+      watch.cancellable(() => walkable(layout)),
+      options,
+      async (seen) => {
+        watch.show(seen);
+        await watch.pause();
+        return watch.limit ?? "continue";
+      },
+    );
+  });
 }
 
 const walkable = (layout: Layout) => ({
@@ -188,12 +203,18 @@ async function shorten(
   machine: Machine,
   request: SimulationRequest,
   environment: CheckerEnvironment,
+  watch: Supervisor,
 ): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
-  const minimal = minimize(finding, machine);
+  watch.enter("shrinking the trace");
+  watch.show(`${finding.trace.steps.length} steps`);
+  const minimal = await watch.bestOf(minimize(finding, machine));
   const states = minimal.trace.steps.length + 1;
   if (states === 1) return { finding: minimal, shortest: true };
+  if (await watch.pause()) return { finding: minimal, shortest: false };
+  watch.clear();
   const search = {
     ...request,
+    maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
     continue: false,
     // A failing step has no target state, so a trace to an error has one more step than its states account for.
     maxDepth: finding.kind === "error" ? states : states - 1,
@@ -203,6 +224,7 @@ async function shorten(
   const { showProgress } = environment;
   const shown = showProgress && ((phase: string) => showProgress(`looking for a shorter trace, ${phase}`));
   const { verdict } = await checkSafety(machine, search, { ...environment, showProgress: shown });
+  if (verdict.limit === "interrupted") watch.limit = verdict.limit;
   const other = verdict.findings.find((item) => isSame(item, finding));
   if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)
     return { finding: other, shortest: true };

@@ -1,6 +1,7 @@
 /** The diagnostics for a run that hit a time or memory limit, or was interrupted, before reaching any verdict. */
 
 import { type Diagnostic, isOutOfMemoryError } from "../../base/source/index.ts";
+import { hasWebAssembly } from "../engine/index.ts";
 import { Cancelled } from "../explore/index.ts";
 
 const texts = {
@@ -27,4 +28,10 @@ export function limitOf(error: unknown): Limit | undefined {
   return isOutOfMemoryError(error) ? "memory" : undefined;
 }
 
-export const stoppedDiagnostic = (limit: Limit): Diagnostic => ({ rule: "no-verdict", message: texts[limit] });
+export function stoppedDiagnostic(limit: Limit): Diagnostic {
+  const rule = "no-verdict";
+  if (limit !== "memory") return { rule, message: texts[limit] };
+  return hasWebAssembly()
+    ? { rule, message: texts.memory, hint: "free some memory, or raise `ulimit -v` if it is set" }
+    : { rule, message: "this command needs WebAssembly, which is not available", hint: "run Node without `--jitless`" };
+}

@@ -34,6 +34,10 @@ export interface DiskUse {
   readonly savedStates?: number;
   /** Whether a checkpoint was discarded because another version of the engine wrote it. */
   readonly isRestarted?: boolean;
+  /** Whether the search was to be resumed, but had no checkpoint. */
+  readonly isCheckpointMissing?: boolean;
+  /** Whether the failure is a file that differs from what was written. */
+  readonly isDamaged?: boolean;
   /** The I/O error that stopped the search. */
   readonly failure?: string;
 }

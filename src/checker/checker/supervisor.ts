@@ -10,6 +10,7 @@ import type { CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./
  * results, so it is worth waiting for.
  */
 const graceMilliseconds = 500;
+const secondsBetweenPauses = 0.05;
 
 export class Supervisor {
   limit: "time" | "interrupted" | undefined;
@@ -79,6 +80,18 @@ export class Supervisor {
     await this.#environment.yieldToEventLoop();
     return this.limit === "interrupted" ? "stop" : "continue";
   };
+
+  /** Runs work that yields its best result so far. Returns the final result, or the latest if a limit is reached first. */
+  async bestOf<T>(work: Generator<T, T>): Promise<T> {
+    let paused = this.seconds;
+    for (;;) {
+      const { done, value } = work.next();
+      if (done) return value;
+      if (this.seconds - paused < secondsBetweenPauses) continue;
+      if (await this.pause()) return value;
+      paused = this.seconds;
+    }
+  }
 
   readonly cancellable: Cancellable = (work) => {
     const left =

@@ -16,7 +16,8 @@ const defaultBudget = 20_000;
 /** The limits of the search for a shortcut between two states of the trace. */
 const shortcutLimits = { depth: 5, states: 400 };
 
-export function minimize(finding: Traced, machine: Machine, budget = defaultBudget): Traced {
+/** Yields the shortest trace so far before each expansion, so that the caller can stop. */
+export function minimize(finding: Traced, machine: Machine, budget = defaultBudget): Generator<Traced, Traced> {
   const minimizer = new Minimizer(finding, machine, budget);
   return minimizer.run();
 }
@@ -35,12 +36,12 @@ class Minimizer {
     this.#left = budget;
   }
 
-  run(): Traced {
+  *run(): Generator<Traced, Traced> {
     let before: number;
     do {
       before = this.#steps.length;
-      this.#dropGroups();
-      this.#takeShortcuts();
+      yield* this.#dropGroups();
+      yield* this.#takeShortcuts();
     } while (this.#steps.length < before && this.#left > 0);
     return this.#best;
   }
@@ -49,12 +50,12 @@ class Minimizer {
     return this.#best.trace.steps;
   }
 
-  #dropGroups(): void {
+  *#dropGroups(): Generator<Traced, void> {
     for (let size = Math.ceil(this.#steps.length / 2); size >= 1 && this.#left > 0; ) {
       let dropped = false;
       for (let start = 0; start < this.#steps.length && this.#left > 0; ) {
         const labels = this.#steps.map(({ label }) => label);
-        const shorter = this.#follow([...labels.slice(0, start), ...labels.slice(start + size)]);
+        const shorter = yield* this.#follow([...labels.slice(0, start), ...labels.slice(start + size)]);
         if (shorter && shorter.trace.steps.length < this.#steps.length) {
           this.#best = shorter;
           dropped = true;
@@ -70,11 +71,12 @@ class Minimizer {
    * Replays these labels, skipping those that are not enabled, and stops at the first violation. Undefined if there is
    * none.
    */
-  #follow(labels: readonly Label[]): Traced | undefined {
+  *#follow(labels: readonly Label[]): Generator<Traced, Traced | undefined> {
     const { initial, model } = this.#best.trace;
     const steps: Step[] = [];
     let state = initial;
     for (const label of labels) {
+      yield this.#best;
       const step = this.#expand(state).steps.find(
         (item) => sameLabel(item.label, label) && this.#isInside(item.target),
       );
@@ -88,14 +90,14 @@ class Minimizer {
   }
 
   /** Replaces segments of the trace with shorter paths between their endpoints. */
-  #takeShortcuts(): void {
+  *#takeShortcuts(): Generator<Traced, void> {
     const { initial, model } = this.#best.trace;
     for (let from = 0; from < this.#steps.length && this.#left > 0; from++) {
       const start = from === 0 ? initial : this.#steps[from - 1]!.target;
       const later = new Map<string, number>();
       for (let at = from + 1; at < this.#steps.length; at++)
         later.set(this.#machine.key(this.#steps[at - 1]!.target), at);
-      const path = this.#pathTo(start, (key, depth) => {
+      const path = yield* this.#pathTo(start, (key, depth) => {
         const at = later.get(key);
         return at !== undefined && at - from > depth ? at : undefined;
       });
@@ -107,16 +109,17 @@ class Minimizer {
   }
 
   /** Searches breadth-first for a nearby state that `goal` accepts. Returns the path and the result of `goal`. */
-  #pathTo(
+  *#pathTo(
     start: State,
     goal: (key: string, depth: number) => number | undefined,
-  ): { readonly steps: readonly Step[]; readonly goal: number } | undefined {
+  ): Generator<Traced, { readonly steps: readonly Step[]; readonly goal: number } | undefined> {
     const known = new Set([this.#machine.key(start)]);
     let level: { readonly state: State; readonly steps: readonly Step[] }[] = [{ state: start, steps: [] }];
     for (let depth = 1; depth <= shortcutLimits.depth; depth++) {
       const next: typeof level = [];
       for (const { state, steps } of level) {
         if (this.#left <= 0) return undefined;
+        yield this.#best;
         for (const step of this.#expand(state).steps) {
           const key = this.#machine.key(step.target);
           if (known.has(key) || !this.#isInside(step.target)) continue;

@@ -11,8 +11,11 @@ import { actor } from "./text/label.ts";
 /** The maximum number of states to expand for one trace. */
 const budget = 3000;
 
-/** Reorders a trace. The last `fixed` steps are not moved, because a step invariant is violated by the last step. */
-export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
+/**
+ * Reorders a trace. The last `fixed` steps are not moved, because a step invariant is violated by the last step. Yields the
+ * trace so far before each swap, so that the caller can stop.
+ */
+export function* reorder(trace: Trace, machine: Machine, fixed: number): Generator<Trace, Trace> {
   if (trace.loop !== undefined || trace.steps.length < 3) return trace;
   let steps = [...trace.steps];
   let left = budget;
@@ -41,10 +44,11 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
    * Moves the step at `from` to `to` by adjacent swaps, if all of them are possible and the number of process switches
    * goes down.
    */
-  const moved = (from: number, to: number): Step[] | undefined => {
+  function* moved(from: number, to: number): Generator<Trace, Step[] | undefined> {
     const attempt = [...steps];
     const direction = to < from ? -1 : 1;
     for (let at = from; at !== to; at += direction) {
+      yield { ...trace, steps };
       const low = Math.min(at, at + direction);
       const pair =
         left > 0 ? swapped(stateAt({ ...trace, steps: attempt }, low), attempt[low]!, attempt[low + 1]!) : undefined;
@@ -53,10 +57,10 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
       attempt[low + 1] = pair[1];
     }
     return processSwitches(attempt) < processSwitches(steps) ? attempt : undefined;
-  };
+  }
 
   const end = steps.length - fixed;
-  const pass = (): boolean => {
+  function* pass(): Generator<Trace, boolean> {
     const before = steps;
     for (let position = 0; position + 1 < end && left > 0; position++) {
       const process = actor(steps[position]!.label);
@@ -66,10 +70,10 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
       );
       if (next < 0) continue;
       // Move the process's next step up to this one, or else this one down to it.
-      steps = moved(next, position + 1) ?? moved(position, next - 1) ?? steps;
+      steps = (yield* moved(next, position + 1)) ?? (yield* moved(position, next - 1)) ?? steps;
     }
     return steps !== before;
-  };
-  while (pass() && left > 0);
+  }
+  while ((yield* pass()) && left > 0);
   return { ...trace, steps };
 }

@@ -100,6 +100,10 @@ export interface Verdict {
   readonly limit?: InconclusiveReason;
   /** Present if the search ran out of memory while it recorded the graph, and restarted without it: the states found until then. */
   readonly outOfMemoryAt?: number;
+  /** True if the limit is `memory` because the system refused an allocation, which a larger budget would not change. */
+  readonly isAllocationRefused?: boolean;
+  /** Present if the interpreter replaced the compiled engine: the reason. */
+  readonly fallback?: "no-webassembly" | "address-space" | "allocation";
   /** The violations that were detected, if a limit was reached before their traces were built. */
   readonly found?: readonly string[];
   readonly statistics: Statistics;

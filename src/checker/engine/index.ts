@@ -31,4 +31,4 @@ export { graphFrame } from "./search/graph-writer.ts";
 export { checking, expanding } from "./search/runtime.ts";
 export type { TableExports } from "./search/table.ts";
 export { type EntryKind, maxPages, tableBytes, tableCapacity, tablePages, wholeLines } from "./search/table-layout.ts";
-export { pageBytes } from "./wasm/platform.ts";
+export { hasWebAssembly, pageBytes } from "./wasm/platform.ts";

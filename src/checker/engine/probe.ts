@@ -14,7 +14,7 @@ import { compile } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
 import { isStepProperty } from "./properties.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
-import { pageBytes } from "./wasm/platform.ts";
+import { hasWebAssembly, pageBytes } from "./wasm/platform.ts";
 
 /** The plain data that a thread needs to open a probe. */
 export interface ProbeAssembly {
@@ -183,6 +183,7 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
 
 export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Probe {
   const { pages, addresses, wordCount, cellCount } = assembly;
+  if (!hasWebAssembly()) throw new RangeError("cannot allocate the memory of a compiled model without WebAssembly");
   const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
   const ignore = () => {};
   const imports = {

@@ -13,7 +13,7 @@ import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
 import { reasonOf } from "../../conformance/cluster/outside/failure.ts";
 import { byteSize } from "../../output/report/index.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
-import { deleteSearch, FileStorage, hasCheckpoint, verifyCheckpoint } from "./file-storage.ts";
+import { deleteSearch, FileStorage, hasCheckpoint, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";
 import {
   differences,
   folderNameOf,
@@ -60,8 +60,9 @@ export async function openDiskFolder(request: DiskRequest, watch: Supervisor): P
     if (typeof lock !== "function") throw inUse(request, lock);
     unlock = lock;
     const identities = request.checks.map(savedIdentityOf);
-    const manifest = request.resume ? await resume(request, identities, watch) : start(request, identities);
-    return { value: opened(request, manifest, identities, lock), diagnostics: [] };
+    const verified: VerifiedFiles = new Map();
+    const manifest = request.resume ? await resume(request, identities, verified, watch) : start(request, identities);
+    return { value: opened(request, manifest, identities, verified, lock), diagnostics: [] };
   } catch (error) {
     unlock?.();
     if (error instanceof FolderError) {
@@ -115,6 +116,7 @@ function start(request: DiskRequest, identities: readonly SavedIdentity[]): Mani
 async function resume(
   request: DiskRequest,
   identities: readonly SavedIdentity[],
+  verified: VerifiedFiles,
   watch: Supervisor,
 ): Promise<Manifest> {
   const searches = searchFoldersIn(ownFolderOf(request));
@@ -134,7 +136,7 @@ async function resume(
   watch.enter("verifying");
   let bytes = 0;
   for (const folder of searches)
-    for (const read of verifyCheckpoint(folder)) {
+    for (const read of verifyCheckpoint(folder, verified)) {
       bytes += read;
       watch.show(`${byteSize(bytes)} read`);
       if (await watch.pause()) throw new Cancelled(watch.limit ?? "interrupted");
@@ -163,6 +165,7 @@ function opened(
   request: DiskRequest,
   manifest: Manifest,
   identities: readonly SavedIdentity[],
+  verified: VerifiedFiles,
   unlock: () => void,
 ): DiskFolder {
   const own = new Set(identities.map(folderNameOf));
@@ -173,7 +176,8 @@ function opened(
   // A finished search has work to lose again if it has to restart.
   if (manifest.checks.some(({ isFinished }) => isFinished)) mark(false);
   return {
-    open: (identity) => new FileStorage(join(ownFolderOf(request), folderNameOf(savedIdentityOf(identity))), request),
+    open: (identity) =>
+      new FileStorage(join(ownFolderOf(request), folderNameOf(savedIdentityOf(identity))), request, verified),
     close(isFinished) {
       for (const step of isFinished ? [() => mark(true), unlock] : [unlock]) {
         try {

@@ -1,13 +1,12 @@
 /**
  * The files of one disk-backed search. Data files only grow, and `checkpoint.json` lists them with their lengths and
  * checksums. A commit syncs the data and then replaces that list atomically. Anything that the list does not cover was
- * written later, and is discarded when the folder is opened or closed.
+ * written later, and is discarded when the folder is opened or closed. Every read is verified.
  *
  * Any call may be cut short by a kill or a cancellation, so the folder is valid between any two system calls.
  */
 import {
   closeSync,
-  existsSync,
   fsyncSync,
   openSync,
   readdirSync,
@@ -19,14 +18,14 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { crc32 } from "node:zlib";
 import { assert } from "../../base/source/index.ts";
 import type { DiskUse, JobStorage } from "../../checker/checker/index.ts";
 import { StorageError } from "../../checker/explore/index.ts";
 import { syncFolder } from "../../conformance/cluster/disk/durable-files.ts";
 import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
 import { codeOf, reasonOf } from "../../conformance/cluster/outside/failure.ts";
-import { DamagedFile, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
+import { BlockChecksums } from "./block-checksums.ts";
+import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 
 const checkpointName = "checkpoint.json";
 const dataSuffix = ".data";
@@ -38,15 +37,19 @@ interface Checkpoint {
   readonly search: { readonly statistics?: { readonly states: number } };
 }
 
+/** The checksums that `verifyCheckpoint` has computed, by path. They save `FileStorage` from reading the files again. */
+export type VerifiedFiles = Map<string, BlockChecksums>;
+
 interface StorageOptions {
+  /** Whether the user expects a checkpoint. */
+  readonly resume?: boolean;
   readonly checkpointSeconds?: number;
   /** The folder that the user named, for messages. */
   readonly path?: string;
 }
 
 interface DataFile {
-  bytes: number;
-  crc32: number;
+  readonly checksums: BlockChecksums;
   isSynced: boolean;
   descriptor?: number;
 }
@@ -54,7 +57,8 @@ interface DataFile {
 const dataPath = (folder: string, name: string): string => join(folder, name + dataSuffix);
 const readCheckpoint = (folder: string) => readCheckedJson<Checkpoint>(join(folder, checkpointName));
 
-export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder, checkpointName));
+export const hasCheckpoint = (folder: string): boolean =>
+  statSync(join(folder, checkpointName), { throwIfNoEntry: false }) !== undefined;
 
 export class FileStorage implements JobStorage {
   readonly checkpointSeconds: number | undefined;
@@ -66,21 +70,37 @@ export class FileStorage implements JobStorage {
   #checkpoint: Checkpoint | undefined;
   #resumedFrom: number | undefined;
   #isRestarted = false;
+  #isCheckpointMissing = false;
+  #isDamaged = false;
   #isPrepared = false;
+  #readBuffer = new Uint8Array(0);
   #bytes = 0;
   #peakBytes = 0;
   #failure: string | undefined;
 
-  /** Continues from the checkpoint in `folder`, if there is one. The caller has checked it with `verifyCheckpoint`. */
-  constructor(folder: string, { checkpointSeconds, path = folder }: StorageOptions = {}) {
+  /** Continues from the checkpoint in `folder`, if there is one. If it cannot be read, every operation fails. */
+  constructor(
+    folder: string,
+    { checkpointSeconds, path = folder, resume = false }: StorageOptions = {},
+    verified: VerifiedFiles = new Map(),
+  ) {
     this.#folder = folder;
     this.#shownPath = path;
     this.checkpointSeconds = checkpointSeconds;
-    this.#checkpoint = readCheckpoint(folder);
-    this.#resumedFrom = this.#checkpoint?.search.statistics?.states;
-    for (const { name, ...file } of this.#checkpoint?.files ?? []) {
-      this.#files.set(name, { ...file, isSynced: true });
-      this.#grow(file.bytes);
+    try {
+      const checkpoint = readCheckpoint(folder);
+      for (const file of checkpoint?.files ?? []) {
+        const key = dataPath(folder, file.name);
+        if (verified.get(key)?.crc32 !== file.crc32) Array.from(verifyFile(folder, file, verified));
+        this.#files.set(file.name, { checksums: verified.get(key)!, isSynced: true });
+        verified.delete(key);
+        this.#grow(file.bytes);
+      }
+      this.#checkpoint = checkpoint;
+      this.#resumedFrom = checkpoint?.search.statistics?.states;
+      this.#isCheckpointMissing = resume && !checkpoint;
+    } catch (error) {
+      this.#recordFailure("read from", error);
     }
   }
 
@@ -97,10 +117,8 @@ export class FileStorage implements JobStorage {
       const file = this.#files.get(name) ?? this.#create(name);
       const descriptor = this.#descriptorOf(name, file);
       for (let done = 0; done < bytes.length; )
-        done += writeSync(descriptor, bytes, done, bytes.length - done, file.bytes + done);
-      // zlib resets the checksum if it is given a buffer without memory.
-      if (bytes.length > 0) file.crc32 = crc32(bytes, file.crc32);
-      file.bytes += bytes.length;
+        done += writeSync(descriptor, bytes, done, bytes.length - done, file.checksums.bytes + done);
+      file.checksums.append(bytes);
       file.isSynced = false;
       this.#grow(bytes.length);
     });
@@ -109,10 +127,21 @@ export class FileStorage implements JobStorage {
   read(name: string, position: number, into: Uint8Array): void {
     if (into.length === 0) return;
     const file = this.#files.get(name);
-    assert(file !== undefined && position + into.length <= file.bytes, "a search reads only what it has written");
+    assert(
+      file !== undefined && position + into.length <= file.checksums.bytes,
+      "a search reads only what it has written",
+    );
     this.#attempt("read from", () => {
-      if (!readFully(this.#descriptorOf(name, file), into, position))
-        throw new StorageError(`${name}${dataSuffix} was truncated by another program`);
+      const { start, end } = file.checksums.blocksAround(position, into.length);
+      if (end - start > this.#readBuffer.length) this.#readBuffer = new Uint8Array(Math.ceil(1.25 * (end - start)));
+      const blocks = this.#readBuffer.subarray(0, end - start);
+      if (!readFully(this.#descriptorOf(name, file), blocks, start))
+        throw new FolderError(`\`${dataPath(this.#folder, name)}\` was truncated by another program`);
+      if (!file.checksums.matches(start, blocks))
+        throw new FolderError(
+          `\`${dataPath(this.#folder, name)}\` is damaged: bytes ${start} to ${end - 1} have the wrong checksum`,
+        );
+      into.set(blocks.subarray(position - start, position - start + into.length));
     });
   }
 
@@ -122,21 +151,26 @@ export class FileStorage implements JobStorage {
     this.#attempt("write to", () => {
       this.#files.delete(name);
       closeFile(file);
-      if (this.#checkpoint?.files.some((one) => one.name === name)) this.#obsolete.set(name, file.bytes);
-      else this.#delete(name, file.bytes);
+      if (this.#checkpoint?.files.some((one) => one.name === name)) this.#obsolete.set(name, file.checksums.bytes);
+      else this.#delete(name, file.checksums.bytes);
     });
   }
 
   commit(value: unknown): void {
     this.#attempt("write to", () => {
-      // A failed fsync may drop the data and still succeed the next time.
-      if (this.#failure !== undefined) throw new StorageError(this.#failure);
       for (const [name, file] of this.#files) {
         if (!file.isSynced) fsyncSync(this.#descriptorOf(name, file));
         file.isSynced = true;
       }
       syncFolder(this.#folder);
-      const files = [...this.#files].map(([name, file]) => ({ name, bytes: file.bytes, crc32: file.crc32 }));
+      const files = [...this.#files].map(
+        ([
+          name,
+          {
+            checksums: { bytes, crc32 },
+          },
+        ]) => ({ name, bytes, crc32 }),
+      );
       const checkpoint: Checkpoint = { files, search: JSON.parse(JSON.stringify(value)) };
       writeCheckedJson(join(this.#folder, checkpointName), checkpoint);
       this.#checkpoint = checkpoint;
@@ -174,20 +208,33 @@ export class FileStorage implements JobStorage {
       resumedFrom: this.#resumedFrom,
       savedStates: saved?.search.statistics?.states,
       ...(this.#isRestarted && { isRestarted: true }),
+      ...(this.#isCheckpointMissing && { isCheckpointMissing: true }),
+      ...(this.#isDamaged && { isDamaged: true }),
       failure: this.#failure,
     };
   }
 
   /** Runs a file operation, and turns an operating system error into a `StorageError`. */
-  #attempt(verb: string, work: () => void): void {
+  #attempt(verb: "read from" | "write to", work: () => void): void {
+    // Nothing is written after a failure: a failed fsync may drop the data and still succeed the next time.
+    const writes = verb === "write to" || !this.#isPrepared;
+    if (writes && this.#failure !== undefined) throw new StorageError(this.#failure);
     try {
       if (!this.#isPrepared) this.#prepare();
       work();
     } catch (error) {
-      if (!(error instanceof StorageError) && !(error instanceof Error && "syscall" in error)) throw error;
-      this.#failure ??= `cannot ${verb} \`${this.#shownPath}\`: ${reasonOf(error)}`;
+      this.#recordFailure(verb, error);
       throw new StorageError(this.#failure);
     }
+  }
+
+  #recordFailure(verb: string, error: unknown): void {
+    if (error instanceof FolderError) {
+      this.#isDamaged = true;
+      this.#failure = error.message;
+    } else if (error instanceof Error && "syscall" in error)
+      this.#failure ??= `cannot ${verb} \`${this.#shownPath}\`: ${reasonOf(error)}`;
+    else throw error;
   }
 
   #prepare(): void {
@@ -199,7 +246,11 @@ export class FileStorage implements JobStorage {
 
   #create(name: string): DataFile {
     assert(dataName.test(name + dataSuffix), "the name of a data file is portable");
-    const file = { bytes: 0, crc32: 0, isSynced: false, descriptor: openSync(dataPath(this.#folder, name), "wx+") };
+    const file = {
+      checksums: new BlockChecksums(),
+      isSynced: false,
+      descriptor: openSync(dataPath(this.#folder, name), "wx+"),
+    };
     this.#files.set(name, file);
     return file;
   }
@@ -261,24 +312,27 @@ const verifiedChunkBytes = 4 * 2 ** 20;
  * Compares the data files in `folder` with the checksums of its checkpoint, and throws `FolderError` if they differ.
  * Yields the number of bytes read after each chunk, so that the caller can show progress or stop.
  */
-export function* verifyCheckpoint(folder: string): Generator<number> {
-  for (const file of readCheckpoint(folder)?.files ?? []) {
-    if (!dataName.test(file.name + dataSuffix)) throw new DamagedFile(folder, "lists an invalid file name");
-    const path = dataPath(folder, file.name);
-    const descriptor = openCommitted(path);
-    try {
-      const buffer = new Uint8Array(Math.min(verifiedChunkBytes, file.bytes));
-      let checksum = 0;
-      for (let position = 0; position < file.bytes; position += buffer.length) {
-        const chunk = buffer.subarray(0, Math.min(buffer.length, file.bytes - position));
-        if (!readFully(descriptor, chunk, position)) throw new DamagedFile(path, "is truncated");
-        checksum = crc32(chunk, checksum);
-        yield chunk.length;
-      }
-      if (checksum !== file.crc32) throw new DamagedFile(path, "has the wrong checksum");
-    } finally {
-      closeSync(descriptor);
+export function* verifyCheckpoint(folder: string, verified: VerifiedFiles = new Map()): Generator<number> {
+  for (const file of readCheckpoint(folder)?.files ?? []) yield* verifyFile(folder, file, verified);
+}
+
+function* verifyFile(folder: string, file: Checkpoint["files"][number], verified: VerifiedFiles): Generator<number> {
+  if (!dataName.test(file.name + dataSuffix)) throw new DamagedFile(folder, "lists an invalid file name");
+  const path = dataPath(folder, file.name);
+  const descriptor = openCommitted(path);
+  try {
+    const buffer = new Uint8Array(Math.min(verifiedChunkBytes, file.bytes));
+    const checksums = new BlockChecksums();
+    for (let position = 0; position < file.bytes; position += buffer.length) {
+      const chunk = buffer.subarray(0, Math.min(buffer.length, file.bytes - position));
+      if (!readFully(descriptor, chunk, position)) throw new DamagedFile(path, "is truncated");
+      checksums.append(chunk);
+      yield chunk.length;
     }
+    if (checksums.crc32 !== file.crc32) throw new DamagedFile(path, "has the wrong checksum");
+    verified.set(path, checksums);
+  } finally {
+    closeSync(descriptor);
   }
 }
 

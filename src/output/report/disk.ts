@@ -3,11 +3,21 @@ import type { DiskUse, JobResult } from "../../checker/checker/index.ts";
 import { byteSize, plural } from "./text/numbers.ts";
 
 /** The field `disk` of a JSON result. */
-export const diskJson = ({ peakBytes, resumedFrom, savedStates, isRestarted, failure }: DiskUse) => ({
+export const diskJson = ({
+  peakBytes,
+  resumedFrom,
+  savedStates,
+  isRestarted,
+  isCheckpointMissing,
+  isDamaged,
+  failure,
+}: DiskUse) => ({
   peakBytes,
   ...(resumedFrom === undefined ? {} : { resumedFrom }),
   ...(savedStates === undefined ? {} : { savedStates }),
   ...(isRestarted ? { restarted: true } : {}),
+  ...(isCheckpointMissing ? { checkpointMissing: true } : {}),
+  ...(isDamaged ? { damaged: true } : {}),
   ...(failure === undefined ? {} : { error: failure }),
 });
 
@@ -21,12 +31,13 @@ export function diskText({ peakBytes, resumedFrom, savedStates }: DiskUse, isUnf
   ].join(" · ");
 }
 
-export const diskWarnings = ({ isRestarted, failure }: DiskUse): readonly string[] => [
+export const diskWarnings = ({ isRestarted, isCheckpointMissing, failure }: DiskUse): readonly string[] => [
   ...(isRestarted
     ? [
         "the checkpoint was written by a version of Lockstep that stores states differently, so the search started again",
       ]
     : []),
+  ...(isCheckpointMissing ? ["there was no checkpoint to resume, so the search started from the beginning"] : []),
   ...(failure === undefined ? [] : [failure]),
 ];
 
@@ -36,8 +47,23 @@ export interface EngineOptions {
   readonly engine?: string;
 }
 
+const fallbackReasons = {
+  "no-webassembly": "WebAssembly is not available",
+  "address-space": "the address space is limited (`ulimit -v`)",
+  allocation: "the system refused memory to the compiled engine",
+} as const;
+
+export const fallbackNotes = ({ verdict: { fallback } }: JobResult): readonly string[] =>
+  fallback ? [`checked with the slower interpreter, because ${fallbackReasons[fallback]}`] : [];
+
 /** Says what to do about a search that ran out of memory. */
 export function memoryAdvice({ verdict, disk, simulation }: JobResult, { exact, engine }: EngineOptions): string {
+  if (verdict.fallback) {
+    const remedy = verdict.fallback === "no-webassembly" ? "run Node without `--jitless`" : "raise the system's limit";
+    return `${remedy}, or use \`--engine interpreter\` to let the interpreter go further`;
+  }
+  if (verdict.isAllocationRefused)
+    return "the system refused to allocate memory: raise `ulimit -v` if it is set, use `--workers 1`, or use `--disk` with a lower `--memory`";
   const raise = "use `--memory` to raise the memory limit of the search";
   const advice = disk ? `${raise}, together with \`--resume\`` : raise;
   // Marks are present once the search for safety violations is complete.

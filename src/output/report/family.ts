@@ -7,6 +7,7 @@ import { type Diagnostic, positionAt } from "../../base/source/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/checker/index.ts";
 import { verdictKind } from "../../checker/counterexample/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
+import { fallbackNotes } from "./disk.ts";
 import { type Footnote, footnoteLines, modelNotes, selectedPropertiesNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -38,6 +39,8 @@ export class FamilySummary {
   readonly #family: Family;
   readonly #rows: Row[] = [];
   readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
+  readonly #fallbacks = new Set<string>();
+  #withoutCheckpoint = 0;
   #first: JobResult | undefined;
   /** The bounds common to all members. */
   #bounds: readonly string[] = [];
@@ -58,6 +61,8 @@ export class FamilySummary {
     for (const statistic of ["states", "cut", "collision"] as const)
       this.#total[statistic] += verdict.statistics[statistic] ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
+    for (const note of fallbackNotes(result)) this.#fallbacks.add(note);
+    if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>
       warnings.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
@@ -135,10 +140,18 @@ export class FamilySummary {
     const size = `${plural(states, "state")} in total${cuts}${retracedNote} · ${duration(seconds)}${allViolated ? "" : missedText(this.#total)}`;
     const job = this.#first?.job;
     const notes: readonly Footnote[] = job
-      ? [...(allViolated ? [] : selectedPropertiesNotes(job)), ...modelNotes(job.model)]
+      ? [...(allViolated ? [] : selectedPropertiesNotes(job)), ...this.#searchNotes, ...modelNotes(job.model)]
       : [];
     const left = this.#left > 0 ? this.#leftText : undefined;
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
+  }
+
+  get #searchNotes(): readonly Footnote[] {
+    const started = `${plural(this.#withoutCheckpoint, "member")} had no checkpoint to resume, and started from the beginning`;
+    return [...this.#fallbacks, ...(this.#withoutCheckpoint > 0 ? [started] : [])].map((text) => ({
+      text,
+      style: "warning",
+    }));
   }
 
   #headline(): string {

@@ -22,7 +22,7 @@ export {
 } from "./checks/conclusion.ts";
 export { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "./checks/exit-codes.ts";
 export { coverageContent, coverageJson, coverageText } from "./coverage.ts";
-export { diskJson, diskWarnings, memoryAdvice } from "./disk.ts";
+export { diskJson, diskWarnings, fallbackNotes, memoryAdvice } from "./disk.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";

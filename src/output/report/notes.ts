@@ -5,7 +5,7 @@
 import { isResumable, type Job, type JobResult } from "../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
-import { diskText, diskWarnings, type EngineOptions, memoryAdvice } from "./disk.ts";
+import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import { simulationTexts } from "./simulation.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -40,6 +40,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions): readonly F
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
     ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
     ...undecidedNotes(verdict),
+    ...fallbackNotes(result).map(warning),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>

@@ -56,7 +56,8 @@ export async function checkOnDisk(
     // The same command would only run out of memory again.
     if ([...results.limits].every((limit) => limit === "memory")) return { errors: [] };
     const command = resumeCommand(host.command, request.args, results.limits);
-    const note = `To continue, ${results.limits.has("disk") ? "free some disk space and run" : "run"}:\n  ${command}`;
+    const remedy = results.hasDamagedFile ? "check the disk for faults" : "free some disk space";
+    const note = `To continue, ${results.limits.has("disk") ? `${remedy} and run` : "run"}:\n  ${command}`;
     return { errors: [], resume: { command, note } };
   } finally {
     release();
@@ -64,7 +65,7 @@ export async function checkOnDisk(
 }
 
 async function open(path: string, checks: readonly (Job | Family)[], request: CheckRequest, host: Host) {
-  const watch = new Supervisor(withProgressLine(host, "checkpoint", hidesProgress(request, host)), {});
+  const watch = new Supervisor(withProgressLine(host, "checkpoint", hidesProgress(request, host)), request);
   try {
     const asked = jobRequest(request);
     const identities = watch.cancellable(() =>

@@ -35,6 +35,8 @@ export class Results {
   readonly unwritten: Diagnostic[] = [];
   /** The limits that left a check unfinished, such as `time`. */
   readonly limits = new Set<string>();
+  /** Whether a search on disk read a damaged file. */
+  hasDamagedFile = false;
   readonly #deprecated = new Set<string>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
@@ -59,6 +61,7 @@ export class Results {
     else if (isShown)
       printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);
+    this.hasDamagedFile ||= result.disk?.isDamaged === true;
     for (const { limit } of [result.verdict, ...result.unfinished]) if (isResumable(limit)) this.limits.add(limit);
     const about = { suite: result.job.name, file: result.job.path };
     if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));

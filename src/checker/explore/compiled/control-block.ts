@@ -11,7 +11,7 @@
  *      6  paused       workers that are waiting for the table to grow
  *      7  generation   incremented after each attempt to grow; paused workers wait on it
  *      8  fullTables   tables that can no longer grow, which is also the index of the current table
- *      9  stored       unused
+ *      9  refused      nonzero once the system has refused memory that the budget allowed
  *     10  chunks       frontier chunks allocated so far
  *     11  free         length of the frontier's free list
  *     12  approximate  nonzero if some orbit may have several representatives
@@ -30,7 +30,7 @@ const names = [
   "paused",
   "generation",
   "fullTables",
-  "stored",
+  "refused",
   "chunks",
   "free",
   "approximate",

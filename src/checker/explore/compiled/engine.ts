@@ -38,6 +38,8 @@ export interface CompiledSearchOptions extends SearchOptions {
 }
 
 export interface Resources {
+  /** Whether the system refused memory that the budget allowed. */
+  readonly isAllocationRefused?: boolean;
   /** Memory per state in the visited table and the predecessor log, including unused slots. */
   readonly bytesPerState: number;
   /** An upper bound on the probability of a fingerprint collision. 0 if full states were compared. */

@@ -25,6 +25,11 @@ export interface SharedMemory {
   readonly tables: readonly WebAssembly.Memory[];
 }
 
+export interface ExplorerCounts extends Counts {
+  /** The number of states that were expanded without losing a successor. */
+  readonly expanded: number;
+}
+
 export class Explorer {
   readonly instance: SearchInstance;
   readonly frontier: Frontier;
@@ -45,6 +50,7 @@ export class Explorer {
   #target: 0 | 1 = 0;
   #at = 0;
   #end = 0;
+  #expanded = 0;
 
   constructor(program: Executable, shared: SharedMemory, control: ControlBlock, stopAtViolation: boolean) {
     const { assembly } = program;
@@ -71,8 +77,8 @@ export class Explorer {
     this.#reset();
   }
 
-  get counts(): Counts {
-    return this.instance.counts;
+  get counts(): ExplorerCounts {
+    return { ...this.instance.counts, expanded: this.#expanded };
   }
 
   /** Whether the instance has stopped because it ran out of memory or a capacity overflowed. */
@@ -160,8 +166,9 @@ export class Explorer {
     const { mode, run } = this.#exports;
     if (this.#at >= this.#end || this.halted) return false;
     mode.value = expand && !this.instance.foundViolation ? checking | expanding : checking;
-    const piece = states * this.#assembly.wordCount * 4;
-    this.#at = run(this.#at, Math.min(this.#end, this.#at + piece));
+    const [from, stateBytes] = [this.#at, this.#assembly.wordCount * 4];
+    this.#at = run(from, Math.min(this.#end, from + states * stateBytes));
+    if (mode.value !== checking && !this.halted) this.#expanded += (this.#at - from) / stateBytes;
     return this.#at < this.#end && !this.halted;
   }
 
@@ -212,10 +219,10 @@ export class Explorer {
     const count = (out.value - output) / (4 * this.#assembly.wordCount);
     const { first: next, stride } = this.numbers;
     const numbers = { first: next - count * stride, stride };
-    const isStored =
-      count === 0 || this.frontier.push(this.#target, this.instance.bytes.subarray(output, out.value), numbers);
+    // A state that is not in the log has no trace, so it must not enter the frontier.
     const isLogged = !this.onLog || this.onLog(this.instance.bytes.subarray(log, logTail.value));
-    if (!isStored || !isLogged) {
+    const states = this.instance.bytes.subarray(output, out.value);
+    if (!isLogged || (count > 0 && !this.frontier.push(this.#target, states, numbers))) {
       halted.value = 1;
       this.#control.set("exhausted", 1);
     }

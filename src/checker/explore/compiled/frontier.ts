@@ -111,7 +111,9 @@ export class Frontier {
     try {
       if (missing > 0) memory.grow(missing);
       return true;
-    } catch {
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      this.#control.set("refused", 1);
       return false;
     }
   }

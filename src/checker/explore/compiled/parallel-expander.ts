@@ -6,8 +6,9 @@ import type { Limit } from "../search/outcome.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
 import type { ControlBlock } from "./control-block.ts";
+import type { ExplorerCounts } from "./explorer.ts";
 import type { StateNumbers } from "./frontier.ts";
-import type { Counts, Event } from "./instance.ts";
+import type { Event } from "./instance.ts";
 import type { Preparation } from "./prepare.ts";
 import type { LevelShare } from "./share.ts";
 
@@ -40,14 +41,15 @@ export interface Report {
   readonly marks: Uint8Array;
 }
 
-const tallyNames = ["states", "transitions", "cut", "constrained"] as const;
+const tallyNames = ["states", "transitions", "cut", "constrained", "expanded"] as const;
 
-export function writeTally(tally: Float64Array, counts: Counts): void {
+export function writeTally(tally: Float64Array, counts: ExplorerCounts): void {
   for (const [at, name] of tallyNames.entries()) tally[at] = counts[name];
 }
 
-function readTally(tally: Float64Array): Counts {
-  return { states: tally[0] ?? 0, transitions: tally[1] ?? 0, cut: tally[2] ?? 0, constrained: tally[3] ?? 0 };
+function readTally(tally: Float64Array): ExplorerCounts {
+  const [states = 0, transitions = 0, cut = 0, constrained = 0, expanded = 0] = tally;
+  return { states, transitions, cut, constrained, expanded };
 }
 
 export class ParallelExpander {
@@ -80,7 +82,7 @@ export class ParallelExpander {
   }
 
   /** The current counters of each worker. */
-  get counts(): readonly Counts[] {
+  get counts(): readonly ExplorerCounts[] {
     return this.#tallies.map(readTally);
   }
 

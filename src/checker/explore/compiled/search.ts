@@ -24,9 +24,9 @@ import {
   type Resources,
   withSymmetryReduction,
 } from "./engine.ts";
-import { Explorer } from "./explorer.ts";
+import { Explorer, type ExplorerCounts } from "./explorer.ts";
 import { checkInitialStates } from "./initial-states.ts";
-import type { Counts, Event } from "./instance.ts";
+import type { Event } from "./instance.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
 import { PredecessorLog } from "./predecessor-log.ts";
 import { prepare } from "./prepare.ts";
@@ -47,27 +47,27 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
     return emptyOutcome(machine, options, "memory");
   const { cancellable = runToCompletion } = options;
   const started = options.now();
-  const begin = (searchOptions: CompiledSearchOptions) =>
-    new CompiledSearch(machine, engine, searchOptions, progress, started);
-  let search: ReturnType<typeof begin>;
-  try {
-    search = cancellable(() => begin(options));
-  } catch (error) {
-    if (error instanceof Cancelled) return emptyOutcome(machine, options, error.limit);
-    if (isOutOfMemoryError(error)) return emptyOutcome(machine, options, "memory");
-    throw error;
-  }
-  const result = await search.run();
-  if (result !== "again") return result;
+  const attempt = async (searchOptions: CompiledSearchOptions) => {
+    try {
+      const search = cancellable(() => new CompiledSearch(machine, engine, searchOptions, progress, started));
+      const result = await search.run();
+      return result === "again" ? { kind: result, depth: search.depth, found: search.detectedProblems } : result;
+    } catch (error) {
+      if (error instanceof Cancelled) return emptyOutcome(machine, options, error.limit);
+      if (isOutOfMemoryError(error)) return emptyOutcome(machine, options, "memory", true);
+      throw error;
+    }
+  };
+  const first = await attempt(options);
+  if (first.kind !== "again") return first;
   // Workers discover states in a nondeterministic order. Repeat the search with one worker to get a deterministic
   // trace, but only as deep as the violation.
-  const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : search.depth + 2;
+  const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : first.depth + 2;
   const maxDepth = Math.min(options.maxDepth ?? Number.POSITIVE_INFINITY, enough);
-  const alone = { ...options, workers: 1, maxDepth };
-  const second = await begin(alone).run();
-  assert(second !== "again", "a single-worker search never has to be repeated");
+  const second = await attempt({ ...options, workers: 1, maxDepth });
+  assert(second.kind !== "again", "a single-worker search never has to be repeated");
   if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
-  return { ...second, outcome: { ...second.outcome, found: search.detectedProblems } };
+  return { ...second, outcome: { ...second.outcome, found: first.found } };
 }
 
 /** Returns the inconclusive outcome of a search that hit a limit before it started. */
@@ -75,11 +75,17 @@ function emptyOutcome<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { only }: CompiledSearchOptions,
   limit: Limit,
+  isAllocationRefused = false,
 ): CompiledOutcome<State, Step, Label, Failure> {
   const statisticsSoFar = { states: 0, transitions: 0, depth: 0, cut: 0, constrained: 0, queue: 0, seconds: 0 };
   const emptyLog = new PredecessorLog(() => false);
   const outcome = new Findings(machine, only).outcome(emptyLog, statisticsSoFar, limit, false);
-  return { kind: "done", outcome, resources: { bytesPerState: 0, collision: 0 }, marks: new Uint8Array() };
+  return {
+    kind: "done",
+    outcome,
+    resources: { bytesPerState: 0, collision: 0, isAllocationRefused },
+    marks: new Uint8Array(),
+  };
 }
 
 class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
@@ -149,8 +155,9 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       return await runInSlices(this.#run(), cancellable);
     } catch (error) {
       if (error instanceof Cancelled) return this.#cancelledOutcome(error.limit);
-      if (isOutOfMemoryError(error)) return this.#cancelledOutcome("memory");
-      throw error;
+      if (!isOutOfMemoryError(error)) throw error;
+      this.#control.set("refused", 1);
+      return this.#cancelledOutcome("memory");
     } finally {
       await this.#parallel?.terminate();
     }
@@ -177,6 +184,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure> | "again"> {
     const { continueAfterViolation, maxStates, maxDepth } = this.#options;
     let size = this.#start();
+    if (this.#hasLostStates) return this.#finish("memory", this.#statisticsSoFar(size));
     for (let queue: 0 | 1 = 0; size > 0; queue = queue === 0 ? 1 : 0) {
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
       this.#depth += 1;
@@ -243,7 +251,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const limit = yield* this.#expandHere(queue);
     this.#explorer.finishLevel();
     this.#recordEvents(this.#explorer.takeEvents());
-    return limit ?? (this.#explorer.halted ? "memory" : undefined);
+    return limit ?? (this.#hasLostStates ? "memory" : undefined);
   }
 
   *#expandHere(queue: 0 | 1): SlicedWork<Limit | undefined> {
@@ -295,6 +303,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     }
   }
 
+  get #hasLostStates(): boolean {
+    return this.#explorer.halted || this.#control.get("exhausted") !== 0;
+  }
+
   get #hasProblems(): boolean {
     return this.#findings.any || this.#events.length > 0;
   }
@@ -336,12 +348,14 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       this.#options.deadlock !== false,
     );
     const isComplete = limit === undefined && (continueAfterViolation || !this.#findings.any);
-    if (isComplete) this.#findings.finish(this.#depth);
+    assert(!isComplete || !this.#hasLostStates, "a complete search has stored every state");
+    if (isComplete) this.#findings.finish(statisticsSoFar, this.#sum("expanded"));
     const statistics = { ...statisticsSoFar, seconds: this.#seconds };
     const ended =
       this.#findings.any && !continueAfterViolation && (limit === "states" || limit === "depth") ? undefined : limit;
     const outcome = this.#findings.outcome(this.#predecessors, statistics, ended, continueAfterViolation);
     const graph = isComplete ? this.#recorded.finish(this.#initial) : undefined;
+    assert(!graph || graph.graph.size === statistics.states, "the recorded graph has every state");
     return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, ...(graph ? { graph } : {}) };
   }
 
@@ -352,6 +366,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return {
       bytesPerState: states === 0 ? 0 : bytes / states,
       collision: this.#engine.assembly.exact ? 0 : -Math.expm1(-pairs / 2 ** 65),
+      isAllocationRefused: this.#control.get("refused") !== 0,
       approximate: this.#control.get("approximate") !== 0,
       orderShows: this.#control.get("orderShows") !== 0,
     };
@@ -362,7 +377,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#explorer.marks.map((mark, at) => mark | (others[at] ?? 0));
   }
 
-  get #counts(): readonly Counts[] {
+  get #counts(): readonly ExplorerCounts[] {
     return [this.#explorer.counts, ...(this.#parallel?.counts ?? [])];
   }
 
@@ -370,7 +385,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#sum("states");
   }
 
-  #sum(name: keyof Counts): number {
+  #sum(name: keyof ExplorerCounts): number {
     return this.#counts.reduce((sum, counts) => sum + counts[name], 0);
   }
 

@@ -141,7 +141,9 @@ export class VisitedTable {
     try {
       if (missing > 0) touch(memory, memory.grow(missing));
       return true;
-    } catch {
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      this.#control.set("refused", 1);
       this.#control.add("pagesLeft", touched);
       return false;
     }

@@ -68,10 +68,15 @@ export class Exploration {
     return number - dropped - this.visited.suspectCount;
   }
 
+  /** The number of states whose successors have been absorbed. */
+  get expanded(): number {
+    return this.next.number - this.next.dropped;
+  }
+
   /** The statistics so far, without the time. */
   get statistics(): SearchStatistics {
     const { states } = this;
-    const queue = Math.max(0, states - (this.next.number - this.next.dropped));
+    const queue = Math.max(0, states - this.expanded);
     return { states, ...this.#counts, depth: this.level.depth, queue, seconds: 0 };
   }
 

@@ -73,7 +73,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     } catch (error) {
       if (error instanceof Cancelled) return this.#result(this.#inconclusive(error.limit));
       if (error instanceof StorageError) return this.#result(this.#inconclusive("disk"));
-      if (isOutOfMemoryError(error)) return this.#result(this.#inconclusive("memory"));
+      if (isOutOfMemoryError(error)) return this.#result(this.#inconclusive("memory"), true);
       throw error;
     } finally {
       await this.#pipeline?.terminate();
@@ -120,7 +120,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     isPartial,
   }: Exclude<Ending, { kind: "crowded" }>): Outcome<State, Step, Label, Failure> {
     const { continueAfterViolation = false, deadlock, cancellable = runToCompletion } = this.#options;
-    const { log, problems } = this.#exploration!;
+    const { log, problems, expanded } = this.#exploration!;
     if (limit && isPartial) return this.#inconclusive(limit);
     const findings = this.#findings;
     this.#markReached();
@@ -130,7 +130,7 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
         number: (_: number, number: number) => number,
       };
       confirmEvents(this.#machine, this.#engine, findings, arrivals, problems, deadlock !== false);
-      if (!limit && (continueAfterViolation || !findings.any)) findings.finish(statistics.depth);
+      if (!limit && (continueAfterViolation || !findings.any)) findings.finish(statistics, expanded);
       return findings.outcome(log, { ...statistics, seconds: this.#pacer.seconds }, limit, continueAfterViolation);
     };
     return problems.length > 0 ? cancellable(conclude) : conclude();
@@ -160,11 +160,14 @@ class DiskSearch<State, Step extends Edge<State>, Label, Failure> {
     return { ...(this.#exploration?.statistics ?? none), seconds: this.#pacer.seconds };
   }
 
-  #result(outcome: Outcome<State, Step, Label, Failure>): CompiledOutcome<State, Step, Label, Failure> {
+  #result(
+    outcome: Outcome<State, Step, Label, Failure>,
+    isAllocationRefused = false,
+  ): CompiledOutcome<State, Step, Label, Failure> {
     const { states } = outcome.statistics;
     const { marks = new Uint8Array(), ...flags } = this.#exploration?.observations ?? {};
     const bytesPerState = states === 0 ? 0 : (this.#exploration?.visited.bytes ?? 0) / states;
     const collision = -Math.expm1((-states * (states - 1)) / 2 ** (fingerprintBits + 1));
-    return { kind: "done", outcome, resources: { bytesPerState, collision, ...flags }, marks };
+    return { kind: "done", outcome, resources: { bytesPerState, collision, isAllocationRefused, ...flags }, marks };
   }
 }

@@ -13,7 +13,7 @@ export interface SearchStorage {
   readonly checkpointSeconds?: number;
   /** Appends to a file, which is created if necessary. Names consist of lower-case letters, digits and hyphens. */
   append(name: string, bytes: Uint8Array): void;
-  /** Fills `into` from a file. The range has been appended before. */
+  /** Fills `into` from a file. The range has been appended before. Throws `StorageError` if it has changed since. */
   read(name: string, position: number, into: Uint8Array): void;
   /** Removes a file. If the last commit includes it, it must survive until the next commit. Names are never reused. */
   remove(name: string): void;

@@ -27,6 +27,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   readonly #reached = new Set<number>();
   /** The properties that are still undecided. */
   readonly #open: Set<number>;
+  #isComplete = false;
 
   constructor(machine: Searchable<State, Step, Label, Failure>, only: readonly string[] | undefined) {
     this.#machine = machine;
@@ -82,8 +83,13 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     this.#record("deadlock", { depth, rank: this.#machine.properties.length + 2, kind: "deadlock", arrival });
   }
 
-  /** Call after a complete search. Records each `reachable` property that was not reached. */
-  finish(depth: number): void {
+  /**
+   * Establishes that the search is complete, without which no property holds. `expanded` must be counted where states are
+   * expanded, independently of the statistics. Records each `reachable` property that was not reached.
+   */
+  finish({ states, depth }: SearchStatistics, expanded: number): void {
+    assert(expanded === states, `the search found ${states} states, but expanded ${expanded}`);
+    this.#isComplete = true;
     for (const position of this.#open) {
       if (this.#machine.properties[position]!.kind !== "reachable") continue;
       this.#record(`property ${position}`, { depth: depth + 1, rank: position, kind: "unreached", property: position });
@@ -104,11 +110,12 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     continueAfterViolation: boolean,
   ): Outcome<State, Step, Label, Failure> {
     const stopped = this.any && !continueAfterViolation;
-    const properties = this.verdicts(limit === undefined && !stopped);
+    const properties = this.verdicts(this.#isComplete && !stopped);
     const maxCount = continueAfterViolation ? Number.POSITIVE_INFINITY : 1;
     const [first, ...others] = this.violations(history, maxCount);
     if (first) return { kind: "violated", violations: [first, ...others], limit, statistics, properties };
     if (limit) return { kind: "inconclusive", limit, statistics, properties };
+    assert(this.#isComplete, "a search ends with a violation, at a limit, or after expanding every state");
     return { kind: "holds", statistics, properties };
   }
 

@@ -64,6 +64,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   #level: QueuedState<State>[] = [];
   #next: QueuedState<State>[] = [];
   #expanded = 0;
+  #totalExpanded = 0;
 
   constructor(
     machine: Searchable<State, Step, Label, Failure>,
@@ -102,7 +103,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
       if (limit) return this.#outcome(limit);
     }
     if (this.#findings.any && !continueAfterViolation) return this.#outcome();
-    this.#findings.finish(this.#depth);
+    this.#findings.finish(this.#statistics(), this.#totalExpanded);
     return this.#outcome();
   }
 
@@ -121,6 +122,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
         if (limit) return limit;
       }
       this.#expand(queued);
+      this.#totalExpanded += 1;
     }
     this.#expanded = this.#level.length;
     return undefined;

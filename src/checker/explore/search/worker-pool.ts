@@ -2,7 +2,7 @@
  * A fixed-size pool of worker threads. It starts the workers, sends them requests, waits for their responses, turns an
  * unexpected exit into an error, and terminates them.
  */
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError, isOutOfMemoryError } from "../../../base/source/index.ts";
 import { Cancelled } from "./time-slices.ts";
 import type { Worker } from "./worker.ts";
 
@@ -45,7 +45,7 @@ export class WorkerPool<Request, Response> {
 
   /**
    * Starts `size` workers. If one exits unexpectedly, its pending requests and all later requests to the pool reject
-   * with an `InternalError`, whose message comes from `describeExit`.
+   * with an `InternalError`, whose message comes from `describeExit`, or with a `RangeError` if it ran out of memory.
    */
   constructor(
     size: number,
@@ -56,7 +56,8 @@ export class WorkerPool<Request, Response> {
     for (const { worker, pending } of this.#members) {
       worker.onReport((response) => pending.shift()?.resolve(response));
       worker.onEnd((reason) => {
-        this.#failure = new InternalError(describeExit(reason));
+        const cause = new RangeError(reason);
+        this.#failure ??= isOutOfMemoryError(cause) ? cause : new InternalError(describeExit(reason));
         for (const { reject } of pending.splice(0)) reject(this.#failure);
       });
     }

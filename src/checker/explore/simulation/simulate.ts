@@ -12,7 +12,7 @@ import { Findings } from "../search/findings.ts";
 import type { Limit, Outcome } from "../search/outcome.ts";
 import type { Arrival } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
-import type { Cancellable } from "../search/time-slices.ts";
+import { type Cancellable, runToCompletion } from "../search/time-slices.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
@@ -132,7 +132,8 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   progress?: WalkProgress,
 ): Promise<SimulationResult<State, Step, Label, Failure>> {
   const started = options.now();
-  const prepared = prepareWalks(machine, { probe, encode }, options);
+  const { cancellable = runToCompletion } = options;
+  const prepared = cancellable(() => prepareWalks(machine, { probe, encode }, options));
   if (!("assignment" in prepared)) return prepared;
   const { findings, starts, assignment } = prepared;
   const runner = options.source ?? new WalkRunner(assignment, options);

@@ -15,6 +15,7 @@ import {
   type TraceOrigin,
 } from "../../../../src/checker/counterexample/index.ts";
 import { is } from "../../../../src/checker/interpreter/index.ts";
+import { resultOf } from "../result-of.ts";
 import { machineOf, scenarioOf, walk } from "./fixtures.ts";
 
 const everything = `model Everything
@@ -202,9 +203,9 @@ test("reordering groups the steps of each process", () => {
 process P as p[1..2] ordered { durable x: 0..3 = 0 action up when x < 3 { x += 1 } }
 invariant Low: p1.x + p2.x < 6`);
   const mixed = walk(counters, "p1.up", "p2.up", "p1.up", "p2.up", "p1.up", "p2.up");
-  const better = reorder(mixed, counters, 0);
+  const better = resultOf(reorder(mixed, counters, 0));
   expect(better.steps.map((step) => step.label.self).join(" ")).toBe("p1 p1 p1 p2 p2 p2");
   expect(counters.key(better.steps.at(-1)!.target)).toBe(counters.key(mixed.steps.at(-1)!.target));
   // The last step must stay last when it violates a step invariant.
-  expect(reorder(mixed, counters, 1).steps.at(-1)?.label.self).toBe("p2");
+  expect(resultOf(reorder(mixed, counters, 1)).steps.at(-1)?.label.self).toBe("p2");
 });

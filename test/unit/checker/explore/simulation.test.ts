@@ -19,6 +19,7 @@ import {
   type Step,
 } from "../../../../src/checker/interpreter/index.ts";
 import { machineOf } from "../interpreter/spec.ts";
+import { resultOf } from "../result-of.ts";
 import { bundleWorker, type WorkerBundle } from "./worker-bundle.ts";
 
 let bundle: WorkerBundle;
@@ -165,7 +166,7 @@ describe("a minimized trace", () => {
     const { outcome } = await walk(machine);
     if (outcome.kind !== "violated") throw new Error("nothing found");
     const found = findingOf(outcome.violations[0], machine) as Traced;
-    const { trace } = minimize(found, machine);
+    const { trace } = resultOf(minimize(found, machine));
     expect(found.trace.steps.length).toBeGreaterThan(3);
     // Three tokens are passed on by one node.
     expect(trace.steps.map(({ label }) => label.action.name)).toEqual(["pass", "pass", "pass"]);

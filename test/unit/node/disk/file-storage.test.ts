@@ -5,6 +5,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { StorageError } from "../../../../src/checker/explore/index.ts";
+import { BlockChecksums } from "../../../../src/node/disk/block-checksums.ts";
 import { FileStorage, verifyCheckpoint } from "../../../../src/node/disk/file-storage.ts";
 
 const root = mkdtempSync(join(tmpdir(), "lockstep-storage-"));
@@ -98,6 +99,22 @@ test("after an I/O error, nothing more is committed", () => {
   expect(() => storage.read("run-1", 0, new Uint8Array(4))).toThrow(StorageError);
   expect(() => storage.commit({ statistics: { states: 9 } })).toThrow(StorageError);
   expect(storage.close()).toMatchObject({ savedStates: 7, failure: expect.stringContaining("was truncated") });
+});
+
+test("block checksums accept every range and detect every changed bit, also after blocks have doubled", () => {
+  const pieces = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { minLength: 1 });
+  const property = fc.property(pieces, fc.nat(), fc.nat(), fc.nat(), (appended, from, length, bit) => {
+    const checksums = new BlockChecksums(4, 4);
+    for (const piece of appended) checksums.append(piece);
+    const all = Buffer.concat(appended);
+    const position = from % all.length;
+    const { start, end } = checksums.blocksAround(position, 1 + (length % (all.length - position)));
+    const blocks = all.subarray(start, end);
+    expect(checksums.matches(start, blocks)).toBe(true);
+    blocks[(bit >> 3) % blocks.length]! ^= 1 << (bit & 7);
+    expect(checksums.matches(start, blocks)).toBe(false);
+  });
+  fc.assert(property);
 });
 
 test("files of other programs survive", () => {

@@ -2,7 +2,9 @@
  * Builds the state graph of a compiled model. States are expanded in number order, in chunks, on this thread or by
  * workers, and the results are merged in the same order. Full states are kept only until they have been expanded.
  */
+import { assert } from "../../../../base/source/index.ts";
 import { type CapacityOverflow, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
+import { type Cancellable, runToCompletion } from "../../search/time-slices.ts";
 import type { StartWorkerFor } from "../../search/worker.ts";
 import { WorkerPool } from "../../search/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
@@ -17,11 +19,14 @@ export interface GraphEngine<State> {
   encode(state: State): Uint32Array | CapacityOverflow;
   /** The table that interns annotations, if the assembly produces any. */
   readonly annotations?: Annotations;
+  /** Lets the host cancel the expansion of a chunk. */
+  readonly cancellable?: Cancellable;
   /** Parallelism: `workers` workers run the module from `assemble` once `from` states have been expanded. */
   readonly help?: {
     readonly from: number;
     readonly workers: number;
     readonly start: StartWorkerFor<GraphTask>;
+    readonly sleep: (milliseconds: number) => Promise<void>;
     readonly assemble: () => GraphAssembly;
   };
 }
@@ -36,6 +41,9 @@ export type CompiledGraph<State> =
   | { readonly kind: "names matter" };
 
 const chunksBetweenPauses = 8;
+const millisecondsBetweenPauses = 50;
+/** Making a smaller chunk cancellable would usually cost more than expanding it. */
+const minStatesToCancel = 256;
 /** The number of chunks queued per worker, so that no worker waits for input. */
 const chunksPerWorker = 4;
 /** The minimum number of states to send to a worker. Fewer are faster to expand than to send. */
@@ -71,6 +79,7 @@ class GraphBuilder<State> {
   readonly #dispatched: { readonly chunk: Uint32Array; readonly expanded: Promise<ExpandedChunk | undefined> }[] = [];
   readonly #queue: Uint32Array[] = [];
   #queuedWords = 0;
+  #numberedStates = 0;
   /** The number of atom words written so far. */
   #atomWords = 0;
   /** For each worker, maps its local annotation numbers to the graph's. */
@@ -83,6 +92,7 @@ class GraphBuilder<State> {
     this.#instance = new GraphInstance(engine.assembly, seed, (piece) => {
       if (piece.states.length > 0) this.#queue.push(piece.states.slice());
       this.#queuedWords += piece.states.length;
+      this.#numberedStates += piece.states.length / engine.assembly.wordCount;
       this.#write(piece, engine.annotations?.numbersOf(piece.annotations) ?? []);
     });
   }
@@ -97,20 +107,35 @@ class GraphBuilder<State> {
     }
     for (let count = 1; this.#queuedWords + this.#dispatched.length > 0; count++) {
       this.#dispatch();
-      const dispatched = this.#dispatched.shift();
-      const expanded = dispatched && (await dispatched.expanded);
-      if (expanded) this.#mergeWorkerOutput(expanded);
-      else instance.expand(dispatched?.chunk ?? this.#nextChunk());
+      if (!(await this.#expandNext(stop))) return { kind: "stopped" };
       if (instance.crowded !== undefined) return { kind: "crowded", crowded: instance.crowded };
       if (instance.namesMatter) return { kind: "names matter" };
       if (instance.hasFailed) break;
       if (count % chunksBetweenPauses === 0 && (await stop())) return { kind: "stopped" };
     }
+    assert(instance.hasFailed || this.#draft.size === this.#numberedStates, "every state of the graph was expanded");
     const numberOf = (state: State, renaming?: Permutation) => {
       const words = this.#engine.encode(state);
       return "crowded" in words ? undefined : instance.numberOf(instance.representative(words, renaming)) || undefined;
     };
     return { kind: "graph", graph: this.#draft.finish(), numberOf, failed: instance.hasFailed };
+  }
+
+  /** Adds the next chunk to the graph. Returns false if it was stopped first. */
+  async #expandNext(stop: Pause): Promise<boolean> {
+    const { help, assembly, cancellable = runToCompletion } = this.#engine;
+    const dispatched = this.#dispatched.shift();
+    if (dispatched && help) {
+      const done = dispatched.expanded.then(() => true);
+      while (!(await Promise.race([done, help.sleep(millisecondsBetweenPauses)]))) if (await stop()) return false;
+    }
+    const expanded = await dispatched?.expanded;
+    const chunk = dispatched?.chunk ?? this.#nextChunk();
+    if (expanded) this.#mergeWorkerOutput(expanded);
+    else if (chunk.length < minStatesToCancel * assembly.wordCount) this.#instance.expand(chunk);
+    else if (await stop()) return false;
+    else cancellable(() => this.#instance.expand(chunk));
+    return true;
   }
 
   #dispatch(): void {

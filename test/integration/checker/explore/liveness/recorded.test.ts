@@ -12,6 +12,7 @@ import { writeGraph } from "../../../../../src/checker/checker/graph.ts";
 import { needsGraph } from "../../../../../src/checker/checker/needs-graph.ts";
 import type { SearchRequest } from "../../../../../src/checker/checker/request.ts";
 import { checkSafety } from "../../../../../src/checker/checker/safety.ts";
+import { Supervisor } from "../../../../../src/checker/checker/supervisor.ts";
 import type { StateGraph } from "../../../../../src/checker/explore/index.ts";
 import { createMachine, type Machine } from "../../../../../src/checker/interpreter/index.ts";
 import { stepClasses } from "../../../../../src/language/ir/index.ts";
@@ -50,7 +51,14 @@ async function bothGraphs(machine: Machine, asked: SearchRequest) {
   const classes = stepClasses(machine.model);
   const { verdict, graph } = await checkSafety(machine, asked, host, classes);
   if (verdict.limit !== undefined) return { verdict, recorded: graph };
-  const written = await writeGraph(machine, classes, verdict, asked, host, async () => false);
+  const written = await writeGraph(
+    machine,
+    classes,
+    verdict,
+    asked,
+    host,
+    new Supervisor(createFakeHost(new Map()), {}),
+  );
   return { verdict, recorded: graph, written: typeof written === "object" ? written : undefined };
 }
 
@@ -186,7 +194,7 @@ property Back: always eventually x = 0`;
           verdict,
           { ...asked, workers },
           environment,
-          async () => false,
+          new Supervisor(createFakeHost(new Map()), {}),
         );
         return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
       };
