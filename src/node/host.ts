@@ -13,7 +13,7 @@ import type { Output } from "../output/report/index.ts";
 import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
-import { freeMemory } from "./free-memory.ts";
+import { addressSpaceLimit, freeMemory } from "./free-memory.ts";
 import type { JobQueue } from "./queue/job-queue.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
@@ -170,6 +170,7 @@ export function createHost(entry: string): Host {
 export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["computer"]> => ({
   cores: availableParallelism(),
   freeMemory,
+  addressSpaceLimit,
   cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   peakMemory: () => process.resourceUsage().maxRSS * 1024,
   sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),

@@ -95,6 +95,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(property === undefined ? {} : { property }),
     ...(extras.image === undefined ? {} : { image: extras.image }),
     ...(verdict.limit === undefined ? {} : { limit: verdict.limit }),
+    ...(verdict.fallback && { interpreterFallback: verdict.fallback }),
     ...(verdict.outOfMemoryAt === undefined ? {} : { restart: { reason: "memory", states: verdict.outOfMemoryAt } }),
     ...(extras.hint === undefined ? {} : { hint: extras.hint }),
     ...(extras.disk === undefined ? {} : { disk: extras.disk }),
