@@ -105,7 +105,6 @@ const onDisk = () => ({ storage: new MemoryStorage(), memory: 2 ** 24 });
 describe.each(["once", "from then on"])("an allocation that fails %s", (mode) => {
   it.each<[string, string, () => Partial<SearchRequest>]>([
     ["in memory", violated, () => ({})],
-    ["with a growing table", tree("invariant P: x ≠ 32767", 32767), () => ({})],
     ["with exact states", violated, () => ({ exact: true })],
     ["in parallel", violated, () => parallel],
     ["in parallel, without a violation", holding, () => parallel],
@@ -131,6 +130,22 @@ describe.each(["once", "from then on"])("an allocation that fails %s", (mode) =>
       if (count < at) return expect(at).toBeGreaterThan(5);
     }
   });
+});
+
+it("each refusal of the budget leaves a search with a growing table right or inconclusive", async () => {
+  const { reserve } = ControlBlock.prototype;
+  const stoppedAt: number[] = [];
+  for (let at = 1; ; at++) {
+    let count = 0;
+    vi.spyOn(ControlBlock.prototype, "reserve").mockImplementation(function (this: ControlBlock, pages) {
+      return ++count < at && reserve.call(this, pages);
+    });
+    const verdict = await check(tree("invariant P: x ≠ 32767", 32767));
+    expect(verdictKind(verdict)).toBe(count < at ? "violated" : "inconclusive");
+    if (count < at) break;
+    stoppedAt.push(verdict.statistics.states);
+  }
+  expect(stoppedAt.at(-1)).toBeGreaterThan(20_000);
 });
 
 it("a search that loses states without noticing does not hold", async () => {
