@@ -5,8 +5,8 @@
 import { isResumable, type Job, type JobResult } from "../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
-import { diskText, diskWarnings, type EngineOptions, memoryAdvice } from "./disk.ts";
 import { simulationTexts, undecidedByWalks } from "./simulation.ts";
+import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";
@@ -41,6 +41,7 @@ export function footnotesOf(result: JobResult, options: NoteOptions): readonly F
     ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
     ...undecidedNotes(verdict),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
+    ...fallbackNotes(result).map(warning),
     ...memoryNotes(result, options),
     ...diskNotes(result),
     ...refused.map(({ type, reason }) =>
