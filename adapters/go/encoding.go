@@ -3,10 +3,15 @@
 package lockstep
 
 import (
+	"bytes"
+	"encoding"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"regexp"
 	"sort"
+	"strings"
 )
 
 // rawObject is an object whose values are already encoded.
@@ -39,58 +44,91 @@ func decode(data []byte, into any) {
 	}
 }
 
-// encode is json.Marshal, except that nil slices and maps are empty rather than null, which a model reads as None.
+// encode is json.Marshal, except that nil slices and maps are empty rather than null, which a model reads as None,
+// and that a slice of a named uint8 type is a sequence rather than base64 text.
 func encode(value any) json.RawMessage {
 	if value != nil {
-		value = withoutNils(reflect.ValueOf(value), 0).Interface()
+		value = encodable(reflect.ValueOf(value), 0).Interface()
 	}
 	data, err := json.Marshal(value)
 	if err != nil {
 		panic(fmt.Sprintf("cannot encode a value: %v", err))
 	}
-	return data
+	if !bytes.Contains(data, []byte(encodedMarker)) {
+		return data
+	}
+	return markedText.ReplaceAllFunc(data, func(text []byte) []byte {
+		var marked []byte
+		decode(text, &marked)
+		return []byte(strings.ReplaceAll(fmt.Sprint(marked[len(marker):]), " ", ","))
+	})
+}
+
+// The type of a struct's field cannot be changed, so a slice of small numbers gets this prefix, by which encode finds
+// its base64 text. The length is a multiple of 3.
+const marker = "\xfe\x00lockstep numbers\x00\xc1\xff"
+
+var (
+	encodedMarker = base64.StdEncoding.EncodeToString([]byte(marker))
+	markedText    = regexp.MustCompile(`"` + regexp.QuoteMeta(encodedMarker) + `[^"]*"`)
+)
+
+func isSmallNumbers(t reflect.Type) bool {
+	return t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8 && t.Elem().PkgPath() != "" &&
+		!encodesItself(reflect.PointerTo(t.Elem()))
+}
+
+func encodesItself(t reflect.Type) bool {
+	return t.Implements(marshalerType) || t.Implements(textMarshalerType)
 }
 
 const maxDepth = 200
 
 var marshalerType = reflect.TypeOf((*json.Marshaler)(nil)).Elem()
+var textMarshalerType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
 
-// withoutNils returns a copy in which nil slices and maps are empty.
-func withoutNils(v reflect.Value, depth int) reflect.Value {
+// encodable returns a copy in which nil slices and maps are empty, and slices of small numbers have the marker.
+func encodable(v reflect.Value, depth int) reflect.Value {
 	if depth > maxDepth {
 		panic(fmt.Sprintf("cannot encode a value of type %s, which contains a cycle", v.Type()))
 	}
 	kind := v.Kind()
 	isContainer := kind == reflect.Struct || kind == reflect.Array || kind == reflect.Slice || kind == reflect.Map
 	isReference := (kind == reflect.Pointer || kind == reflect.Interface) && !v.IsNil()
-	if !(isContainer || isReference) || v.Type().Implements(marshalerType) {
+	if !(isContainer || isReference) || encodesItself(v.Type()) || v.CanAddr() && encodesItself(v.Addr().Type()) {
 		return v
 	}
 	copied := reflect.New(v.Type()).Elem()
+	if isSmallNumbers(v.Type()) {
+		copied.SetBytes(append([]byte(marker), v.Bytes()...))
+		return copied
+	}
 	switch kind {
 	case reflect.Interface:
-		copied.Set(withoutNils(v.Elem(), depth+1))
+		copied.Set(encodable(v.Elem(), depth+1))
 	case reflect.Pointer:
 		copied.Set(reflect.New(v.Type().Elem()))
-		copied.Elem().Set(withoutNils(v.Elem(), depth+1))
+		copied.Elem().Set(encodable(v.Elem(), depth+1))
 	case reflect.Struct:
 		copied.Set(v)
 		for at := 0; at < v.NumField(); at++ {
-			if field := copied.Field(at); field.CanSet() && v.Type().Field(at).Tag.Get("json") != "-" {
-				field.Set(withoutNils(field, depth+1))
+			field, tag := copied.Field(at), v.Type().Field(at).Tag.Get("json")
+			isOmitted := tag == "-" || isSmallNumbers(field.Type()) && field.Len() == 0 && strings.Contains(tag, ",omitempty")
+			if field.CanSet() && !isOmitted {
+				field.Set(encodable(v.Field(at), depth+1))
 			}
 		}
 	case reflect.Map:
 		copied.Set(reflect.MakeMapWithSize(v.Type(), v.Len()))
 		for entries := v.MapRange(); entries.Next(); {
-			copied.SetMapIndex(entries.Key(), withoutNils(entries.Value(), depth+1))
+			copied.SetMapIndex(entries.Key(), encodable(entries.Value(), depth+1))
 		}
 	default:
 		if kind == reflect.Slice {
 			copied.Set(reflect.MakeSlice(v.Type(), v.Len(), v.Len()))
 		}
 		for at := 0; at < v.Len(); at++ {
-			copied.Index(at).Set(withoutNils(v.Index(at), depth+1))
+			copied.Index(at).Set(encodable(v.Index(at), depth+1))
 		}
 	}
 	return copied

@@ -164,17 +164,18 @@ def _stack_of(error):
 
 # -------------------------------------------------------------------------------------------------------- fingerprints
 
-_SCALARS = (type(None), bool, int, float, complex, str, bytes, bytearray, range)
-_RESOURCES = (logging.Logger, io.IOBase, type(threading.Lock()), type(threading.RLock()), types.ModuleType)
+_SCALARS = (type(None), bool, int, float, complex, str, bytes, range)
+_LOCK, _RLOCK = type(threading.Lock()), type(threading.RLock())
+_HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
 
 
 def fingerprint(value, ignore=()):
     """Hashes a value and everything that it refers to, including private attributes and the variables of closures.
 
     `ignore` lists attributes to leave out, as "name" or "Class.name". Raises TypeError for an object whose state cannot
-    be read, such as a running generator.
+    be read, such as a running generator or an open file.
     """
-    text = _Serializer(frozenset(ignore), {}).text(value, "the node")
+    text = _Serializer(frozenset(ignore), {}).text(value, None)
     return hashlib.sha256(text.encode("utf-8", "backslashreplace")).hexdigest()[:32]
 
 
@@ -184,41 +185,69 @@ class _Serializer:
         # By address: the number of the object, and the object, which must stay alive so that the address is not reused.
         self.visited = visited
 
-    def text(self, value, where):
+    def text(self, root, root_path):
+        """A path is None for the node, or else the path of the owner, the owner, and a position or an attribute's name."""
+        words, pending = [], [(root, root_path)]
+        while pending:
+            value, path = pending.pop()
+            word = self.word_for(value)
+            if word is None:
+                items, attributes = list(self.items_of(value, path)), sorted(self.attributes_of(value))
+                word = f"{_name_of(type(value))}({len(items)},{[name for name, _ in attributes]})"
+                pending.extend((part, (path, value, step)) for step, part in reversed([*enumerate(items), *attributes]))
+            words.append(word)
+        return ",".join(words)
+
+    def word_for(self, value):
+        """Returns None if the parts of the value must be visited."""
         kind = type(value)
         if kind in _SCALARS:
             return repr(value)
         if isinstance(value, enum.Enum):
-            return f"{kind.__qualname__}({value.name or value.value})"
-        if isinstance(value, _RESOURCES):
+            return f"{_name_of(kind)}({value.name or value.value})"
+        if isinstance(value, logging.Logger) or value is sys.__stdout__ or value is sys.__stderr__:
             return kind.__name__
+        if isinstance(value, types.ModuleType):
+            return f"module {value.__name__}"
         if isinstance(value, type):
-            return f"{value.__module__}.{value.__qualname__}"
+            return _name_of(value)
         # Whether two immutable values are the same object does not matter.
-        if isinstance(value, (tuple, frozenset, types.MethodType)):
-            return self.contents(value, where)
+        if isinstance(value, (types.MethodType, types.CodeType)):
+            return None
+        if isinstance(value, (tuple, frozenset)) and not getattr(value, "__dict__", None):
+            return None
         if id(value) in self.visited:
             return f"#{self.visited[id(value)][0]}"
         self.visited[id(value)] = (len(self.visited), value)
-        return self.contents(value, where)
+        return None
 
-    def contents(self, value, where):
-        parts = [self.text(part, where) for part in self.items_of(value, where)]
-        for name, part in sorted(self.attributes_of(value)):
-            parts.append(f"{name}={self.text(part, f'{type(value).__name__}.{name}')}")
-        return f"{type(value).__qualname__}({','.join(parts)})"
-
-    def items_of(self, value, where):
+    def items_of(self, value, path):
         if isinstance(value, dict):
-            return [part for pair in value.items() for part in pair]
-        if isinstance(value, (list, tuple, collections.deque)):
-            return value
+            factory = [value.default_factory] if isinstance(value, collections.defaultdict) else []
+            base = collections.OrderedDict if isinstance(value, collections.OrderedDict) else dict
+            return [part for pair in base.items(value) for part in pair] + factory
+        if isinstance(value, collections.deque):
+            return [*collections.deque.__iter__(value), value.maxlen]
+        if isinstance(value, (list, tuple)):
+            return (list if isinstance(value, list) else tuple).__iter__(value)
         if isinstance(value, (set, frozenset)):
-            return sorted(value, key=lambda item: _Serializer(self.ignored, dict(self.visited)).text(item, where))
+            return self.sorted_members(value, path)
+        if isinstance(value, bytearray):
+            return [bytes(value)]
+        if isinstance(value, _LOCK):
+            return [value.locked()]
+        if isinstance(value, _RLOCK):
+            return [value._is_owned(), re.search(r"count=(\d+)", repr(value))[1]]
+        if isinstance(value, (io.BytesIO, io.StringIO)):
+            # The last part of the state holds the attributes.
+            return [] if value.closed else value.__getstate__()[:-1]
         if isinstance(value, types.FunctionType):
-            code = value.__code__
-            cells = [_content_of(cell) for cell in value.__closure__ or ()]
-            return [value.__qualname__, code.co_firstlineno, code.co_code, value.__defaults__, *cells]
+            cells = value.__closure__ or ()
+            return [value.__module__, value.__qualname__, value.__code__, value.__defaults__, value.__kwdefaults__, *cells]
+        if isinstance(value, types.CodeType):
+            return [value.co_firstlineno, value.co_code, value.co_consts, value.co_names, value.co_varnames]
+        if isinstance(value, types.CellType):
+            return _contents_of(value)
         if isinstance(value, types.MethodType):
             return [value.__func__, value.__self__]
         if isinstance(value, types.BuiltinFunctionType):
@@ -232,21 +261,27 @@ class _Serializer:
         if isinstance(value, random.Random):
             return [repr(value.getstate())]
         # An instance of a Python class has only attributes. A built-in type reveals its state to `pickle`.
-        if all(_is_python_class(base) for base in type(value).__mro__[:-1] if base.__bases__ == (object,)):
+        if all(_is_python_class(base) for base in type(value).__mro__[:-1]):
             return []
         try:
             reduced = value.__reduce_ex__(2)
-        except TypeError:
-            raise TypeError(
-                f"cannot fingerprint the {type(value).__name__} in {where}; "
-                "list the attribute in `ignore`, or give the node a `state_id` method"
-            ) from None
+        except (TypeError, ValueError):
+            raise _refusal(value, path) from None
         if isinstance(reduced, str):
             return [reduced]
         _, arguments, state, *items = (*reduced, None)[:5]
         # Attributes are hashed separately, without the ignored ones.
         is_attributes = isinstance(state, dict) and state.keys() == getattr(value, "__dict__", {}).keys()
         return [arguments, None if is_attributes else state, *(list(some or ()) for some in items)]
+
+    def sorted_members(self, members, path):
+        def text_of(member):
+            return _Serializer(self.ignored, dict(self.visited)).text(member, (path, members, 0))
+
+        try:
+            return sorted(members, key=text_of) if len(members) > 1 else members
+        except RecursionError:
+            raise _refusal(members, path) from None
 
     def attributes_of(self, value):
         classes = type(value).__mro__
@@ -259,15 +294,40 @@ class _Serializer:
         return [pair for pair in found.items() if not any(prefix + pair[0] in self.ignored for prefix in prefixes)]
 
 
+def _name_of(kind):
+    return f"{kind.__module__}.{kind.__qualname__}"
+
+
 def _is_python_class(kind):
-    return kind.__module__ != "builtins" and ("__dict__" in vars(kind) or "__slots__" in vars(kind))
+    """Whether a class adds only attributes to the state of its bases."""
+    if kind.__flags__ & (_HEAP_TYPE | _IMMUTABLE_TYPE) != _HEAP_TYPE:
+        return kind.__basicsize__ == object.__basicsize__
+    return kind.__bases__ != (object,) or "__dict__" in vars(kind) or "__slots__" in vars(kind)
 
 
-def _content_of(cell):
+def _contents_of(cell):
     try:
-        return cell.cell_contents
+        return [cell.cell_contents]
     except ValueError:  # The variable has not been assigned yet.
-        return None
+        return []
+
+
+def _refusal(value, path):
+    steps, attribute = [], None
+    while path:
+        path, owner, step = path
+        if isinstance(step, str):
+            steps.append(f".{step}")
+            attribute = attribute or f"{type(owner).__name__}.{step}"
+        elif isinstance(owner, dict) and step < 2 * len(owner):
+            steps.append(f"[{list(owner)[step // 2]!r}]")
+        elif isinstance(owner, (list, tuple, collections.deque)):
+            steps.append(f"[{step}]")
+    advice = f'list "{attribute}" in `ignore`, or ' if attribute else ""
+    return TypeError(
+        f"cannot fingerprint the {type(value).__name__} at node{''.join(reversed(steps))}; "
+        f"{advice}give the node a `state_id` method"
+    )
 
 
 # ---------------------------------------------------------------------------------------------------------------- logs

@@ -6,6 +6,10 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"unsafe"
 
 	"lockstep"
 )
@@ -86,6 +90,58 @@ func newRing(change func(*ring)) *ring {
 	return r
 }
 
+func (r *ring) tick() { r.noise++ }
+
+func checkLibraryTypes() {
+	of := func(extra any) (text string) {
+		defer func() {
+			if problem := recover(); problem != nil {
+				text = fmt.Sprint(problem)
+			}
+		}()
+		return lockstep.Fingerprint(&ring{extra: extra})
+	}
+	for at, create := range []func(n int) any{
+		func(n int) any { return []chan int{nil, make(chan int)}[n] },
+		func(n int) any { c := []chan int{make(chan int), make(chan int)}; close(c[n]); return c },
+		func(n int) any { return make(chan<- int, n) },
+		func(n int) any { return [][]int{nil, {}}[n] },
+		func(n int) any { a := []int{1, 2}; return [][]int{a, [][]int{a[1:], {2}}[n]} },
+		func(n int) any { a := []int{1, 1}; return []any{a, &a[n]} },
+		func(n int) any { a := []any{n, nil}; a[1] = a; return a },
+		func(n int) any { var m sync.Map; m.Store("a", n); return &m },
+		func(n int) any { var p atomic.Pointer[int]; p.Store(&n); return &p },
+		func(n int) any { return uintptr(n) },
+		func(n int) any { return []func() int{func() int { return 1 }, func() int { return 2 }}[n] },
+		func(n int) any { r := []*ring{{}, {}}; return []any{r[n].tick, r} },
+	} {
+		if first, second := of(create(0)), of(create(1)); first != of(create(0)) || first == second || len(first+second) != 64 {
+			log.Fatalln("pair", at, first, second)
+		}
+	}
+	full, count := make(chan int, 1), 0
+	full <- 1
+	for at, hidden := range []any{full, func() { count++ }, new(ring).tick, unsafe.Pointer(&count), os.Stdin} {
+		if text := of(map[string]any{"a": hidden}); !strings.Contains(text, "at node.extra[a];") {
+			log.Fatalln("refusal", at, text)
+		}
+	}
+}
+
+func checkSmallNumbers() {
+	type term uint8
+	type entry struct {
+		Terms, None []term
+		Omitted     []term `json:",omitempty"`
+		Data        []byte
+	}
+	var fields struct{ Entry json.RawMessage }
+	lockstep.NewInput("add", "n1", lockstep.Object{"entry": entry{Terms: []term{1, 2}, Data: []byte{1, 2}}}).Decode(&fields)
+	if text := string(fields.Entry); text != `{"Terms":[1,2],"None":[],"Data":"AQI="}` {
+		log.Fatalln(text)
+	}
+}
+
 // printFingerprints prints, for each change, whether it changes the fingerprint.
 func printFingerprints() {
 	differs := map[string]bool{}
@@ -109,6 +165,8 @@ func main() {
 	case "log":
 		writeLog()
 	case "fingerprints":
+		checkLibraryTypes()
+		checkSmallNumbers()
 		printFingerprints()
 	}
 }

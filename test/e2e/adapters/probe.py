@@ -2,9 +2,11 @@
 
 import collections
 import datetime
+import io
 import json
 import os
 import sys
+import threading
 import types
 
 import lockstep
@@ -68,6 +70,49 @@ class Ring:
             self.next.next = self.next
 
 
+def check_library_types():
+    def held(lock, times):
+        for _ in range(times):
+            lock.acquire()
+        return lock
+
+    def sought(position):
+        buffer = io.BytesIO(b"ab")
+        buffer.seek(position)
+        return buffer
+
+    def chain(end):
+        for _ in range(5000):
+            end = Link(end)
+        return end
+
+    shared = bytearray(b"a")
+    for at, make in enumerate([
+        lambda n: io.BytesIO(b"a" * n),
+        lambda n: io.StringIO("a" * n),
+        sought,
+        chain,
+        lambda n: held(threading.Lock(), n),
+        lambda n: held(threading.RLock(), n + 1),
+        lambda n: held(threading.Condition(), n),
+        lambda n: [lambda: 1, lambda: 2][n],
+        lambda n: [lambda x: x.a, lambda x: x.b][n],
+        lambda n: lambda *, x=n: x,
+        lambda n: collections.deque(maxlen=n),
+        lambda n: collections.defaultdict([int, list][n]),
+        lambda n: [shared, [shared, bytearray(b"a")][n]],
+        lambda n: [os, sys][n],
+    ]):
+        assert lockstep.fingerprint(make(0)) == lockstep.fingerprint(make(0)) != lockstep.fingerprint(make(1)), at
+    for mode in ("r", "rb"):
+        with open(__file__, mode) as file:
+            try:
+                lockstep.fingerprint(Link({"logs": [file]}))
+                raise AssertionError("a file has hidden state")
+            except TypeError as error:
+                assert "node.next['logs'][0]" in str(error), error
+
+
 def print_fingerprints():
     """Prints, for each change, whether it changes the fingerprint."""
 
@@ -76,6 +121,7 @@ def print_fingerprints():
     def differs(**change):
         return lockstep.fingerprint(Ring(**change), ignored) != lockstep.fingerprint(Ring(), ignored)
 
+    check_library_types()
     assert differs(day=2) and differs(captured=1)
     assert lockstep.fingerprint(ValueError(1)) != lockstep.fingerprint(ValueError(2))
     try:
