@@ -79,7 +79,15 @@ export {
   withoutDeprecation,
 } from "./purity/io-functions.ts";
 export { PropertyPatches } from "./purity/property-patches.ts";
-export { type Capture, isModule, Reachable, type Reference, type Variable, variablesIn } from "./purity/reachable.ts";
+export {
+  type Capture,
+  isModule,
+  isNodeScope,
+  Reachable,
+  type Reference,
+  type Variable,
+  variablesIn,
+} from "./purity/reachable.ts";
 export type { Snapshot } from "./purity/snapshot.ts";
 export { currentSources, type Source, temporalClocks, temporalValue } from "./purity/sources.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";

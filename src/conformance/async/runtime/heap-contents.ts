@@ -1,9 +1,8 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import { type Inspector, variablesIn } from "../../lockstep/index.ts";
+import { type Inspector, isNodeScope, variablesIn } from "../../lockstep/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
-import { isNodeScope } from "./platform-code.ts";
 import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";
 import { handleNames, heldValues } from "./values/encode.ts";

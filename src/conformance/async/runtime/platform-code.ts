@@ -2,12 +2,9 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
+import { isNodeScope } from "../../lockstep/index.ts";
 
 type Scopes = readonly { readonly object: object }[];
-
-/** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
-const nodeVariable =
-  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
 
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
 const toolMarkers = [
@@ -18,10 +15,6 @@ const toolMarkers = [
   "onTestFailed",
   "isNotOk",
 ];
-
-/** Whether the outermost of a function's scopes is that of one of Node's own modules. */
-export const isNodeScope = (scopes: Scopes): boolean =>
-  Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name));
 
 const isNodeTestContext = (value: object): boolean => "diagnostic" in value && "runOnly" in value;
 

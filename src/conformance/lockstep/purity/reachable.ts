@@ -19,6 +19,14 @@ const maxValues = 200_000;
 /** The frozen copy of the built-in functions that Node's own modules use, and the variables that lead into a loader. */
 const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
 
+/** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
+const nodeVariable =
+  /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
+
+/** Whether the outermost of a function's scopes is that of one of Node's own modules. */
+export const isNodeScope = (scopes: readonly { readonly object: object }[]): boolean =>
+  Object.keys(scopes.at(-1)?.object ?? {}).some((name) => nodeVariable.test(name));
+
 /** A variable of an enclosing scope that a function names. */
 export interface Variable {
   readonly name: string;
@@ -164,7 +172,9 @@ export class Reachable {
     const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
     // A name after a dot is a property, unless the dot is part of a spread.
     const names = new Set(text.match(/(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
-    const variables = variablesIn(scopes, names);
+    // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process.
+    const isNodes = isNodeScope(scopes) && this.#inspector.fileOf(fn)?.startsWith("node:");
+    const variables = variablesIn(scopes, names).filter(({ depth }) => !isNodes || depth < scopes.length - 1);
     this.variables.set(fn, variables);
     for (const variable of variables) {
       if (platformVariable.test(variable.name)) continue;
