@@ -13,4 +13,5 @@ export const nodeVersionTests = [
   "test/unit/conformance/lockstep/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
   "test/integration/conformance/async/real-node.test.ts",
   "test/e2e/installed/{runners,startup}.test.ts",
+  "test/e2e/queue/inputs.test.ts",
 ];

@@ -77,6 +77,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
   "output/view": ["base/source", "language", "checker", "conformance", "output/report"],
   node: ["base", "language", "checker", "conformance", "output", "node/queue", "jiti", "node:"],
+  "node/code-inputs": ["conformance", "node", "zod", "node:"],
   "node/queue": ["base/source", "bullmq", "ioredis", "node:"],
   api: ["base", "language", "checker", "conformance", "output", "node", "node:"],
   "apps/lsp/language": ["base/source", "language", "checker/checker"],

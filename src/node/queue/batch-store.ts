@@ -2,7 +2,8 @@
  * The keys of a batch in Redis, and the atomic operations on them. A batch is a BullMQ queue of its own, named by its id,
  * with three more keys:
  *
- *     lockstep:ID:batch     hash: the client's build, the shared data, and the jobs that it still wants
+ *     lockstep:ID:batch     hash: the client's build, the shared data, the jobs that it still wants, and the
+ *                           workers whose results it has rejected
  *     lockstep:ID:results   hash: the first outcome of each job. Unlike a BullMQ return value, it needs no lock
  *     lockstep:ID:workers   hash: the last status of each worker, with the server's time
  *
@@ -33,6 +34,8 @@ export interface WorkerStatus {
 export interface Demand {
   readonly submitted: number;
   readonly wanted: readonly string[];
+  /** Why the client has rejected a result of the worker that asks, if it has. */
+  readonly rejected?: string;
 }
 
 export interface BatchSnapshot {
@@ -147,6 +150,10 @@ const scripts = {
     renewLease()
     return {finished, missing, presentWorkers()}`,
 
+  reject: `
+    if call('EXISTS', batch) == 1 then call('HSET', batch, 'rejected:' .. ARGV[3], ARGV[4]) end
+    call('HDEL', results, ARGV[2])`,
+
   renew: "renewLease()",
 
   close: `
@@ -164,7 +171,7 @@ const scripts = {
     if call('EXISTS', batch) == 0 then return 'missing' end
     if call('HEXISTS', batch, 'closed') == 1 then return 'closed' end
     call('HSET', workers, ARGV[2], string.format('%d ', now()) .. ARGV[3])
-    return call('HMGET', batch, 'submitted', 'wanted')`,
+    return call('HMGET', batch, 'submitted', 'wanted', 'rejected:' .. ARGV[2])`,
 
   deliver: `
     if call('EXISTS', batch) == 0 then return 0 end
@@ -224,6 +231,11 @@ export class BatchStore {
     return { finished, missing, workers: workers.map(parseStatus) };
   }
 
+  /** Client: discards the outcome of a job, and tells its worker to refuse the batch. */
+  async reject(job: string, worker: string, reason: string): Promise<void> {
+    await this.#run("reject", job, worker, reason);
+  }
+
   /** Client: gives new keys an expiry. */
   async renew(): Promise<void> {
     await this.#run("renew");
@@ -244,13 +256,14 @@ export class BatchStore {
   async report(worker: string, status: WorkerStatus): Promise<Demand | "closed" | "missing"> {
     const reply = await this.#run("report", worker, JSON.stringify(status));
     if (reply === "closed" || reply === "missing") return reply;
-    const [submitted, wanted] = reply as (string | null)[];
-    return { submitted: Number(submitted), wanted: wanted?.split(" ") ?? [] };
+    const [submitted, wanted, rejected] = reply as (string | null)[];
+    return { submitted: Number(submitted), wanted: wanted?.split(" ") ?? [], rejected: rejected ?? undefined };
   }
 
   /** Worker: stores the JSON of an outcome, unless the job already has one. Returns false if the batch is missing. */
-  async deliver(job: string, outcome: string): Promise<boolean> {
-    return (await this.#run("deliver", job, outcome)) === 1;
+  async deliver(job: string, worker: string, outcome: string): Promise<boolean> {
+    const signed = `{"worker":${JSON.stringify(worker)},${outcome.slice(1)}`;
+    return (await this.#run("deliver", job, signed)) === 1;
   }
 
   /** Worker: withdraws its status, and deletes the keys if the client has gone. */

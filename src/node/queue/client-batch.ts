@@ -55,6 +55,8 @@ export class ClientBatch implements Batch {
   #lastIndex = Number.POSITIVE_INFINITY;
   /** The cancelled jobs that have not been read from the source yet. */
   readonly #skipped = new Set<number>();
+  /** The rejected results that the server still has. */
+  readonly #rejected: Parameters<BatchStore["reject"]>[] = [];
   #slots = 0;
   #hadWorker = false;
   #millisecondsWithoutWorker = 0;
@@ -179,6 +181,7 @@ export class ClientBatch implements Batch {
   }
 
   async #poll(shared: string): Promise<BatchSnapshot | undefined> {
+    for (const rejection of this.#rejected.splice(0)) await this.#store.reject(...rejection);
     const snapshot = await this.#store.poll({ submitted: this.#submitted, wanted: [...this.#wanted.keys()] });
     if (this.#end.signal.aborted) return undefined;
     if (!snapshot) {
@@ -200,8 +203,14 @@ export class ClientBatch implements Batch {
     for (const [id, text] of finished) {
       const wanted = this.#wanted.get(id);
       if (!wanted) continue;
+      const outcome = parseOutcome(wanted.index, text);
+      const reason = "result" in outcome ? this.#request.refusalOf?.(outcome.result) : undefined;
+      if (reason !== undefined) {
+        this.#rejected.push([id, String(parseObject(text).worker), reason]);
+        continue;
+      }
       this.#wanted.delete(id);
-      this.#outcomes.push(parseOutcome(wanted.index, text));
+      this.#outcomes.push(outcome);
       this.#finished++;
     }
     const willing = workers.filter(({ refused }) => refused === undefined);

@@ -78,11 +78,16 @@ function tlsOptions({ host }: QueueAddress, environment: QueueHost["environment"
   };
 }
 
+/** Throws if the reply to INFO names a version that BullMQ does not support. BullMQ's own check fails without INFO. */
+export function requireSupportedServer(info: string): void {
+  const version = /^redis_version:([\d.]+)/m.exec(info)?.[1];
+  if (version !== undefined && Number.parseInt(version, 10) < 5)
+    throw new Error(`Redis ${version} is too old; use Redis 5.0 or later, or Valkey`);
+}
+
 /** BullMQ requires `noeviction`. Evicted jobs are submitted again, so another policy costs time but not results. */
-async function warnOfEviction({ redis, address }: Connection, host: QueueHost): Promise<void> {
-  // Some users may not run INFO.
-  const memory = await redis.info("memory").catch(() => "");
-  const policy = /^maxmemory_policy:([\w-]+)/m.exec(memory)?.[1] ?? "noeviction";
+function warnOfEviction(info: string, address: QueueAddress, host: QueueHost): void {
+  const policy = /^maxmemory_policy:([\w-]+)/m.exec(info)?.[1] ?? "noeviction";
   if (policy !== "noeviction")
     host.errors.write(
       `warning[queue] ${address.label} may evict jobs, which then run again: its maxmemory-policy is ${policy}; set it to noeviction\n`,
@@ -114,7 +119,10 @@ export async function openConnection(url: string, host: QueueHost): Promise<Conn
   const failure = new Promise<never>((_, reject) => redis.on("error", reject).once("close", () => reject(closed)));
   const greet = async () => {
     await redis.eval("return redis.call('EXISTS', KEYS[1])", 1, "lockstep:batches");
-    await warnOfEviction(connection, host);
+    // Some users may not run INFO.
+    const info = await redis.info().catch(() => "");
+    requireSupportedServer(info);
+    warnOfEviction(info, address, host);
     return true;
   };
   try {

@@ -10,6 +10,8 @@ export interface BatchRequest {
   readonly shared: unknown;
   /** The JSON of each job. It is read lazily, and jobs start in this order. */
   readonly jobs: Iterable<unknown>;
+  /** Returns why a result cannot be used, if so. That counts as a refusal by its worker, and the job runs elsewhere. */
+  refusalOf?(result: unknown): string | undefined;
   /** Called several times a second. */
   onProgress?(progress: BatchProgress): void;
 }

@@ -92,6 +92,7 @@ export class WorkerBatch {
     }
     this.#missingSince = undefined;
     this.#isOpen = true;
+    if (demand.rejected !== undefined) this.refuse(demand.rejected);
     for (const [jobId, task] of this.#tasks) if (await this.#advance(jobId, task, demand)) this.#tasks.delete(jobId);
     return true;
   }
@@ -128,7 +129,7 @@ export class WorkerBatch {
       "crash" in ending
         ? JSON.stringify({ failure: `its process ended ${attempt} times without a result; it ${ending.crash}` })
         : ending.outcome;
-    if (!(await this.#store.deliver(jobId, outcome))) return false;
+    if (!(await this.#store.deliver(jobId, token, outcome))) return false;
     this.#log(`job ${index + 1} ${outcome.startsWith('{"failure"') ? "failed" : "finished"}`);
     if (runner) this.#idle.push({ runner, since: performance.now() });
     await ifLocked(job.moveToCompleted(null, token, false));

@@ -12,8 +12,9 @@ interface WorkerRequest {
 
 const help = `
 Models arrive as data. Code never does: the worker runs the bundled protocols
-and those in --protocols. It refuses jobs from another build of Lockstep, or for
-other contents of a protocol. Ctrl-C returns the running jobs to the queue.
+and those in --protocols. It refuses jobs from another build of Lockstep, or if
+a module, file or environment variable that the protocol reads differs from the
+client's. Ctrl-C returns the running jobs to the queue.
 The packages bullmq and ioredis must be installed.
 
 Environment:

@@ -5,6 +5,7 @@ import { type Definition, loadDefinition } from "../../../api/internal/definitio
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type Stop, withReplacedCode } from "../../../conformance/lockstep/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
+import type { InputRecorder } from "../../../node/code-inputs/input-recorder.ts";
 import type { Host } from "../../../node/host.ts";
 import { programIn } from "../../../node/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conform/index.ts";
@@ -32,7 +33,12 @@ export const uncomparedOption = (): Option =>
     "variables of the model that the code does not show, such as `votes,Server.next` (repeatable)",
   ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
 
-type Loaded = Definition | { readonly diagnostic: Diagnostic };
+export interface LoadedCode extends Definition {
+  /** With `--queue`, what the code read while it loaded. */
+  readonly inputs?: InputRecorder;
+}
+
+type Loaded = LoadedCode | { readonly diagnostic: Diagnostic };
 
 /** Loads the code within `--max-time`. No interrupt handler is installed yet, so Ctrl-C kills the process. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
@@ -42,7 +48,7 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
       "workers never run a command line from a job; omit `--queue` to run the program here",
     );
   const load = async () => {
-    const loaded = await codeOf(wanted, request, host);
+    const loaded = await (request.queue === undefined ? codeOf : recordedCodeOf)(wanted, request, host);
     return "diagnostic" in loaded ? loaded : withUncompared(loaded, request.uncompared ?? []);
   };
   if (request.maxTime === undefined || !host.withDeadline) return load();
@@ -86,6 +92,12 @@ export function withUncompared(definition: Definition, texts: readonly string[])
     processes[owner] = Object.assign(Object.create(Object.getPrototypeOf(process)), process, { uncompared });
   }
   return { ...definition, protocol: { ...definition.protocol, processes } };
+}
+
+async function recordedCodeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
+  const inputs = new (await import("../../../node/code-inputs/input-recorder.ts")).InputRecorder();
+  const loaded = await inputs.loading(() => codeOf(wanted, request, host));
+  return "diagnostic" in loaded ? loaded : { ...loaded, inputs };
 }
 
 async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {

@@ -51,12 +51,7 @@ async function openProtocolBatch(shared: unknown, folders: readonly string[], ho
     seeds ??= new SeedJobRunner(batch, protocol);
     return seeds.run(job, environment, onSeed);
   };
-  return async (job, context) => {
-    // The files may have changed while they were loaded, and the code may load more of them during the job.
-    const result = protocol.staleness() ?? (await run(job, surroundingsOf(host, context)));
-    const refused = typeof result === "string" ? result : protocol.staleness();
-    return refused === undefined ? { result } : { refused };
-  };
+  return (job, context) => protocol.answer(async () => run(job, surroundingsOf(host, context)));
 }
 
 /** The job's share of the machine, and its progress reports. Ctrl-C on a worker must not become a verdict, so it is ignored. */

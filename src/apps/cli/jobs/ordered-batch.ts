@@ -8,6 +8,7 @@ import { Cancelled } from "../../../checker/explore/index.ts";
 import {
   type Batch,
   type BatchProgress,
+  type BatchRequest,
   type JobOutcome,
   type JobQueue,
   queueError,
@@ -28,8 +29,7 @@ const progressSchema = z.object({
 });
 export type JobProgress = z.infer<typeof progressSchema>;
 
-export interface BatchPlan {
-  readonly shared: unknown;
+export interface BatchPlan extends Pick<BatchRequest, "shared" | "refusalOf"> {
   /** The jobs in the order in which they should start, each with a key of its own. Read lazily. */
   readonly jobs: Iterable<readonly [key: string, job: unknown]>;
   /** The number of jobs, if it is known. */
@@ -55,13 +55,13 @@ export class OrderedBatch {
   #progress: BatchProgress | undefined;
 
   constructor(queue: JobQueue, plan: BatchPlan, isInterrupted: () => boolean) {
-    const { shared, jobs } = plan;
+    const { shared, jobs, refusalOf } = plan;
     this.#plan = plan;
     this.#isInterrupted = isInterrupted;
     const onProgress = (progress: BatchProgress) => {
       this.#progress = progress;
     };
-    this.#batch = queue.submit({ shared, jobs: this.#numbered(jobs), onProgress });
+    this.#batch = queue.submit({ shared, jobs: this.#numbered(jobs), refusalOf, onProgress });
     this.#outcomes = this.#batch[Symbol.asyncIterator]();
   }
 

@@ -2,7 +2,7 @@
 import * as z from "zod/v4";
 import { validationModes } from "../../../conformance/simulation/index.ts";
 import { objectGraphSchema } from "./object-graph.ts";
-import { protocolReferenceSchema } from "./protocol-reference.ts";
+import { protocolReferenceSchema, workerInputsSchema } from "./protocol-reference.ts";
 
 const whole = z.int().nonnegative();
 const settings = { config: z.string().optional(), set: z.array(z.string()), fault: z.array(z.string()) };
@@ -46,10 +46,10 @@ export type SeedBatch = z.infer<typeof seedBatchSchema>;
 export const seedJobSchema = z.strictObject({ size: whole, from: whole, to: whole });
 export type SeedJob = z.infer<typeof seedJobSchema>;
 
-/** `spellings` are the worker's paths of the code, as they may appear in `graph`. Only searches set `isViolated`. */
+/** Only searches set `isViolated`. */
 export const protocolResultSchema = z.object({
   graph: objectGraphSchema,
-  spellings: z.array(z.string()),
+  ...workerInputsSchema.shape,
   isViolated: z.boolean().optional(),
 });
 export type ProtocolResult = z.infer<typeof protocolResultSchema>;

@@ -1,27 +1,41 @@
 /**
  * Names a protocol in a batch without sending its code. The client describes the protocol by hashes, and a worker looks
- * for the same content in the folders that it was started with. A reference contains no path for the worker to open.
+ * for the same content in the folders that it was started with. The client accepts a result only if the code has read
+ * the same inputs on the worker as it would here.
  */
-import { realpathSync } from "node:fs";
-import { basename, dirname, relative, resolve, sep } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
 import { type Definition, importProtocol, protocolName } from "../../../api/internal/definition.ts";
 import { pathOfObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram, shortPath } from "../../../conformance/lockstep/index.ts";
-import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
-import { type CodeIdentity, digestOfFile, filesBelow, identifyCode, isScript } from "../../../node/code-hash.ts";
+import type { CodeWarning, Protocol } from "../../../conformance/protocol/definition/index.ts";
+import { digestOf, digestOfModule } from "../../../node/code-inputs/file-inputs.ts";
+import { InputRecorder } from "../../../node/code-inputs/input-recorder.ts";
+import { InputExchange, inputReportSchema } from "../../../node/code-inputs/input-report.ts";
 import { createLibrary, type Files } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
+import { disk, type Host } from "../../../node/host.ts";
 import { ownProtocol } from "../../../node/own-modules.ts";
-import { withUncompared } from "../invocation/load-code.ts";
+import type { JobAnswer } from "../../../node/queue/job-queue.ts";
+import { type LoadedCode, withUncompared } from "../invocation/load-code.ts";
 import { bundleModels, filesOfBundle, modelBundleSchema } from "./model-bundle.ts";
 import type { ObjectGraph } from "./object-graph.ts";
 
+const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
+
 export const protocolReferenceSchema = z.strictObject({
   name: z.string(),
-  /** The hashes of the defining file and of all code. Absent for a bundled protocol, which is part of the build. */
-  code: z.strictObject({ entry: z.string(), all: z.string() }).optional(),
+  /** Absent for a bundled protocol, which is part of the build. */
+  code: z
+    .strictObject({
+      /** The hash of the defining file. */
+      entry: z.string(),
+      /** The other scripts that the client has loaded, relative to that file. They select among a worker's copies. */
+      scripts: z.array(z.strictObject({ path: z.string().refine(isScript), digest: z.string() })),
+      publicKey: z.string(),
+    })
+    .optional(),
   uncompared: z.array(z.string()),
   /** The model, and the sequential specification if it is needed. */
   bundle: modelBundleSchema,
@@ -30,20 +44,43 @@ export const protocolReferenceSchema = z.strictObject({
 });
 export type ProtocolReference = z.infer<typeof protocolReferenceSchema>;
 
-/** A protocol on one machine. */
-export interface LocatedProtocol {
+export interface ClientProtocol {
   readonly definition: Definition;
-  /** The paths of its files, as messages on this machine spell them. The order is the same everywhere. */
-  readonly spellings: readonly string[];
+  readonly reference: ProtocolReference;
+  /** Returns why the worker that produced a result cannot stand in for this machine, if so. */
+  refusalOf(result: unknown): string | undefined;
+  /** Returns a result with this machine's paths, and a warning for each assumption about the worker. */
+  localize(result: { readonly graph: ObjectGraph } & WorkerInputs): { graph: ObjectGraph; warnings: CodeWarning[] };
 }
 
-const spellingsOf = (identity: CodeIdentity | undefined): readonly string[] => identity?.files.map(shortPath) ?? [];
+/** The part of a result that describes the worker. `spellings` has each module's path, and its form in messages. */
+export const workerInputsSchema = z.object({
+  inputs: inputReportSchema.optional(),
+  spellings: z.array(z.tuple([z.string(), z.string()])).optional(),
+});
+type WorkerInputs = z.infer<typeof workerInputsSchema>;
+
+const unrecordableText = (what: string): string =>
+  `the code ${what}, so its inputs cannot be compared between machines`;
+
+function differenceText(names: readonly string[]): string {
+  const more = names.length > 5 ? ` and ${names.length - 5} more` : "";
+  return `it differs from the client in ${names.slice(0, 5).join(", ")}${more}, which the code reads`;
+}
+
+const assumptionsOf = (assumed: readonly string[]): CodeWarning[] =>
+  [...new Set(assumed)].map((what) => ({
+    message: `assumption: the result does not depend on ${what}, which may differ on the worker`,
+    call: "--queue",
+  }));
 
 const usesPrograms = ({ processes, liars = {} }: Protocol): boolean =>
   [...Object.values(processes), ...Object.values(liars)].some(isProgram);
 
 /** Returns the usage error for a protocol that workers cannot run. */
-export function validateQueuedProtocol({ protocol }: Definition): Diagnostic | undefined {
+export function validateQueuedProtocol({ protocol, inputs }: LoadedCode): Diagnostic | undefined {
+  if (inputs?.unrecordable)
+    return { rule: "usage", message: unrecordableText(inputs.unrecordable), hint: "omit `--queue`" };
   if (!usesPrograms(protocol)) return undefined;
   return {
     rule: "usage",
@@ -53,70 +90,125 @@ export function validateQueuedProtocol({ protocol }: Definition): Diagnostic | u
 }
 
 /** Describes a protocol on the client. */
-export async function referToProtocol(
-  definition: Definition,
+export function referToProtocol(
+  definition: LoadedCode,
   uncompared: readonly string[] = [],
   files: Files,
-): Promise<LocatedProtocol & { readonly reference: ProtocolReference }> {
+): ClientProtocol {
   const { name, file, model } = definition;
-  const identity = resolve(file) === ownProtocol(name) ? undefined : await identifyCode(file);
   const objectFile = pathOfObject(definition, files);
   const bundle = bundleModels([model, objectFile ?? []].flat(), createLibrary(files));
-  const code = identity && { entry: digestOfFile(file), all: identity.hash };
-  const reference = { name, code, uncompared: [...uncompared], bundle, model, objectFile };
-  return { definition, spellings: spellingsOf(identity), reference };
+  const reference = { name, uncompared: [...uncompared], bundle, model, objectFile };
+  if (resolve(file) === ownProtocol(name))
+    return { definition, reference, refusalOf: () => undefined, localize: ({ graph }) => ({ graph, warnings: [] }) };
+  const entry = realpathSync(file);
+  const recorder = definition.inputs!;
+  const [first, ...others] = recorder.finishLoading(entry);
+  const scripts = others
+    .filter(({ path }) => isScript(path))
+    .map(({ path, digest }) => ({ path: portablePath(path, { file: entry }), digest }));
+  const exchange = new InputExchange(recorder, entry);
+  return {
+    definition,
+    reference: { ...reference, code: { entry: first!.digest, scripts, publicKey: exchange.publicKey } },
+    refusalOf(result) {
+      const inputs = workerInputsSchema.safeParse(result).data?.inputs;
+      if (!inputs) return "its result does not say what the code has read";
+      const differences = exchange.differencesFrom(inputs);
+      return differences.length > 0 ? differenceText(differences) : undefined;
+    },
+    localize({ graph, inputs, spellings = [] }) {
+      const theirs = spellings.map(([, spelling]) => spelling);
+      const ours = spellings.map(([path]) => shortPath(exchange.localPath(path, inputs!)));
+      return {
+        graph: relocated(graph, theirs, ours),
+        warnings: assumptionsOf([...recorder.assumed, ...inputs!.assumed]),
+      };
+    },
+  };
 }
 
-export interface WorkerProtocol extends LocatedProtocol {
+export interface WorkerProtocol {
+  readonly definition: Definition;
   /** The models that came with the reference. */
   readonly files: Files;
-  /** Returns why the loaded code can no longer be trusted to have the reference's hash, if so. */
-  staleness(): string | undefined;
+  /** Runs a job, and adds to its result all that the code has read in this process. */
+  answer(job: () => Promise<object>): Promise<JobAnswer>;
 }
 
-/** Finds and loads a protocol on a worker. No code runs unless its hash is that of the reference. */
+/** Finds and loads a protocol on a worker. A copy in which one of the reference's scripts differs does not run. */
 export async function resolveProtocol(
   reference: ProtocolReference,
   folders: readonly string[],
   host: Host,
 ): Promise<WorkerProtocol | { readonly refused: string }> {
   const { name, code, model, objectFile } = reference;
-  const identity = code && (await findCode(name, code, folders));
-  if (identity && "refused" in identity) return identity;
-  const file = identity ? identity.files[0] : ownProtocol(name);
+  const file = code ? findCode(name, code, folders) : ownProtocol(name);
   if (file === undefined) return { refused: `it has no bundled protocol \`${name}\`` };
-  const loaded = await importProtocol(host, file, !identity);
-  if ("diagnostic" in loaded) return { refused: loaded.diagnostic.message };
+  if (typeof file !== "string") return file;
+  const recorder = new InputRecorder();
+  const loaded = await (code
+    ? recorder.loading(() => importProtocol(host, file, false))
+    : importProtocol(host, file, true));
+  if ("diagnostic" in loaded) return { refused: recorder.withoutValues(loaded.diagnostic.message) };
   if (usesPrograms(loaded.protocol)) return { refused: `\`${name}\` starts external programs` };
   const definition = withUncompared({ name, file, model, objectFile, protocol: loaded.protocol }, reference.uncompared);
   if ("diagnostic" in definition) return { refused: definition.diagnostic.message };
-  return {
-    definition,
-    spellings: spellingsOf(identity),
-    files: filesOfBundle(reference.bundle),
-    staleness: () =>
-      identity?.isUnchanged() === false ? `its files of \`${name}\` changed during the run` : undefined,
+  const files = filesOfBundle(reference.bundle);
+  if (!code) return { definition, files, answer: async (job) => ({ result: await job() }) };
+  recorder.finishLoading(file);
+  const exchange = new InputExchange(recorder, file);
+  const answer: WorkerProtocol["answer"] = async (job) => {
+    const result = await recorder.during(job).catch((error: unknown) => {
+      throw error instanceof Error && error.name !== "ZodError"
+        ? new Error(recorder.withoutValues(error.message))
+        : error;
+    });
+    if (recorder.unrecordable) return { refused: unrecordableText(recorder.unrecordable) };
+    const read = [...recorder.files.values()];
+    const changed = read.find((input) => digestOf(input) !== input.digest);
+    if (changed) return { refused: `its \`${portablePath(changed.path, definition)}\` changed during the run` };
+    const spellings = read.filter(({ kind }) => kind === "module").map(({ path }) => [path, shortPath(path)]);
+    return { result: { ...result, spellings, inputs: exchange.reportTo(code.publicKey) } };
   };
+  return { definition, files, answer };
 }
 
-async function findCode(
+/** Returns the real path of the defining file. */
+function findCode(
   name: string,
   code: NonNullable<ProtocolReference["code"]>,
   folders: readonly string[],
-): Promise<CodeIdentity | { readonly refused: string }> {
+): string | { readonly refused: string } {
   if (folders.length === 0) return { refused: `it was started without \`--protocols\`, so it cannot run \`${name}\`` };
-  const scripts = folders.flatMap((folder) =>
-    filesBelow(folder).filter((file) => isScript(file) && isInside(file, folder)),
+  const copies = folders
+    .flatMap((folder) => filesBelow(folder).filter((file) => isScript(file) && isInside(file, folder)))
+    .filter((file) => protocolName(file) === name || digestOfModule(file) === code.entry)
+    .map((found) => {
+      const file = realpathSync(found);
+      const scripts = [{ path: basename(file), digest: code.entry }, ...code.scripts];
+      // A missing script may be installed elsewhere. The client finds out from what the worker really loads.
+      const present = scripts.filter(({ path }) => existsSync(resolve(dirname(file), path)));
+      const different = present.find(({ path, digest }) => digestOfModule(resolve(dirname(file), path)) !== digest);
+      return { file, different, rank: 2 * present.length + Number(protocolName(found) === name) };
+    })
+    .sort((a, b) => b.rank - a.rank);
+  const [best] = copies;
+  if (!best) return { refused: `there is no protocol \`${name}\` in its folders` };
+  return (
+    copies.find(({ different }) => !different)?.file ?? {
+      refused: `its copy of \`${name}\` has a different content hash for \`${best.different!.path}\``,
+    }
   );
-  let other: CodeIdentity | undefined;
-  for (const file of scripts) {
-    if (protocolName(file) !== name && digestOfFile(file) !== code.entry) continue;
-    other = await identifyCode(file);
-    if (other.hash === code.all) return other;
-  }
-  if (!other) return { refused: `there is no protocol \`${name}\` in its folders` };
-  const hashes = `${other.hash.slice(0, 12)}, not ${code.all.slice(0, 12)}`;
-  return { refused: `its copy of \`${name}\` has a different content hash (${hashes})` };
+}
+
+/** The files in and below a folder, except hidden ones and packages. */
+function filesBelow(folder: string, depth = 0): readonly string[] {
+  return disk.list(folder).flatMap((name) => {
+    const path = join(folder, name);
+    if (name.startsWith(".") || name === "node_modules" || depth > 16) return [];
+    return disk.kind(path) === "folder" ? filesBelow(path, depth + 1) : [path];
+  });
 }
 
 /** False if a symbolic link leads out of the folder, or nowhere. */
@@ -129,14 +221,14 @@ function isInside(file: string, folder: string): boolean {
 }
 
 /** Converts a path to one that is relative to the protocol's own file, which means the same on every machine. */
-export const portablePath = (path: string, { file }: Definition): string =>
+export const portablePath = (path: string, { file }: Pick<Definition, "file">): string =>
   relative(dirname(file), path).replaceAll(sep, "/");
 
 export const localPath = (portable: string, { file }: Definition): string =>
   relative(".", resolve(dirname(file), portable));
 
 /** Rewrites the source locations in a worker's result, such as `lock/server.ts:12`, to the client's paths. */
-export function relocated(graph: ObjectGraph, from: readonly string[], to: readonly string[]): ObjectGraph {
+function relocated(graph: ObjectGraph, from: readonly string[], to: readonly string[]): ObjectGraph {
   if (from.length === 0) return graph;
   const escaped = from.map((path) => path.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|");
   const location = new RegExp(`^(?:${escaped})$|(?<![\\w.\\\\/-])(?:${escaped})(?=:\\d)`, "g");

@@ -7,17 +7,17 @@ import {
   compareFile,
   type PreparedComparison,
 } from "../../../api/internal/comparison.ts";
-import type { Definition } from "../../../api/internal/definition.ts";
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
 import { sumOfCoverage } from "../../../node/coverage/sum.ts";
 import type { Host } from "../../../node/host.ts";
 import type { ComparisonResult, CoveredFile } from "../../../output/report/conform/index.ts";
+import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";
 import { protocolResultSchema, searchBatchSchema } from "./protocol-jobs.ts";
-import { localPath, referToProtocol, relocated, validateQueuedProtocol } from "./protocol-reference.ts";
+import { localPath, referToProtocol, validateQueuedProtocol } from "./protocol-reference.ts";
 import { withQueue } from "./session.ts";
 
 export interface QueuedSearchOptions extends CommandOptions {
@@ -49,14 +49,14 @@ const graceSeconds = 3;
 
 /** Like `compareSearches`, with the searches running on workers. Also returns their coverage, if that was asked for. */
 export async function compareInQueue(
-  definition: Definition,
+  definition: LoadedCode,
   request: SearchesRequest,
   options: QueuedSearchOptions,
   host: Host,
 ) {
   const diagnostic = validateQueuedProtocol(definition);
   if (diagnostic) return { diagnostic };
-  const { reference, spellings } = await referToProtocol(definition, options.uncompared, host);
+  const { reference, refusalOf, localize } = referToProtocol(definition, options.uncompared, host);
   const { names, runner } = request;
   const coverage: CoveredFile[] = [];
   return withQueue(options.queue, host, async (session) => {
@@ -74,14 +74,18 @@ export async function compareInQueue(
       });
       const size = Math.max(1, names.length);
       const jobs = Array.from({ length: size }, (_, search) => [String(search), { search }] as const);
-      return session.submit({ shared, jobs, size, isLast: (result) => Object(result).isViolated === true });
+      return session.submit({ shared, jobs, size, refusalOf, isLast: (result) => Object(result).isViolated === true });
     };
     const runSearch: SearchesRequest["runSearch"] = async ({ job }, question, at) => {
       const decode = (json: unknown) => {
-        const { graph, spellings: theirs } = protocolResultSchema.parse(json);
-        const decoded = decodeGraph(relocated(graph, theirs, spellings), job);
+        const { graph, warnings } = localize(protocolResultSchema.parse(json));
+        const decoded = decodeGraph(graph, job) as SearchJobResult;
         resultOutline.parse(decoded);
-        return decoded as SearchJobResult;
+        if ("result" in decoded.outcome && warnings.length > 0) {
+          const { statistics } = decoded.outcome.result;
+          Object.assign(statistics, { warnings: [...(statistics.warnings ?? []), ...warnings] });
+        }
+        return decoded;
       };
       const name = [definition.name, ...(question.search ? [`search ${question.search.name}`] : [])].join(", ");
       batch ??= submit();

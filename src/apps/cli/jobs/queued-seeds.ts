@@ -3,7 +3,7 @@
  * workers have made in advance. A run depends only on its size and seed, so the campaign cannot tell the difference. The
  * client itself shrinks and explains a failure, validates the sample, and makes any run that no job covers.
  */
-import type { Definition } from "../../../api/internal/definition.ts";
+
 import type { LimitedRunner } from "../../../api/internal/runner.ts";
 import type { Supervisor } from "../../../checker/checker/index.ts";
 import type { Pausable, Runner, RunResult, Stop } from "../../../conformance/lockstep/index.ts";
@@ -17,6 +17,7 @@ import {
 } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { queueError } from "../../../node/queue/job-queue.ts";
+import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";
 import {
@@ -27,7 +28,7 @@ import {
   seedBatchSchema,
   seedRunsSchema,
 } from "./protocol-jobs.ts";
-import { type LocatedProtocol, referToProtocol, relocated, validateQueuedProtocol } from "./protocol-reference.ts";
+import { type ClientProtocol, referToProtocol, validateQueuedProtocol } from "./protocol-reference.ts";
 import { keyOfSeeds, SeedPlan } from "./seed-plan.ts";
 import { type QueueSession, withQueue } from "./session.ts";
 
@@ -43,7 +44,7 @@ const stuckSeconds = 5;
 
 /** Like `runSeeds`, with the runs made by workers. */
 export async function runSeedsInQueue(
-  definition: Definition,
+  definition: LoadedCode,
   simulator: Simulator,
   campaign: LimitedCampaign,
   options: QueuedSeedOptions,
@@ -51,7 +52,7 @@ export async function runSeedsInQueue(
 ) {
   const diagnostic = validateQueuedProtocol(definition);
   if (diagnostic) return { diagnostic };
-  const protocol = await referToProtocol(definition, options.uncompared, host);
+  const protocol = referToProtocol(definition, options.uncompared, host);
   const shared = seedBatchSchema.parse({ kind: "seeds", protocol: protocol.reference, options });
   return withQueue(options.queue, host, (session) =>
     new QueuedCampaign(session, shared, protocol, campaign).run(simulator),
@@ -59,7 +60,7 @@ export async function runSeedsInQueue(
 }
 
 class QueuedCampaign {
-  readonly #protocol: LocatedProtocol;
+  readonly #protocol: ClientProtocol;
   readonly #campaign: LimitedCampaign;
   readonly #plan: SeedPlan;
   readonly #batch: OrderedBatch;
@@ -67,11 +68,11 @@ class QueuedCampaign {
   #awaited: { readonly key: string; readonly name: string; result?: SeedRuns } | undefined;
   #stuckSeed: number | undefined;
 
-  constructor(session: QueueSession, shared: SeedBatch, protocol: LocatedProtocol, campaign: LimitedCampaign) {
+  constructor(session: QueueSession, shared: SeedBatch, protocol: ClientProtocol, campaign: LimitedCampaign) {
     this.#protocol = protocol;
     this.#campaign = campaign;
     this.#plan = new SeedPlan(campaign.from, campaign.seeds, campaign.sizes?.length ?? 0);
-    this.#batch = session.submit({ shared, jobs: this.#plan.jobs() });
+    this.#batch = session.submit({ shared, jobs: this.#plan.jobs(), refusalOf: protocol.refusalOf });
   }
 
   async run(own: Simulator): Promise<CampaignResult> {
@@ -133,8 +134,10 @@ class QueuedCampaign {
   }
 
   readonly #decode = (json: unknown): SeedRuns => {
-    const { graph, spellings } = protocolResultSchema.parse(json);
-    return seedRunsSchema.parse(decodeGraph(relocated(graph, spellings, this.#protocol.spellings)));
+    const { graph, warnings } = this.#protocol.localize(protocolResultSchema.parse(json));
+    const decoded = seedRunsSchema.parse(decodeGraph(graph));
+    for (const run of decoded.runs) run.warnings.push(...warnings);
+    return decoded;
   };
 
   *#resultOf(size: number, from: number): Pausable<SeedRuns> {

@@ -13,7 +13,7 @@ import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";
 export async function runSearchJob(
   given: unknown,
   batch: SearchBatch,
-  { definition, files, spellings }: WorkerProtocol,
+  { definition, files }: WorkerProtocol,
   recorder: CoverageRecorder | undefined,
   environment: CheckerEnvironment,
 ): Promise<ProtocolResult> {
@@ -23,7 +23,7 @@ export async function runSearchJob(
   const question = questionsOf(shared, batch.names)[search];
   if (!question) throw new Error("the batch has no such search");
   const prepared = prepareComparison(question);
-  if ("limit" in prepared) return { graph: encodeGraph({ outcome: prepared, coverage: [] }), spellings: [] };
+  if ("limit" in prepared) return { graph: encodeGraph({ outcome: prepared, coverage: [] }) };
   if (!("run" in prepared))
     throw new Error("problem" in prepared ? prepared.problem : prepared.diagnostics[0]?.message);
   collectGarbage();
@@ -38,7 +38,7 @@ export async function runSearchJob(
     functions,
   }));
   const isViolated = "result" in outcome && outcome.result.explanation !== undefined;
-  return { graph: encodeGraph({ outcome, coverage }, prepared.job), spellings: [...spellings], isViolated };
+  return { graph: encodeGraph({ outcome, coverage }, prepared.job), isViolated };
 }
 
 const withoutCourse = (explanation: DivergenceExplanation | undefined) =>

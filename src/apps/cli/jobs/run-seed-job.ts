@@ -40,7 +40,7 @@ export class SeedJobRunner {
       hasFailedLate = await simulator.hasFailedLate();
     }
     const graph = encodeGraph(seedRunsSchema.parse({ runs, hasFailedLate }));
-    return { graph, spellings: [...this.#protocol.spellings] };
+    return { graph };
   }
 
   #prepare(): PreparedCampaign {

@@ -59,9 +59,9 @@ export class FakeQueue implements JobQueue {
     const run = async (job: unknown, index: number): Promise<JobOutcome> => {
       this.jobs.push(job);
       const answer = await execute(shared, job, context).catch((error: Error) => ({ failure: error.message }));
-      if ("refused" in answer)
-        throw new QueueError({ rule: "queue", message: `the worker refused: ${answer.refused}` });
-      return throughJson({ index, ...answer });
+      const refused = "result" in answer ? request.refusalOf?.(throughJson(answer.result)) : Object(answer).refused;
+      if (refused !== undefined) throw new QueueError({ rule: "queue", message: `the worker refused: ${refused}` });
+      return throughJson({ index, ...answer } as JobOutcome);
     };
     async function* outcomes(): AsyncGenerator<JobOutcome> {
       const jobs = request.jobs[Symbol.iterator]();

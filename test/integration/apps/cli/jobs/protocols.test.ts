@@ -6,7 +6,6 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, write
 import { dirname, join, resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { createExecutor } from "../../../../../src/apps/cli/jobs/execute.ts";
-import { identifyCode } from "../../../../../src/node/code-hash.ts";
 import { disk } from "../../../../../src/node/host.ts";
 import { createFakeHost, type FakeSettings } from "../../../../unit/apps/cli/fake-host.ts";
 import { FakeQueue, type FakeWorker, observe, packageWithPage } from "./fake-queue.ts";
@@ -68,8 +67,10 @@ const queueWith = (worker?: FakeWorker) => new FakeQueue({ host: hostWith(), fol
 
 async function expectSame(args: readonly string[], packageFolder = home) {
   const queue = queueWith();
+  // The queued run is first, because it must see Node load the modules.
+  const queued = await observe(args, hostWith({}, packageFolder), queue);
   const local = await observe(args, hostWith({}, packageFolder));
-  expect(await observe(args, hostWith({}, packageFolder), queue)).toEqual(local);
+  expect(queued).toEqual(local);
   expect(queue.jobs.length).toBeGreaterThan(0);
   expect(JSON.stringify([queue.shared, queue.jobs])).not.toContain("state.holder");
   expect(queue.isClosed).toBe(true);
@@ -148,7 +149,7 @@ describe("a worker refuses", () => {
     const run = () => execute(queue.shared[0], queue.jobs[0], { folders, cores: 1, memoryShare: 1, progress() {} });
     expect(await run()).toHaveProperty("result");
     write("worker/checkout/lib/changing-server.mjs", "export const server = {};");
-    expect(await run()).toEqual({ refused: "its files of `changing` changed during the run" });
+    expect(await run()).toEqual({ refused: "its `../lib/changing-server.mjs` changed during the run" });
   });
 
   it("a batch with a command line, or with a path as the name of a bundled protocol", async () => {
@@ -161,31 +162,6 @@ describe("a worker refuses", () => {
       });
     await expect(run({ run: ["Server=true"] })).rejects.toThrow("the job is invalid at `protocol`");
     expect(await run({ name: right, code: undefined })).toEqual({ refused: expect.stringContaining("no bundled") });
-  });
-});
-
-describe("the content hash", () => {
-  const hashOf = async (folder: string, files: Readonly<Record<string, string>>) => {
-    for (const [name, text] of Object.entries(files)) write(`hash/${folder}/${name}`, text);
-    return (await identifyCode(join(home, "hash", folder, "index.ts"))).hash;
-  };
-
-  it.each([
-    ["an import without an extension", 'import { a } from "./a";', "a.ts"],
-    ["a TypeScript file imported as JavaScript", 'export * from "./a.js";', "a.ts"],
-    ["a required folder", 'const a = require("./a");', "a/index.js"],
-    ["a computed import", "await import(name);", "a.mjs"],
-    ["a data file", 'readFileSync(new URL("a.json", import.meta.url));', "a.json"],
-    ["the version of a package", 'import a from "a";', "node_modules/a/package.json"],
-  ])("covers %s", async (name, index, file) => {
-    const files = (version: number) => ({
-      "index.ts": index,
-      "node_modules/a/index.js": "",
-      [file]: `{ "version": "${version}" }`,
-    });
-    const hash = await hashOf(`${name} 1`, files(1));
-    expect(await hashOf(`${name} 2`, files(2))).not.toBe(hash);
-    expect(await hashOf(`${name} 3`, { ...files(1), "README.md": "unrelated" })).toBe(hash);
   });
 });
 
