@@ -142,6 +142,9 @@ export default {
   //   },
   // },
 
+  // The parameters that may change while a cluster keeps its data folders.
+  // tunable: ["Clients"],
+
   // How a cluster encodes messages and stored data. The default is JSON.
   // encoding: {
   //   encode: (value) => new TextEncoder().encode(JSON.stringify(value)),

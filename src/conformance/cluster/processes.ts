@@ -59,7 +59,7 @@ const timeouts = { start: 60_000, stop: 5_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
-  /** The nodes that exited unexpectedly or failed during shutdown. */
+  /** The nodes that exited unexpectedly, failed during shutdown, or had a message that was too large to send. */
   readonly failures: { readonly node: string; readonly reason: string }[] = [];
   readonly #settings: ClusterSettings;
   readonly #members: ReadonlyMap<string, Member>;
@@ -168,6 +168,7 @@ export class Cluster {
           isListening = true;
           resolve(undefined);
         }
+        if (/^cannot send .* bytes, and the limit is /.test(text)) this.failures.push({ node, reason: text });
         this.#settings.onOutput(node, text);
       });
       child.once("error", (error) => resolve({ about: "usage", failure: `cannot start ${node}: ${error.message}` }));

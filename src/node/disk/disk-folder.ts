@@ -9,6 +9,7 @@ import type { Phase } from "../../base/source/index.ts";
 import type { SearchIdentity, StorageFolder, Supervisor } from "../../checker/checker/index.ts";
 import { Cancelled } from "../../checker/explore/index.ts";
 import { syncFolderAndParents } from "../../conformance/cluster/disk/durable-files.ts";
+import { holderText, type LockHolder, lockSearchFolder } from "../../conformance/cluster/disk/folder-lock.ts";
 import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
 import { reasonOf } from "../../conformance/cluster/outside/failure.ts";
 import { byteSize } from "../../output/report/index.ts";
@@ -22,7 +23,6 @@ import {
   searchFolderName,
   titleOf,
 } from "./saved-identity.ts";
-import { type LockHolder, lockSearchFolder } from "./search-lock.ts";
 
 export interface DiskRequest {
   readonly path: string;
@@ -81,7 +81,7 @@ const nothingToResume = ({ path, resumeOption }: DiskRequest) =>
 
 const inUse = ({ path }: DiskRequest, holder: LockHolder) =>
   new FolderError(
-    `\`${path}\` is in use by another search (process ${holder.pid}${holder.isRemote ? " on another machine or in another container" : ""})`,
+    `\`${path}\` is in use by another search (${holderText(holder)})`,
     `wait for it to end, or choose another folder; if that search is no longer running, delete \`${holder.path}\``,
   );
 

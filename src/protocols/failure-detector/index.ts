@@ -46,6 +46,7 @@ const failureDetector: Protocol = {
     // Two peers with different timeouts.
     "separate-timeouts": { set: { Nodes: 3, Crashes: 0 }, within: onlyFirstDistinguishes },
   },
+  tunable: ["Timeout", "Longest"],
   runs: { Nodes: 3, Timeout: 2, Longest: 20, "duplication.total": 1, "partition.total": 1 },
   sizes: [{ Nodes: 2 }, { Nodes: 4, Recovers: false, Crashes: 2 }, { Nodes: 5 }],
   processes: { Node: { ...monitor, inputs, shows } },

@@ -72,6 +72,7 @@ const protocol: Protocol = {
     weighted: balancing("Weighted", { MaxId: 3 }),
     hashing: balancing("Hashing", { Sessions: 2, MaxId: 1 }),
   },
+  tunable: ["Policy", "Threshold", "Capacity", "Target", "MinScale"],
   runs: {
     Backends: 3,
     Capacity: 32,

@@ -18,7 +18,6 @@ const isNumber = (word: string | undefined): boolean => /^\d{1,9}$/.test(word ??
 function readInput(client: CommandClient, program: Program, file: string, argument: string | undefined): Input {
   const { Tasks } = client.parameters;
   const text = client.readFile(file);
-  if (text.includes("\0")) return client.reject(`${file} is not UTF-8 text`, "convert it, for example with `iconv`");
   try {
     const input = program.split(text, Tasks, argument);
     if (input.splits.every(({ length }) => length <= maxSplitLength)) return input;

@@ -30,6 +30,7 @@ const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
   set: { Disks: 6 },
   searches,
+  tunable: ["Interval"],
   runs: { Replicas: 3, Parts: 4, Interval: 32, Wipes: 0, "restart.total": 1 },
   sizes: [
     { Interval: 3, Wipes: 1 },

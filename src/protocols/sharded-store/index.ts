@@ -43,6 +43,7 @@ const controllerInputs = ({ nodes }: NodeContext) => [
 const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
   searches,
+  tunable: ["Replicas"],
   runs: { Nodes: 5, Founders: 3, Shards: 8, "restart.total": 1 },
   sizes: [
     { Nodes: 2, Founders: 2, Replicas: 1, Shards: 2 },

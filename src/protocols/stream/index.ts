@@ -71,6 +71,7 @@ const stream: Protocol = {
     // A source that is left out of the merge.
     merge: { set: { Sources: 2, Merges: 1 }, within: whileOpen(["s1", "s2"], ["s1"]) },
   },
+  tunable: ["DetectsIdle"],
   runs: { Sources: 2, Buffer: 64, DetectsIdle: true, Restarts: 1, Resets: 1, Merges: 10_000 },
   sizes: [
     { Sources: 3, Buffer: 2, DetectsIdle: false },

@@ -11,12 +11,15 @@ import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { type ConnectionSettings, NodeLinks } from "./node-links.ts";
+import type { FailedRequest } from "./shell.ts";
 
 /**
  * What a client receives: a message from a node, a confirmation of its request, or the reason why the request was
  * rejected.
  */
-type NodeAnswer = NodeMessage | Confirmation | { readonly problem: string };
+type NodeAnswer = NodeMessage | Confirmation | { readonly problem: string } | OversizedNotice;
+/** Takes the place of a message that is too large to send. */
+type OversizedNotice = { readonly oversized: string; readonly type: string };
 /** A node's confirmation of a request. Nodes of earlier releases send only `taken`. */
 type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
 interface NodeMessage {
@@ -47,6 +50,8 @@ const maxRequestSize = maxValueSize.client - 1024;
 
 export class ClientTransport {
   readonly links: NodeLinks<object, NodeAnswer>;
+  /** The answers that were too large to send, by message type. */
+  readonly oversized = new Map<string, FailedRequest>();
   readonly #settings: ClientTransportSettings;
   readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */
@@ -66,7 +71,7 @@ export class ClientTransport {
     const packed = system.codec.send(message);
     const size = Buffer.byteLength(JSON.stringify(packed));
     if (size > maxRequestSize)
-      return `it has ${size} bytes, and the limit is ${maxRequestSize}; send the data in pieces`;
+      return `\`${message.type}\` has ${size} bytes, and the limit is ${maxRequestSize}; send the data in pieces`;
     const read = system.codec.read(packed);
     const { kinds = [] } = system.nodeCalled(to) ?? {};
     return isRecord(read) ? system.outside.validateRequest(kinds, { ...read, type: message.type }) : undefined;
@@ -146,6 +151,7 @@ export class ClientTransport {
     this.links.listen(client, (from, answer) => {
       if ("taken" in answer) this.#observers.get(answer.id ?? this.#waiting.get(client)?.id ?? 0)?.(answer);
       else if ("problem" in answer) this.#refuse(client, from, answer.problem);
+      else if ("oversized" in answer) this.#noteOversized(from, answer);
       else this.#receive(client, from, answer);
     });
   }
@@ -160,10 +166,21 @@ export class ClientTransport {
     else this.#settings.reach.printLine?.(`${node} rejected a request from ${client}: ${problem}`);
   }
 
+  #noteOversized(node: string, { type, oversized }: OversizedNotice): void {
+    const { reach } = this.#settings;
+    const reason = `${node} ${oversized}`;
+    // The user already sees the output of nodes that this program started.
+    if (!reach.isRunning && !this.oversized.has(type)) reach.printLine?.(reason);
+    this.oversized.set(type, { command: type, reason });
+  }
+
   #receive(client: string, from: string, { message: packed, clock }: NodeMessage): void {
     const { system, traceOf, hear } = this.#settings;
     const read = system.codec.read(packed);
-    if (!isRecord(read) || typeof read.type !== "string") return;
+    if (!isRecord(read) || typeof read.type !== "string") {
+      this.#settings.reach.printLine?.(`${from} sent ${client} a message that cannot be decoded`);
+      return;
+    }
     const sender = String(read.from);
     const message = { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
     const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;

@@ -66,7 +66,8 @@ export class NodeLinks<Request, Answer> {
 
   /** Whether the request was handed to the network. */
   ask(node: string, client: string, request: Request): boolean {
-    return this.#links.get(node)?.send({ client, request }) ?? false;
+    const onOversized = (reason: string) => this.#reach.printLine?.(`cannot send a request to ${node}: ${reason}`);
+    return this.#links.get(node)?.send({ client, request }, onOversized) ?? false;
   }
 
   /** Like `ask`, but without a connection the request waits for one. It is dropped if the node turns out to be down. */

@@ -1,9 +1,11 @@
 /** Runs the commands that a protocol defines, including its `join` and `leave`, and gives each its `CommandClient`. */
-import { readFileSync, writeFileSync } from "node:fs";
+
+import { writeFileSync } from "node:fs";
 import type { Ask, Command, CommandClient, CommandRun } from "../../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, type WorkloadContext } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
-import { attempt, isFailure } from "../outside/failure.ts";
+import { attempt, type Failure, isFailure } from "../outside/failure.ts";
+import { readDataFile } from "./data-file.ts";
 import type { FailedRequest, Feedback } from "./shell.ts";
 import type { Worker } from "./worker.ts";
 
@@ -113,10 +115,8 @@ export class ProtocolCommands {
     const reject = (message: string, hint?: string): never => {
       throw new CommandEnd({ lines: [message], hint, mistaken: true });
     };
-    const withFile = <Value>(what: string, work: () => Value): Value => {
-      const value = attempt("usage", what, work);
-      return isFailure(value) ? reject(value.failure) : value;
-    };
+    const orReject = <Value>(value: Value | Failure): Value =>
+      isFailure(value) ? reject(value.failure, value.hint) : value;
     return {
       ...context,
       user,
@@ -124,8 +124,9 @@ export class ProtocolCommands {
       now: () => performance.now(),
       print: (line) => this.#printLine(String(line)),
       detach,
-      readFile: (path) => withFile(`cannot read \`${path}\``, () => readFileSync(path, "utf8")),
-      writeFile: (path, text) => withFile(`cannot write \`${path}\``, () => writeFileSync(path, text)),
+      readFile: (path) => orReject(readDataFile(path)),
+      writeFile: (path, text) =>
+        orReject(attempt("usage", `cannot write \`${path}\``, () => writeFileSync(path, text))),
       reject,
       fail(message) {
         throw new CommandEnd({ lines: [message], unknown: true });

@@ -155,7 +155,7 @@ class SystemShell implements Shell {
 
   async finish(): Promise<readonly FailedRequest[]> {
     const failed = await this.#requests.finish();
-    return [...failed, ...this.#commands.failures];
+    return [...failed, ...this.#commands.failures, ...this.#transport.oversized.values()];
   }
 
   hasUnanswered(): boolean {

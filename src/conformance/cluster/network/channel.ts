@@ -11,6 +11,9 @@ import { handshake, type Role } from "./handshake.ts";
 /** The maximum size of one value in bytes: during the greeting, to or from a client, and between nodes. */
 export const maxValueSize = { greeting: 16 * 1024, client: 256 * 1024, peer: 64 * 1024 * 1024 };
 
+/** Called instead of sending a value that is too large. `reason` states its size and the limit. */
+export type OnOversized = (reason: string) => void;
+
 /** In milliseconds: the time allowed for the greeting, and for the rest of a value once it has begun. */
 export interface Timeouts {
   readonly greeting: number;
@@ -73,10 +76,13 @@ export class Channel {
    * Returns whether the value was handed to the network. It is not if it is too large, or if more than `maxWaiting`
    * bytes are still unsent.
    */
-  send(value: unknown, maxSize: number, maxWaiting: number): boolean {
+  send(value: unknown, maxSize: number, maxWaiting: number, onOversized?: OnOversized): boolean {
     if (!this.#writer || this.socket.destroyed || this.socket.writableLength > maxWaiting) return false;
     const frame = this.#writer.encode(value, maxSize);
-    if (!frame) return false;
+    if (!frame) {
+      onOversized?.(`it has ${Buffer.byteLength(JSON.stringify(value))} bytes, and the limit is ${maxSize}`);
+      return false;
+    }
     if (corked.size === 0) process.nextTick(flushChannels);
     if (!corked.has(this.socket)) this.socket.cork();
     corked.add(this.socket);

@@ -6,7 +6,7 @@ import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
 import { codeOf } from "../outside/failure.ts";
 import type { Address } from "./addresses.ts";
-import { Channel, flushChannels, maxValueSize } from "./channel.ts";
+import { Channel, flushChannels, maxValueSize, type OnOversized } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
 
 export interface LinkEvents {
@@ -64,9 +64,9 @@ export class Link {
   }
 
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
-  send(frame: unknown): boolean {
+  send(frame: unknown, onOversized?: OnOversized): boolean {
     const maxFrameSize = "client" in this.#hello ? maxValueSize.client : maxValueSize.peer;
-    return this.#open && this.#channel?.send(frame, maxFrameSize, maxWaiting) === true;
+    return this.#open && this.#channel?.send(frame, maxFrameSize, maxWaiting, onOversized) === true;
   }
 
   /** Reconnects immediately if a retry is pending. */
@@ -95,7 +95,10 @@ export class Link {
     socket.on("error", (error) => codeOf(error) === "ECONNREFUSED" && this.#events.absent?.());
     socket.on("close", () => this.#handleClose());
     const channel = new Channel(socket, "caller", this.#key, {
-      proved: () => channel.send(this.#hello, maxValueSize.greeting, maxWaiting),
+      proved: () =>
+        channel.send(this.#hello, maxValueSize.greeting, maxWaiting, (reason) =>
+          this.#refuse(channel, `the greeting is too large: ${reason}`),
+        ),
       value: (value) => (this.#open ? this.#events.frame?.(value) : this.#handleWelcome(channel, value)),
       failed: (why) => this.#refuse(channel, failures[why]),
     });

@@ -8,11 +8,11 @@ import type { Json } from "../../../base/log/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import { type Failure, reasonOf } from "../outside/failure.ts";
 import { type Address, showAddress } from "./addresses.ts";
-import { Channel, flushChannels, maxValueSize, type Timeouts, timeouts } from "./channel.ts";
+import { Channel, flushChannels, maxValueSize, type OnOversized, type Timeouts, timeouts } from "./channel.ts";
 import { type Greeted, receiveHello } from "./hello.ts";
 
 /** Sends an answer over a client's connection. */
-export type Answer = (value: unknown) => void;
+export type Answer = (value: unknown, onOversized?: OnOversized) => void;
 
 export interface ConnectionHandlers {
   /** Handles a peer's value. Returns false if it is not a valid message. */
@@ -92,9 +92,13 @@ export class NodeServer {
     this.#strangers.add(socket);
     socket.on("close", () => this.#leave(socket));
     let caller: Greeted | undefined;
-    const answer: Answer = (value) => {
+    const answer: Answer = (
+      value,
+      onOversized = (reason) => this.#logOnce(`cannot send an answer to a client: ${reason}`),
+    ) => {
       // Disconnect a client that does not read its answers; it will retry.
-      if (!channel.send(value, maxValueSize.client, this.#limits.waiting)) socket.destroy();
+      if (socket.writableLength > this.#limits.waiting) socket.destroy();
+      else channel.send(value, maxValueSize.client, this.#limits.waiting, onOversized);
     };
     socket.on("close", () => this.#handlers.disconnected(answer));
     const channel = new Channel(

@@ -1,4 +1,5 @@
 /** Routes a node's replies to its clients. A reply goes to the connection on which that client name was last used. */
+import type { OnOversized } from "../network/channel.ts";
 import type { Answer } from "../network/node-server.ts";
 
 /**
@@ -31,8 +32,8 @@ export class ClientRegistry {
    * Sends a reply. A client that has only contacted other nodes could be behind any connection, so its reply goes to
    * all of them. Each program drops replies for clients that are not its own.
    */
-  answer(client: string, value: object): void {
+  answer(client: string, value: object, onOversized?: OnOversized): void {
     const known = this.#answers.get(client);
-    for (const answer of known ? [known] : this.#programs) answer({ client, answer: value });
+    for (const answer of known ? [known] : this.#programs) answer({ client, answer: value }, onOversized);
   }
 }

@@ -2,6 +2,7 @@
  * Opens a node's files: its exclusive data folder, the durable log in it, and its trace. All problems with them are
  * detected here, before the node communicates.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { dirname, join } from "node:path";
@@ -16,6 +17,7 @@ import {
   refusalOfVersion,
   type Start,
 } from "../disk/node-log.ts";
+import { checkParameters, type DataParameters, recordParameters } from "../disk/parameters-file.ts";
 import { createForgetfulStorage, openFile, type Storage } from "../disk/storage.ts";
 import { migrateJournal } from "../legacy/journal.ts";
 import type { LegacyProtocol } from "../legacy/protocol.ts";
@@ -27,6 +29,8 @@ import { NodeTraces } from "../traces/node-traces.ts";
 
 export interface NodeFileOptions {
   readonly folder: string;
+  /** Recorded at the first start, and compared at every later one. */
+  readonly dataParameters?: DataParameters;
   /**
    * The trace file. If absent, no trace is written. A node that implements several processes writes a sibling file for
    * each of the others.
@@ -80,7 +84,7 @@ export function openNodeFiles<R>(
 }
 
 function open<R>(
-  { folder, trace: traceFile, loseUnsynced, legacy, printLine }: NodeFileOptions,
+  { folder, dataParameters = {}, trace: traceFile, loseUnsynced, legacy, printLine }: NodeFileOptions,
   identity: Identity,
   shape: Shape<R>,
   processes: readonly string[],
@@ -101,6 +105,11 @@ function open<R>(
     return openOrClose(storage, () => openNodeLog(storage, identity, shape, path));
   });
   if (isFailure(log)) return log;
+  const refusal = (log.starts.length === 0 ? recordParameters : checkParameters)(folder, dataParameters);
+  if (refusal) {
+    log.close();
+    return refusal;
+  }
   const boot = bootOf();
   const start = { boot, traced: traceFile !== undefined };
   if (traceFile === undefined) return { log, trace: undefined, start };

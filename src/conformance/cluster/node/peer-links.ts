@@ -1,7 +1,9 @@
 /** A node's outgoing connections to the other nodes, and which of them the user has cut. */
+
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
+import type { OnOversized } from "../network/channel.ts";
 import { Link } from "../network/link.ts";
 import { ConnectionResets, isResetFrame } from "./connection-resets.ts";
 import type { System, SystemNode } from "./system.ts";
@@ -78,9 +80,9 @@ export class PeerLinks {
     return true;
   }
 
-  send(peer: string, frame: unknown): void {
+  send(peer: string, frame: unknown, onOversized: OnOversized): void {
     const link = this.#links.get(peer);
-    if (!link?.send(frame)) this.#resets.get(peer)?.dropped(link);
+    if (!link?.send(frame, onOversized)) this.#resets.get(peer)?.dropped(link);
   }
 
   /** Closes the connection to a peer, and makes no new one until `heal`. */

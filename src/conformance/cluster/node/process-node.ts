@@ -286,9 +286,9 @@ export class ProcessNode implements NodeBackend {
   }
 
   /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */
-  #reportOnce(text: string): void {
-    if (!this.#reported.has(text)) this.#resources.printLine(text);
-    this.#reported.add(text);
+  #reportOnce(text: string, key = text): void {
+    if (!this.#reported.has(key)) this.#resources.printLine(text);
+    this.#reported.add(key);
   }
 
   // ------------------------------------------------------------------------------------------------ step effects
@@ -324,9 +324,14 @@ export class ProcessNode implements NodeBackend {
     // A node that implements several processes needs to know which one is the receiver.
     const reported = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = { message: system.codec.send(reported), ...(trace ? { clock: trace.clock } : {}) };
-    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed));
+    const onOversized = (reason: string) => {
+      const text = `cannot send \`${message.type}\` to ${to}: ${reason}; send the data in pieces`;
+      this.#reportOnce(text, `oversized ${message.type} ${receiver}`);
+      if (!node) this.#clients.answer(to, { oversized: text, type: message.type });
+    };
+    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed, onOversized));
     else if (node) setImmediate(() => this.#onPeerMessage(this.#name, packed));
-    else this.#batch.send(() => this.#clients.answer(to, packed));
+    else this.#batch.send(() => this.#clients.answer(to, packed, onOversized));
     // A crash loses all messages of a batch, even if its later writes survive, and a held message could cross a reset.
     if (system.mayLose(message.type) && !(isPeer && this.#links.reportsResets(receiver))) return;
     this.#batch.commit();

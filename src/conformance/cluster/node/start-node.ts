@@ -29,7 +29,8 @@ export async function startNode(system: System, settings: StartSettings): Promis
   if (!own) return { about: "usage", failure: `${system.name} has no node ${node}` };
   const nodes = system.nodes.map(({ me }) => me.name);
   const identity: Identity = { lockstep: logVersion, protocol: system.name, node, nodes };
-  const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
+  const options = { ...settings, dataParameters: system.dataParameters };
+  const files = openNodeFiles(options, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;

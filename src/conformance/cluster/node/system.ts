@@ -1,4 +1,5 @@
 /** Describes a protocol as a system of processes: its nodes, their code, and the inputs that they accept. */
+
 import { randomInt } from "node:crypto";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -13,6 +14,7 @@ import {
 } from "../../lockstep/index.ts";
 import { clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
+import type { DataParameters } from "../disk/parameters-file.ts";
 import { resetNoticesOf } from "./connection-resets.ts";
 import { type Codec, codecOf } from "./encoding.ts";
 
@@ -34,6 +36,8 @@ export interface System {
   readonly clients: ReadonlyMap<string, readonly string[]>;
   /** For each process type, the parameters that determine its number of members. */
   readonly sizes: ReadonlyMap<string, readonly string[]>;
+  /** The parameters on which the meaning of stored data may depend. */
+  readonly dataParameters: DataParameters;
   readonly waits: { readonly [name: string]: Wait };
   readonly object: ClientObject | undefined;
   readonly codec: Codec;
@@ -91,8 +95,16 @@ export function systemOf(
     ({ name, network }) => model.networks[network]?.discipline !== "set" && !losable.includes(name),
   );
   const reliableTypes = new Set(reliable.map(({ name }) => name));
+  const tunable = new Set([
+    ...(protocol.tunable ?? []),
+    ...clients.flatMap(({ name }) => sizes.get(name) ?? []),
+    // The code may depend on a parameter that the model uses only in a type, such as a number of shards.
+    ...[...bounding].filter((name) => /^Max\p{Lu}/u.test(name)),
+  ]);
+  const fixed = model.parameters.filter(({ name }) => !tunable.has(name));
   return {
     name: model.name,
+    dataParameters: Object.fromEntries(fixed.map(({ name, shown }) => [name, shown])),
     mayLose: (type) => !reliableTypes.has(type),
     nodes,
     clients: new Map(clients.map(({ name, members }) => [name, members])),

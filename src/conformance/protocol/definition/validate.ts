@@ -89,6 +89,7 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
       (value.initial === undefined || isFunction(value.initial)),
     what: "an object with the generator functions `join` and `leave` and, optionally, a function `initial`",
   },
+  tunable: { isValid: (value) => Array.isArray(value) && value.every(isText), what: "a list of names of parameters" },
   encoding: {
     isValid: (value) => isRecord(value) && isFunction(value.encode) && isFunction(value.decode),
     what: "an object with `encode` and `decode`",

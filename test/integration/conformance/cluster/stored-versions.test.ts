@@ -159,7 +159,12 @@ require("node:module").syncBuiltinESMExports();
       isKilled = exit !== 0;
       states.push(readFileSync(file).equals(oldJournal) ? "old" : "new");
       expect(reopen(file)).toEqual({ disk: wholeDisk, hasRun: true });
-      expect(readdirSync(path.dirname(file)).sort()).toEqual(["lock", "log", "log.legacy"]);
+      expect(readdirSync(path.dirname(file)).sort()).toEqual([
+        "lock",
+        expect.stringMatching(/^lock\./),
+        "log",
+        "log.legacy",
+      ]);
       expect(readFileSync(`${file}.legacy`)).toEqual(oldJournal);
     }
     // Create, write, sync, rename and sync the folder: for the original, and then for the journal. The last run is not killed.
