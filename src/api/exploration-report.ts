@@ -1,9 +1,13 @@
 /** Turns the outcome of `explore` into the result or the error of the library call, and writes the files it asks for. */
-import { mkdirSync, writeFileSync } from "node:fs";
+
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { dirname, isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ExploreOutcome, SavedFailure } from "../conformance/async/index.ts";
 import { readSource } from "../node/files.ts";
+import { detachHardLink, InputFiles, refusalOfSource } from "../node/input-files.ts";
+import { observeReads } from "../node/observe-reads.ts";
 import { isOwnSource } from "../node/own-modules.ts";
 import { pageAlone } from "../node/page-files.ts";
 import { type Exploration, explorationChecks, explorationText } from "../output/report/conform/index.ts";
@@ -18,6 +22,8 @@ export interface ReportOptions {
   readonly name?: string | undefined;
   readonly html?: string | URL | undefined;
   readonly traceOut?: string | URL | undefined;
+  /** The files that `html` and `traceOut` must not replace. */
+  readonly inputs?: InputFiles;
   /** What the user's code threw. */
   readonly thrown?: unknown;
 }
@@ -38,10 +44,19 @@ export const explorationPage = (exploration: Exploration): LiveResult =>
     return "source" in read ? read.source.text : undefined;
   });
 
+/** The inputs of a call before it runs, if it has any to lose. `options` have not been validated yet. */
+export function inputsOfCall(options: ReportOptions | undefined, caller: Caller): InputFiles {
+  const inputs = new InputFiles();
+  if (![options?.html, options?.traceOut].some((file) => file !== undefined && existsSync(file))) return inputs;
+  observeReads();
+  for (const file of [caller.file ?? [], Object.keys(createRequire(import.meta.url).cache)].flat()) inputs.add(file);
+  return inputs;
+}
+
 /** Returns the outcome if every check holds, and otherwise throws an error whose message is the report. */
 export function concludeExploration<Outcome extends ExploreOutcome>(
   outcome: Outcome,
-  { name = "the code", html, traceOut, thrown }: ReportOptions,
+  { name = "the code", html, traceOut, inputs, thrown }: ReportOptions,
   caller: Caller,
 ): Outcome & { readonly verdict: "holds" } & WithChecks {
   const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
@@ -53,8 +68,8 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
     return pageAlone(files, { results: [data], files: sources });
   };
   const saved = [
-    ...(traceOut !== undefined && replay ? [save("trace", traceOut, savedFailureText(replay))] : []),
-    ...(html === undefined ? [] : [save("HTML report", html, page())]),
+    ...(traceOut !== undefined && replay ? [save("trace", traceOut, savedFailureText(replay), inputs)] : []),
+    ...(html === undefined ? [] : [save("HTML report", html, page(), inputs)]),
   ];
   if (allHold(checks) && saved.every(({ isWritten }) => isWritten)) {
     for (const warning of outcome.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
@@ -79,9 +94,17 @@ function replayAdvice(outcome: ExploreOutcome, traceOut: ReportOptions["traceOut
   return 'save this trace with `traceOut: "failure.json"`, then run it with `replay: "failure.json"`';
 }
 
-function save(what: string, file: string | URL, text: string): { readonly isWritten: boolean; readonly note: string } {
+function save(
+  what: string,
+  file: string | URL,
+  text: string,
+  inputs: InputFiles | undefined,
+): { readonly isWritten: boolean; readonly note: string } {
   try {
     const path = pathOf(file);
+    const refusal = refusalOfSource(path) ?? inputs?.refusalOf(path);
+    if (refusal) throw new Error(`${refusal.message}; ${refusal.hint}`);
+    detachHardLink(path);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
     return { isWritten: true, note: `${what} saved to ${showPath(path)}` };

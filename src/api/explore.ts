@@ -5,7 +5,7 @@ import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { concludeExploration } from "./exploration-report.ts";
+import { concludeExploration, inputsOfCall } from "./exploration-report.ts";
 import { runExploration } from "./internal/exploration.ts";
 import { exploreHandler } from "./internal/explore-calls.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
@@ -202,11 +202,14 @@ export async function explore<
   signal?.throwIfAborted();
   const handler = exploreHandler();
   if (handler) return concludeExploration(await handler(options, caller.file), {}, caller);
-  const explored = await runExploration(options, { file: caller.file, files, environment: libraryEnvironment(signal) });
+  const inputs = inputsOfCall(options, caller);
+  const explored = await inputs.record(() =>
+    runExploration(options, { file: caller.file, files, environment: libraryEnvironment(signal) }),
+  );
   if ("problem" in explored) throw errorAt(caller, printableLines(explored.problem));
   if ("diagnostics" in explored) throw diagnosticsError(caller, explored.diagnostics);
   const { outcome, thrown } = explored;
   if (outcome.verdict === "inconclusive") signal?.throwIfAborted();
   const { name, html, traceOut } = options;
-  return concludeExploration(outcome, { name, html, traceOut, thrown }, caller);
+  return concludeExploration(outcome, { name, html, traceOut, inputs, thrown }, caller);
 }

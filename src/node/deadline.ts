@@ -7,25 +7,30 @@ import { Worker } from "node:worker_threads";
 import type { CancellableResult } from "../checker/checker/index.ts";
 
 /** Work gets this much time beyond the limit, as it does in a `Supervisor`. */
-const graceMilliseconds = 500;
+export const graceMilliseconds = 500;
 /** If the main thread's timer is this late, the thread is busy. */
 const overdueMilliseconds = 250;
 const maxTimeout = 2 ** 31 - 1;
+
+/** Statements for a thread, which end the task that the main thread is running. */
+export const terminateMainThread = `
+  const session = new (require("node:inspector").Session)();
+  const keepAlive = setInterval(() => {}, 1000);
+  session.connectToMainThread();
+  session.post("Runtime.terminateExecution", () => {
+    session.disconnect();
+    clearInterval(keepAlive);
+  });`;
 
 /** `state[0]` becomes 1 when the main thread has given up waiting, or the work is done. */
 const watchdog = `
   const { state, deadline } = require("node:worker_threads").workerData;
   if (Atomics.wait(state, 0, 0, Math.max(0, deadline - Date.now())) === "timed-out") {
-    const session = new (require("node:inspector").Session)();
-    const keepAlive = setInterval(() => {}, 1000);
-    session.connectToMainThread();
-    session.post("Runtime.terminateExecution", () => {
-      session.disconnect();
-      clearInterval(keepAlive);
-    });
+    ${terminateMainThread}
   }`;
 
 export async function withDeadline<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>> {
+  if (milliseconds === Infinity) return { value: await work() };
   const wait = Math.min(maxTimeout, Math.max(0, milliseconds) + graceMilliseconds);
   const state = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { state, deadline: Date.now() + wait + overdueMilliseconds };
@@ -52,7 +57,7 @@ export async function withDeadline<T>(work: () => Promise<T>, milliseconds: numb
 }
 
 /** Abandoned work may hold timers or sockets that would keep the process alive. */
-function exitAfterVerdict(): void {
+export function exitAfterVerdict(): void {
   setInterval(() => {
     if (process.exitCode !== undefined && process.stdout.writableLength === 0) process.exit();
   }, 100).unref();

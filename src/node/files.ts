@@ -3,12 +3,14 @@
  * resolves `use`. Each file is read and parsed once, and diagnostics are collected in the order in which files are
  * opened.
  */
+
 import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
 import { closest, type Diagnostic, type Source } from "../base/source/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
 import { displayPath } from "./display-paths.ts";
 import type { Host } from "./host.ts";
+import { overwriteError } from "./input-files.ts";
 
 /** The part of the host that reading models needs. */
 export interface Files extends Pick<Host, "kind" | "read" | "packageFolder"> {
@@ -196,15 +198,13 @@ function resolveUse(host: Files, use: string, from: string): string {
   return isAbsolute(named) ? named : normalize(join(dirname(from), named));
 }
 
+/** Writes an output file, unless it is an input of the command. */
 export function saveText(text: string, path: string, host: Host): Diagnostic | undefined {
   // In `check --html *.spec`, the shell makes the first model the output file.
-  if (path.endsWith(".spec") && host.kind(path) === "file")
-    return {
-      rule: "usage",
-      message: `refusing to overwrite the model \`${path}\``,
-      hint: "choose another output file",
-    };
-  const written = host.write(path, text);
+  if (path.endsWith(".spec") && host.kind(path) === "file") return overwriteError(`the model \`${path}\``);
+  const refusal = host.inputs?.refusalOf(path);
+  if (refusal) return refusal;
+  const written = host.write(path, text, { isOutput: true });
   return written.failure === undefined
     ? undefined
     : { rule: "unreadable-file", message: `cannot write \`${path}\`: ${written.failure}` };

@@ -14,8 +14,10 @@ import { cancellable } from "./cancellable.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { freeMemory } from "./free-memory.ts";
+import { detachHardLink, type InputFiles, noteInput } from "./input-files.ts";
 import type { JobQueue } from "./queue/job-queue.ts";
 import type { Snapshot } from "./spool.ts";
+import { withTermination } from "./termination.ts";
 import { createWorkerStarter } from "./workers.ts";
 
 /** The checker's environment, plus what the command line needs. */
@@ -38,16 +40,18 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
    * `ReadingStopped`. Absent in hosts whose files are all small and uncompressed.
    */
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
-  /** Awaits `work`, and abandons it after `milliseconds`. Absent in hosts with a fake clock. */
+  /** Awaits `work`, and abandons it after `milliseconds`, which may be infinite. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
-  /** Like `onInterrupt`, for SIGTERM, which otherwise ends the process. Absent in hosts without signals. */
-  onTerminate?(handler: () => void): () => void;
+  /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
+  readonly withTermination?: typeof withTermination;
+  /** The files that the command has read, which its outputs must not replace. */
+  readonly inputs?: InputFiles;
   /** Replaces the connection to Redis for `--queue`. */
   connectToQueue?(url: string): Promise<JobQueue>;
   /** The names in a folder, sorted. */
   list(path: string): readonly string[];
-  /** Writes a file, creating its parent folders. Returns the reason if that fails. */
-  write(path: string, text: string): { readonly failure?: string };
+  /** Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links. */
+  write(path: string, text: string, options?: { readonly isOutput: boolean }): { readonly failure?: string };
 }
 
 const reasons: Readonly<Record<string, string>> = {
@@ -97,6 +101,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
     }
   },
   read(path) {
+    noteInput(path);
     try {
       return readFileSync(path);
     } catch (error) {
@@ -119,9 +124,10 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
       return [];
     }
   },
-  write(path, text) {
+  write(path, text, options) {
     try {
       makeFolder(dirname(path));
+      if (options?.isOutput) detachHardLink(path);
       writeFileSync(path, text);
       return {};
     } catch (error) {
@@ -155,10 +161,7 @@ export function createHost(entry: string): Host {
       process.on("SIGINT", handler);
       return () => process.off("SIGINT", handler);
     },
-    onTerminate(handler) {
-      process.on("SIGTERM", handler);
-      return () => process.off("SIGTERM", handler);
-    },
+    withTermination,
     yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
     cancellable,
     withDeadline,

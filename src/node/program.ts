@@ -1,8 +1,10 @@
 /** Creates a process from an external command: splits the command into arguments, and sets its folder and timeout. */
 
+import { resolve } from "node:path";
 import { programProcess } from "../conformance/lockstep/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
+import { noteInput } from "./input-files.ts";
 
 /** Long enough for a program to start on a busy machine. A slower one is assumed to hang. */
 const answerTimeoutSeconds = 20;
@@ -14,8 +16,10 @@ export function programIn(folder: string, command: string): Process | undefined 
 }
 
 /** `name` stands for the program in messages. */
-export const programOf = (name: string, words: readonly [string, ...string[]], folder: string): Process =>
-  programProcess(name, () => new Coprocess(words, folder, answerTimeoutSeconds));
+export function programOf(name: string, words: readonly [string, ...string[]], folder: string): Process {
+  for (const word of words) noteInput(resolve(folder, word.replace(/^-[\w-]+=/, "")));
+  return programProcess(name, () => new Coprocess(words, folder, answerTimeoutSeconds));
+}
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 

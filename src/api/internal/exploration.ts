@@ -26,6 +26,8 @@ export interface ExplorationHost {
   readonly realTime?: number;
   /** The time limit that messages name, if `maxTime` is only the rest of it. */
   readonly statedMaxTime?: number | undefined;
+  /** Covers the loading of the model. */
+  readonly cancellable?: <T>(work: () => T) => T;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
@@ -33,12 +35,13 @@ export interface ExplorationHost {
 type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
 
 export async function runExploration(options: unknown, host: ExplorationHost): Promise<Explored | Invalid> {
-  const { scenario, statedMaxTime, realTime = Date.now() } = host;
+  const { scenario, statedMaxTime, realTime = Date.now(), cancellable = (work) => work() } = host;
   const settings = settingsOf(options);
   if ("problem" in settings) return settings;
   const saved = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
   if (saved && "problem" in saved) return saved;
-  const machine = settings.model === undefined ? undefined : loadModel(settings.model, settings, host);
+  const { model } = settings;
+  const machine = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
   if (machine && !("expand" in machine)) return machine;
   let runner: LimitedRunner | undefined;
   const createRunner = () => {

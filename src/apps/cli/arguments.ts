@@ -3,6 +3,7 @@
  * used: a usage error becomes a diagnostic, with a suggestion where possible, and requested text (help, version) is
  * returned.
  */
+
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { symmetries } from "../../checker/checker/index.ts";
@@ -15,6 +16,7 @@ import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
 import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
 import { addReportOptions } from "./invocation/reports.ts";
+import { withSafeguards } from "./invocation/safeguards.ts";
 import { atLeast, collect, memoryOption, queueOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
 type Parsed =
@@ -230,11 +232,15 @@ function parseWith(
       const named = paths.concat(request.replay ?? []);
       work = async (context) => (await import("./check/watch.ts")).checkOnSave(once, named, context);
     });
+  let chosen = program;
   for (const [name, subcommand] of declared) {
     const child = configure(program.command(name));
     const alias = subcommandAliases.get(name);
     if (alias) child.alias(alias);
-    subcommand?.declare(child, (called) => (work = called));
+    subcommand?.declare(child, (called) => {
+      work = called;
+      chosen = child;
+    });
   }
 
   try {
@@ -246,7 +252,7 @@ function parseWith(
     return { kind: "error", diagnostic: usageDiagnostic(error, invoked, programs), json: args.includes("--json") };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
-  return { kind: "work", work, paths: program.processedArgs[0] ?? [] };
+  return { kind: "work", work: withSafeguards(chosen, work), paths: program.processedArgs[0] ?? [] };
 }
 
 /**

@@ -29,6 +29,7 @@ for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, nam
 
 it.each([
   ["lockstep", "busy.mjs"],
+  ["explore", "busy.mjs"],
   ["simulate", "waiting.mjs"],
   ["lockstep", "wide.mjs"],
   ["simulate", "wide.mjs"],

@@ -91,9 +91,9 @@ test.each(["endless.spec", "many.spec"])("--max-time stops a search that never y
 
 test.each([
   ["SIGINT", 130, null],
-  ["SIGTERM", null, "SIGTERM"],
+  ["SIGTERM", 143, null],
 ] as const)("%s stops a search that never yields", async (signal, code, by) => {
-  const child = spawn(process.execPath, [program, "endless.spec"], { cwd: folder });
+  const child = spawn(process.execPath, [program, "endless.spec", "--json"], { cwd: folder });
   const ended = new Promise((resolve) => child.on("exit", (...how) => resolve(how)));
   await new Promise((resolve) => setTimeout(resolve, 3000));
   child.kill(signal);

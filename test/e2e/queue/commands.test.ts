@@ -205,6 +205,17 @@ describe.concurrent("--queue and check worker", () => {
   );
 
   it(
+    "leave a report and no keys after SIGTERM",
+    withServer(async (bed) => {
+      const worker = await bed.worker([], holdingJobs());
+      const queued = bed.check([...checkAll, "--json", "--queue", bed.url]);
+      await worker.prints(/started/);
+      expect(await queued.stop("SIGTERM")).toBe(143);
+      expect([JSON.parse(queued.output).exit, await bed.keys()]).toEqual([130, []]);
+    }),
+  );
+
+  it(
     "refuse another build with the same version number",
     withServer(async (bed) => {
       const other = await projectWithQueue("other-build");

@@ -11,14 +11,10 @@ import {
 import { openDiskFolder } from "../../../node/disk/disk-folder.ts";
 import type { Host } from "../../../node/host.ts";
 import { shellQuote } from "../../../node/shell-quote.ts";
-import { exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
-
-/** What a shell reports for a process that SIGTERM ended. */
-const terminatedExitCode = 143;
 
 /** The command that continues unfinished searches, alone and as text for the user. */
 export interface Continuation {
@@ -42,7 +38,7 @@ export async function checkOnDisk(
   results: Results,
   work: (request: CheckRequest, context: CommandContext) => Promise<void>,
 ): Promise<DiskOutcome> {
-  const { host, release } = interruptedByTermination(context.host);
+  const { host, release } = withLastingInterrupt(context.host);
   try {
     const { value: folder, diagnostics } = await open(path, checks, request, host);
     if (!folder) return { errors: diagnostics };
@@ -80,31 +76,19 @@ async function open(path: string, checks: readonly (Job | Family)[], request: Ch
   }
 }
 
-/**
- * Returns a host for which SIGTERM is an interrupt, so that a search saves its work before a shutdown. It also reaches
- * handlers that are added later.
- */
-function interruptedByTermination(given: Host): { readonly host: Host; readonly release: () => void } {
+/** Returns a host whose interrupts also reach handlers that are added later, so that a search always saves its work. */
+function withLastingInterrupt(given: Host): { readonly host: Host; readonly release: () => void } {
   const handlers = new Set<() => void>();
   let isInterrupted = false;
   const interrupt = () => {
     isInterrupted = true;
     for (const handler of handlers) handler();
   };
-  const terminate = () => {
-    process.once("exit", () => {
-      if (process.exitCode === exitCodes.interrupted) process.exitCode = terminatedExitCode;
-    });
-    interrupt();
-  };
-  const subscriptions = [given.onInterrupt(interrupt), given.onTerminate?.(terminate)];
+  const release = given.onInterrupt(interrupt);
   const onInterrupt = (handler: () => void) => {
     if (isInterrupted) handler();
     handlers.add(handler);
     return () => handlers.delete(handler);
-  };
-  const release = () => {
-    for (const unsubscribe of subscriptions) unsubscribe?.();
   };
   return { host: { ...given, onInterrupt }, release };
 }

@@ -22,6 +22,7 @@ import {
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
+import { withinLimit } from "../invocation/within-limit.ts";
 import { failingStep } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 
@@ -52,16 +53,19 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   }
   const settings = parseSettings([...origin.set, ...request.set], [...origin.fault, ...request.fault]);
   if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
+  const overrides = settings.value;
   const library = createLibrary(host);
-  const selected = selectJobs(path, library, {
-    config: origin.configuration,
-    all: false,
-    only: [],
-    every: true,
-    judged: origin.property,
-    settings: settings.value,
-    model: origin.model,
-  });
+  const selected = withinLimit(host, request, () =>
+    selectJobs(path, library, {
+      config: origin.configuration,
+      all: false,
+      only: [],
+      every: true,
+      judged: origin.property,
+      settings: overrides,
+      model: origin.model,
+    }),
+  );
   const errors = [...library.diagnostics, ...selected.diagnostics];
   const job: Job | undefined = selected.value?.jobs[0];
   if (errors.length > 0 || !job) return refuse(errors, exitCodeOfErrors(errors));

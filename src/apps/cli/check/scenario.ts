@@ -2,7 +2,7 @@
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import { type Job, Supervisor } from "../../../checker/checker/index.ts";
+import type { Job } from "../../../checker/checker/index.ts";
 import { runScenario } from "../../../checker/counterexample/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import type { Run } from "../../../language/ir/index.ts";
@@ -10,18 +10,14 @@ import type { ExitCode } from "../../../output/report/index.ts";
 import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { withinLimit } from "../invocation/within-limit.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const supportedFlags = ["scenario", "model", "max-time", "html", "mermaid"];
 
 /** `flags` lists the names of the options given on the command line. */
 export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
-  const watch = new Supervisor(context.host, request);
-  try {
-    return watch.cancellable(() => runNamedScenario(request, flags, context));
-  } finally {
-    watch.end();
-  }
+  return withinLimit(context.host, request, () => runNamedScenario(request, flags, context));
 }
 
 function runNamedScenario(

@@ -4,6 +4,7 @@
  * read from `--models`, or from the `models` folder next to the theories' folder. Configurations named `deep` are
  * skipped.
  */
+
 import { dirname, join } from "node:path";
 import type { Phase } from "../../../base/source/index.ts";
 import { checkAxioms, type Job, Supervisor, selectJobs, uniqueDiagnostics } from "../../../checker/checker/index.ts";
@@ -14,6 +15,7 @@ import { expandPaths, readSource, type SpecLibrary } from "../../../node/files.t
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
+import { withinLimit } from "../invocation/within-limit.ts";
 import { type ClaimingModel, Examples, expectsFailure } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
 import { TheoryRow } from "./theory-row.ts";
@@ -80,7 +82,7 @@ export async function traceTheories(
       for (const theory of claimed) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
       if (open.length === 0) continue;
       const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
-      const selected = selectJobs(path, library, choice);
+      const selected = withinLimit(context.host, request, () => selectJobs(path, library, choice));
       diagnostics.push(...selected.diagnostics);
       const checked = await check(
         selected.value?.jobs ?? [],

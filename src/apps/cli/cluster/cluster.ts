@@ -191,6 +191,7 @@ async function runSession(
     log: (line) => records?.add(line),
     traceOf: (client) => records?.traceOf(client),
     isNew: nodes !== undefined && request.data === undefined,
+    checkOutput: (path) => context.host.inputs?.refusalOf(path),
     played: records?.old ?? [],
     printLine: context.printLine,
     answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,

@@ -29,6 +29,7 @@ import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
+import { withinLimit } from "../invocation/within-limit.ts";
 import { checksOfCode } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
 import { loadCodeReader } from "./code-reader.ts";
@@ -92,7 +93,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   const variables = parseVariables(request.variable);
   if (variables.diagnostics.length > 0)
     return concludeWithErrors(request, context, variables.diagnostics, exitCodes.usage);
-  const opened = openModel(request, context);
+  const opened = withinLimit(host, {}, () => openModel(request, context));
   if (!opened.model) return concludeWithErrors(request, context, opened.diagnostics, opened.exit);
   const { model, name } = opened;
   const unknown = unknownVariables([...variables.pairs.keys(), ...request.unchecked], model);
@@ -112,7 +113,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
     variables: variables.pairs,
     untraced: request.untraced,
   };
-  const report = reader.checkCode(files, model, names);
+  const report = withinLimit(host, {}, () => reader.checkCode(files, model, names));
   if (report.errors.length > 0) return concludeWithErrors(request, context, report.errors, exitCodes.input);
   const seconds = (host.now() - started) / 1000;
   const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);

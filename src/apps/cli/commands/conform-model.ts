@@ -50,10 +50,7 @@ export async function loadModel(
     if (secondsLeft <= 0) return { ended: "time" };
     if (map === undefined) return { ...loaded, mapping: {} };
     const load = () => loadMapping(host, map, watch.cancellable);
-    const done =
-      host.withDeadline && maxTime < Infinity
-        ? await host.withDeadline(load, secondsLeft * 1000)
-        : { value: await load() };
+    const done = host.withDeadline ? await host.withDeadline(load, secondsLeft * 1000) : { value: await load() };
     if ("ended" in done) return done;
     const exported = done.value;
     if ("diagnostic" in exported) return failed([exported.diagnostic]);

@@ -3,7 +3,6 @@
  * calls of `explore` that a script makes itself.
  */
 
-import { createHook } from "node:async_hooks";
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
@@ -89,12 +88,19 @@ export async function loadSystems(
 /** An interval that a module starts when it loads would keep the command from exiting. */
 async function unrefIntervalsOf<Result>(work: () => Promise<Result>): Promise<Result> {
   const intervals: NodeJS.Timeout[] = [];
-  const init = (_id: number, type: string, _trigger: number, resource: object) => {
-    if (type === "Timeout" && Reflect.get(resource, "_repeat")) intervals.push(resource as NodeJS.Timeout);
-  };
-  const hook = createHook({ init }).enable();
+  const sample = setTimeout(() => {});
+  clearTimeout(sample);
+  const prototype = Object.getPrototypeOf(sample);
+  // Every new timer sets `_repeat`. With an async hook instead, Node would abort when a busy module is stopped.
+  Object.defineProperty(prototype, "_repeat", {
+    configurable: true,
+    set(this: NodeJS.Timeout, value: number | null) {
+      Object.defineProperty(this, "_repeat", { value, configurable: true, enumerable: true, writable: true });
+      if (value) intervals.push(this);
+    },
+  });
   return work().finally(() => {
-    hook.disable();
+    Reflect.deleteProperty(prototype, "_repeat");
     for (const interval of intervals) interval.unref();
   });
 }

@@ -5,6 +5,8 @@ import { InvalidArgumentError, Option } from "commander";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { stoppedDiagnostic } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
 import type { Counterexample, ExploreOutcome } from "../../../conformance/async/index.ts";
 import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
 import { saveText } from "../../../node/files.ts";
@@ -31,6 +33,7 @@ import { concludeWhileLoading } from "../invocation/load-code.ts";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
+import { withinLimit } from "../invocation/within-limit.ts";
 import { printCoverage, startCoverage } from "./code-coverage.ts";
 import { type AsyncSystem, loadSystems } from "./explore-module.ts";
 
@@ -136,10 +139,9 @@ class ExploreRun {
     const [path, request, context] = [this.#path, this.#request, this.#context];
     const { host } = context;
     const load = () => loadSystems(path, request.only, host, (system) => this.#explore(system));
-    const loaded =
-      request.maxTime === undefined || !host.withDeadline
-        ? { value: await load() }
-        : await host.withDeadline(load, request.maxTime * 1000);
+    const loaded = !host.withDeadline
+      ? { value: await load() }
+      : await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
     if ("ended" in loaded)
       return concludeWhileLoading("explore", path, { limit: loaded.ended, isForced: true }, request, context);
     if ("diagnostic" in loaded.value) this.#fail(loaded.value.diagnostic);
@@ -174,8 +176,8 @@ class ExploreRun {
       return this.#fail({ rule: "usage", message: "`--replay` requires a single system", hint });
     }
     for (const [at, system] of systems.entries()) {
-      const outcome = await this.#explore(system);
-      if (outcome?.verdict !== "inconclusive" || outcome.cause !== "interrupted") continue;
+      await this.#explore(system);
+      if (!this.#checks.some((check) => check.verdict === "undecided" && check.cause === "interrupt")) continue;
       for (const { name } of systems.slice(at + 1))
         this.#checks.push({
           suite: name,
@@ -187,7 +189,7 @@ class ExploreRun {
     }
   }
 
-  /** Returns `undefined` if the options are invalid. */
+  /** Returns `undefined` if the options are invalid, or loading the model was stopped. */
   async #explore(system: AsyncSystem): Promise<ExploreOutcome | undefined> {
     const { host } = this.#context;
     const { json, quiet } = this.#request;
@@ -202,7 +204,15 @@ class ExploreRun {
       statedMaxTime: this.#request.maxTime,
       files: host,
       environment,
+      cancellable: (work) => withinLimit(host, this.#request, work),
+    }).catch((error) => {
+      if (error instanceof Cancelled) return { limit: error.limit };
+      throw error;
     });
+    if ("limit" in result) {
+      this.#context.printDiagnostics([stoppedDiagnostic(result.limit)]);
+      this.#checks.push({ suite: name, name: "all checks", file: this.#path, ...undecidedByStop(result) });
+    }
     if ("problem" in result) this.#fail({ rule: "explore-module", message: `${name}: ${result.problem}` });
     else if ("diagnostics" in result) this.#fail(...result.diagnostics);
     if (!("outcome" in result)) return undefined;

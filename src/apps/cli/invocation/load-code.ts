@@ -45,8 +45,8 @@ export async function loadCode(wanted: string, request: CodeRequest, host: Host)
     const loaded = await codeOf(wanted, request, host);
     return "diagnostic" in loaded ? loaded : withUncompared(loaded, request.uncompared ?? []);
   };
-  if (request.maxTime === undefined || !host.withDeadline) return load();
-  const loaded = await host.withDeadline(load, request.maxTime * 1000);
+  if (!host.withDeadline) return load();
+  const loaded = await host.withDeadline(load, (request.maxTime ?? Infinity) * 1000);
   return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
 }
 

@@ -11,7 +11,6 @@ import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { type ConnectionSettings, NodeLinks } from "./node-links.ts";
-import type { FailedRequest } from "./shell.ts";
 
 /**
  * What a client receives: a message from a node, a confirmation of its request, or the reason why the request was
@@ -51,7 +50,7 @@ const maxRequestSize = maxValueSize.client - 1024;
 export class ClientTransport {
   readonly links: NodeLinks<object, NodeAnswer>;
   /** The answers that were too large to send, by message type. */
-  readonly oversized = new Map<string, FailedRequest>();
+  readonly oversized = new Map<string, { readonly command: string; readonly reason: string }>();
   readonly #settings: ClientTransportSettings;
   readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */

@@ -38,14 +38,19 @@ export function acceptsCount({ usage }: Command, count: number): boolean {
   return count >= required.length && count <= max;
 }
 
+/** Returns why a file must not be written, if it is an input of the run. */
+export type OutputCheck = (path: string) => { readonly message: string; readonly hint?: string } | undefined;
+
 export class ProtocolCommands {
+  readonly #checkOutput: OutputCheck | undefined;
   readonly #system: System;
   readonly #printLine: (line: string) => void;
   readonly #detached = new Set<Worker>();
   /** The commands that failed after they had detached. */
   readonly failures: FailedRequest[] = [];
 
-  constructor(system: System, printLine: (line: string) => void) {
+  constructor(system: System, printLine: (line: string) => void, checkOutput?: OutputCheck) {
+    this.#checkOutput = checkOutput;
     this.#system = system;
     this.#printLine = printLine;
   }
@@ -115,6 +120,8 @@ export class ProtocolCommands {
     const reject = (message: string, hint?: string): never => {
       throw new CommandEnd({ lines: [message], hint, mistaken: true });
     };
+    /** A command may update a file that it has read itself. */
+    const read = new Set<string>();
     const orReject = <Value>(value: Value | Failure): Value =>
       isFailure(value) ? reject(value.failure, value.hint) : value;
     return {
@@ -124,9 +131,15 @@ export class ProtocolCommands {
       now: () => performance.now(),
       print: (line) => this.#printLine(String(line)),
       detach,
-      readFile: (path) => orReject(readDataFile(path)),
-      writeFile: (path, text) =>
-        orReject(attempt("usage", `cannot write \`${path}\``, () => writeFileSync(path, text))),
+      readFile(path) {
+        read.add(path);
+        return orReject(readDataFile(path));
+      },
+      writeFile: (path, text) => {
+        const refusal = read.has(path) ? undefined : this.#checkOutput?.(path);
+        if (refusal) reject(refusal.message, refusal.hint);
+        orReject(attempt("usage", `cannot write \`${path}\``, () => writeFileSync(path, text)));
+      },
       reject,
       fail(message) {
         throw new CommandEnd({ lines: [message], unknown: true });

@@ -20,7 +20,7 @@ import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { OutputVerifier } from "./output-verifier.ts";
-import { acceptsCount, type CommandCall, ProtocolCommands } from "./protocol-commands.ts";
+import { acceptsCount, type CommandCall, type OutputCheck, ProtocolCommands } from "./protocol-commands.ts";
 import { requestOf } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
@@ -37,6 +37,7 @@ export interface SystemShellSettings extends ShellSettings {
   readonly answerTimeout?: number | undefined;
   /** Whether the nodes were started for this shell, without earlier data. */
   readonly isNew?: boolean;
+  readonly checkOutput?: OutputCheck;
 }
 
 const defaultClients = 10;
@@ -86,7 +87,7 @@ class SystemShell implements Shell {
       this.#names.anonymous,
       Math.max(answerTimeout, minControlTimeout),
     );
-    this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line));
+    this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line), settings.checkOutput);
     const { workload, commands = {}, membership } = protocol;
     const { object } = system;
     this.changeMembership =

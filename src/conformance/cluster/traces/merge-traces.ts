@@ -62,7 +62,7 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
     input.advance();
   }
   checkOwners(inputs);
-  const partial = `${to}.part`;
+  const partial = `${to}.${process.pid}.part`;
   try {
     const output = openOutput(partial);
     try {

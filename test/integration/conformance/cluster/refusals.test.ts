@@ -34,7 +34,7 @@ const commands = {
   read: { usage: "read FILE", help: "reads", *run([file], client) { return client.readFile(file); } },
   save: { usage: "save FILE", help: "writes", *run([file], client) { client.writeFile(file, "saved"); return "ok"; } },
 };
-export default { model: "pair.spec", tunable: ["Pause"], commands, processes: { Server: { recover: () => ({ n: 0 }), step } } };
+export default { model: "pair.spec", tunable: ["Pause"], commands, processes: { Server: { recover: () => ({ n: 0 }), step, inputs: () => [{ type: "dump" }, { type: "move" }] } } };
 `,
 );
 const cluster = (script: string, ...options: string[]) =>
@@ -70,4 +70,13 @@ it("reads a data file in every encoding of the input layer", () => {
   const text = "tea\r\ncafé \ufffd";
   for (const bytes of [text, `\ufeff${text}`, Buffer.from(`\ufeff${text}`, "utf16le"), gzipSync(text)])
     expect(readDataFile(write("valid.txt", bytes))).toBe(text);
+});
+
+it("does not let a command overwrite an input of the run", async () => {
+  write("input.txt", "kept");
+  const { errors, answers } = await cluster(
+    "read input.txt; save input.txt; save pair.spec; save new.txt; save new.txt; read input.txt",
+  );
+  expect(errors.match(/refusing to overwrite/g)).toHaveLength(2);
+  expect(answers).toEqual(["kept", "ok", "ok", "kept"]);
 });

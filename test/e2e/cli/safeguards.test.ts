@@ -1,0 +1,98 @@
+/** Tests that no output replaces an input, and that SIGTERM leaves reports in every phase. */
+import { spawnSync } from "node:child_process";
+import { linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { installedProject } from "../installed/package.ts";
+
+const cwd = mkdtempSync(join(tmpdir(), "lockstep-safeguards-"));
+afterAll(() => rmSync(cwd, { recursive: true }));
+let dist: string;
+beforeAll(async () => {
+  dist = join(await installedProject(), "node_modules/lockstep/dist");
+});
+const node = (...args: string[]) =>
+  spawnSync(process.execPath, args, { cwd, encoding: "utf8", timeout: 60_000, killSignal: "SIGKILL" });
+const run = (line: string) => node(join(dist, "cli.js"), ...line.split(" "));
+const read = (name: string) => readFileSync(join(cwd, name), "utf8");
+
+// The signal is repeated, so that the tests do not depend on when the watchdog thread has started.
+const spin = `for (;;) { process.kill(process.pid); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50); }`;
+const files = {
+  "one.spec": "model One\nprocess P as p {\n  durable n: 0..1 = 0\n  action go { n := 1 }\n}\n",
+  "log.jsonl": "{}\n",
+  "failure.json": "{}\n",
+  "settings.json": "{}\n",
+  "page.html": "<p>\n",
+  server: "exit\n",
+  "imported.py": "pass\n",
+  "part.mjs": "export const one = 1;\n",
+  "loaded.mjs": "export const two = 2;\n",
+  "system.mjs": `import "./part.mjs";
+import { readFileSync } from "node:fs";
+readFileSync("settings.json", "utf8");
+export default { nodes: { a: async () => (await import("./loaded.mjs")).two }, atEnd: () => true };\n`,
+  "protocol.mjs": `import "./part.mjs";
+import { readFile } from "node:fs/promises";
+await readFile("page.html");
+export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step: () => ({ state: { n: 7 } }) } } };\n`,
+  "busy.mjs": `await 0;\n${spin}\n`,
+  "waiting.mjs": "process.kill(process.pid);\nawait new Promise(() => setInterval(() => {}, 1000));\n",
+  "stuck.mjs": `export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step() { ${spin} } } } };\n`,
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+symlinkSync("one.spec", join(cwd, "model.link"));
+for (const name of ["part.mjs", "loaded.mjs", "imported.py"]) linkSync(join(cwd, name), join(cwd, `${name}.link`));
+
+it.each([
+  "one.spec --junit model.link",
+  "--replay failure.json --sarif failure.json",
+  "explore system.mjs --html system.mjs",
+  "explore system.mjs --html part.mjs.link",
+  "explore system.mjs --junit loaded.mjs.link",
+  "explore system.mjs --sarif settings.json",
+  "compare protocol.mjs --test-out part.mjs",
+  "simulate protocol.mjs --junit page.html",
+  "compare one.spec --run P=./server --junit server",
+  "compare one.spec --run P=./server --junit imported.py",
+  "conform missing.spec log.jsonl --junit ./log.jsonl",
+  "history log.jsonl --svg log.jsonl",
+  "merge log.jsonl --out log.jsonl",
+  "types one.spec --out model.link",
+])("`%s` keeps its input", (line) => {
+  const output = line.split(" ").at(-1)!;
+  const before = read(output);
+  expect(run(line)).toMatchObject({ status: 151, stderr: expect.stringContaining("refusing to overwrite") });
+  expect(read(output)).toBe(before);
+});
+
+it("replaces a file that is no input, but not its other hard links", () => {
+  expect(run("simulate protocol.mjs --junit imported.py.link")).toMatchObject({ status: 12, stderr: "" });
+  expect([read("imported.py.link"), read("imported.py")]).toEqual([expect.stringContaining("<testsuite"), "pass\n"]);
+});
+
+it.each(["call.mjs", "part.mjs", "loaded.mjs.link"])("the library does not write `html` to %s", (html) => {
+  writeFileSync(
+    join(cwd, "call.mjs"),
+    `import { explore } from "${pathToFileURL(join(dist, "index.js"))}";
+import "./part.mjs";
+await explore({ nodes: { a: async ({ load }) => (await load("./loaded.mjs")).two }, atEnd: () => true, html: "${html}" });`,
+  );
+  const before = read(html);
+  expect(node("call.mjs").stderr).toContain("refusing to overwrite");
+  expect(read(html)).toBe(before);
+});
+
+it.each([
+  "explore busy.mjs",
+  "simulate waiting.mjs --max-time 1000",
+  "compare stuck.mjs",
+  "conform one.spec log.jsonl --map busy.mjs",
+])("SIGTERM leaves the reports of `%s`", (line) => {
+  rmSync(join(cwd, "report.xml"), { force: true });
+  const { status, stdout, stderr } = run(`${line} --json --junit report.xml`);
+  expect(status, stdout + stderr).toBe(143);
+  expect([JSON.parse(stdout).exit, read("report.xml")]).toEqual([130, expect.stringContaining("interrupted")]);
+});
