@@ -5,8 +5,8 @@
 import { isResumable, type Job, type JobResult } from "../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
-import { simulationTexts, undecidedByWalks } from "./simulation.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
+import { simulationTexts, undecidedByWalks } from "./simulation.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";

@@ -2,8 +2,9 @@
  * Runs synchronous work at a point where the microtask queue can be drained: in a tick of its own. A node's step then runs to
  * its end within one call, no other code comes in between, and a watchdog can stop an endless loop.
  */
+import { executionAsyncResource } from "node:async_hooks";
 import { Script } from "node:vm";
-import { withoutDeprecation } from "../../lockstep/index.ts";
+import { Inspector, withoutDeprecation } from "../../lockstep/index.ts";
 import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
 import { type Attempt, attempt, currentActivity } from "./step/activity.ts";
@@ -34,6 +35,7 @@ export function runTurn<Result>(work: () => Result, timeout: number | undefined)
       if (outcome) return outcome.ok ? resolve(outcome.value) : reject(outcome.error);
       // The work may have been terminated while it was capturing a stack.
       Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+      leaveAsyncHooks();
       const error = endlessLoop(timeout!);
       currentActivity()?.end();
       void yieldToEventLoop().then(() => reject(error));
@@ -56,6 +58,17 @@ function watched<Result>(work: () => Result, timeout: number | undefined): Attem
   } finally {
     Reflect.deleteProperty(globalThis, key);
   }
+}
+
+/**
+ * Node postpones enabling and disabling async hooks while one of them runs. Work that is terminated inside a hook never
+ * leaves it, which would break every `AsyncLocalStorage` of the process.
+ */
+function leaveAsyncHooks(): void {
+  const inspector = Inspector.open();
+  for (const { object } of inspector?.internalsOf(executionAsyncResource).scopes ?? [])
+    if (object.active_hooks) Object.assign(object.active_hooks, { call_depth: 0 });
+  inspector?.close();
 }
 
 function endlessLoop(timeout: number): NodeError {

@@ -1,4 +1,6 @@
 /** A node's steps and its table: effects, replays, nondeterminism, and loops that never wait. */
+
+import { AsyncLocalStorage, AsyncResource, createHook } from "node:async_hooks";
 import { describe, expect, it } from "vitest";
 import { decode, epoch, withRuntime } from "../../../../../src/conformance/async/runtime/index.ts";
 import { answer, failure, line, request, resultOf, runToEnd, start, withTable } from "./drive.ts";
@@ -167,6 +169,20 @@ describe("a loop that never waits", () => {
   ])("is stopped if it is %s, and the next search works", async (_, main) => {
     await expect(runToEnd(main, { turnTimeout: 200 })).rejects.toMatchObject({ reason: "endless" });
     expect(await resultOf(async ({ db }) => db.get().then(() => 1))).toBe(1);
+  });
+
+  it("leaves async hooks working if it is stopped inside one", async () => {
+    const hook = createHook({
+      init(_, type) {
+        while (type === "Spin");
+      },
+    }).enable();
+    const stopped = runToEnd(() => new AsyncResource("Spin"), { turnTimeout: 200 });
+    await expect(stopped).rejects.toMatchObject({ reason: "endless" });
+    hook.disable();
+    const context = new AsyncLocalStorage();
+    expect(await context.run(1, () => Promise.resolve().then(() => context.getStore()))).toBe(1);
+    context.disable();
   });
 
   it("is refused without a timeout if it makes calls", () =>
