@@ -33,7 +33,7 @@ const externalAs = (filter, path) => ({
   setup: ({ onResolve }) => onResolve({ filter }, ({ importer }) => (importer ? { path, external: true } : undefined)),
 });
 
-/** Marks each bundled protocol, so that `src/node/model-path.ts` looks for its model in the package. */
+/** Marks each bundled protocol, so that `src/host/model-path.ts` looks for its model in the package. */
 const markBundledProtocols = {
   name: "mark the bundled protocols",
   setup: ({ onLoad }) =>
@@ -57,10 +57,10 @@ async function buildForNode() {
       cli: "src/cli.ts",
       index: "src/index.ts",
       log: "src/base/log/index.ts",
-      worker: "src/node/worker.ts",
+      worker: "src/host/worker.ts",
       child: "src/apps/cli/child.ts",
       "job-runner": "src/apps/cli/job-runner.ts",
-      "service-host": "src/node/service-host.ts",
+      "service-host": "src/host/service-host.ts",
       map: "src/conformance/protocol/runtime/persistent-map.ts",
       ...Object.fromEntries(protocols.map((name) => [name, `src/${name}.ts`])),
     },

@@ -8,7 +8,7 @@ const { tryPlainCheck } = await import("./apps/cli/fast-start.ts");
 if (!(await tryPlainCheck(args, import.meta.url))) {
   const [{ mainOfProcess }, { createHost }] = await Promise.all([
     import("./apps/cli/main.ts"),
-    import("./node/host.ts"),
+    import("./host/host.ts"),
   ]);
   await mainOfProcess(args, createHost(import.meta.url));
 }

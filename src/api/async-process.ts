@@ -6,7 +6,7 @@ import { closest } from "../base/source/index.ts";
 import { serviceProcess } from "../conformance/async/adapter/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import type { Reading } from "../conformance/protocol/runtime/index.ts";
-import { programOf } from "../node/program.ts";
+import { programOf } from "../host/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
 

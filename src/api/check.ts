@@ -1,8 +1,8 @@
 /** The `check` function: model checking from programs and tests. */
 
 import { positionAt } from "../base/source/index.ts";
-import { checkJob, type JobRequest, type JobResult, limitOf, stoppedDiagnostic } from "../checker/checker/index.ts";
 import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
+import { checkJob, type JobRequest, type JobResult, limitOf, stoppedDiagnostic } from "../checker/driver/index.ts";
 import {
   allHold,
   boundsText,

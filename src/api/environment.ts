@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { scheduler } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import type { CheckerEnvironment } from "../checker/checker/index.ts";
-import { cancellable } from "../node/cancellable.ts";
-import { createComputer } from "../node/host.ts";
+import type { CheckerEnvironment } from "../checker/driver/index.ts";
+import { cancellable } from "../host/cancellable.ts";
+import { createComputer } from "../host/host.ts";
 import { files } from "./model-file.ts";
 
 /** A test runner's fake timers replace the global `performance` and `setImmediate`, but not the imported ones used here. */

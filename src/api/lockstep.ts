@@ -1,6 +1,6 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
-import { memoryFor } from "../checker/checker/index.ts";
+import { memoryFor } from "../checker/driver/index.ts";
 import { validateReplayFormat, withReplacedCode } from "../conformance/lockstep/index.ts";
 import {
   type Model,

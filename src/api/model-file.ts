@@ -5,10 +5,10 @@
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { closest, type Diagnostic } from "../base/source/index.ts";
-import type { Job } from "../checker/checker/index.ts";
-import type { Files } from "../node/files.ts";
-import { disk } from "../node/host.ts";
-import { pathOfModel } from "../node/model-path.ts";
+import type { Job } from "../checker/driver/index.ts";
+import type { Files } from "../host/files.ts";
+import { disk } from "../host/host.ts";
+import { pathOfModel } from "../host/model-path.ts";
 import { createPaint, diagnosticText, jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { jobsOf, type ModelOptions } from "./internal/jobs.ts";

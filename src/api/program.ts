@@ -1,7 +1,7 @@
 /** The `program` function: a process implemented by an external program. */
 import { dirname, resolve } from "node:path";
 import type { Process } from "../conformance/protocol/definition/index.ts";
-import { programIn } from "../node/program.ts";
+import { programIn } from "../host/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** Validates the protocol and options that a library function is given, and locates the protocol's model. */
 import { resolve } from "node:path";
 import { type Protocol, validateDefinition } from "../conformance/protocol/definition/index.ts";
-import { fileOfModel, pathOfProtocolModel } from "../node/model-path.ts";
+import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";

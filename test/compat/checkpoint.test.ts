@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { readCheckedJson, writeCheckedJson } from "../../src/node/disk/checked-json.ts";
+import { readCheckedJson, writeCheckedJson } from "../../src/host/disk/checked-json.ts";
 import { createSession } from "../e2e/docs/session.ts";
 
 const fixture = "test/compat/checkpoint-1";

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { cyclesIn, filesBelow, graphOf } from "./imports.ts";
 
 /** The top-level folders of `src`. Each may import only those before it. */
-const layers = ["base", "language", "checker", "conformance", "output", "node", "api", "apps"];
+const layers = ["base", "language", "checker", "conformance", "output", "host", "api", "apps"];
 
 /**
  * Each module, with the modules and packages that it may import. A folder such as `base` stands for all modules in it.
@@ -21,16 +21,16 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "language/ir": ["base/source", "language/syntax", "immutable"],
   "checker/interpreter": ["base/source", "language/ir", "immutable"],
   "checker/engine": ["base/source", "language/ir"],
-  "checker/explore": ["base/source", "base/random", "checker/engine"],
-  "checker/counterexample": ["base", "language/ir", "checker/interpreter", "checker/explore"],
-  "checker/checker": ["base/source", "language", "checker"],
+  "checker/search": ["base/source", "base/random", "checker/engine"],
+  "checker/counterexample": ["base", "language/ir", "checker/interpreter", "checker/search"],
+  "checker/driver": ["base/source", "language", "checker"],
   "conformance/input": ["base", "lossless-json"],
   "conformance/static": ["base/source", "language/ir", "ts-morph"],
   "conformance/logs": [
     "base",
     "language",
     "checker/interpreter",
-    "checker/explore",
+    "checker/search",
     "conformance/input",
     "lossless-json",
   ],
@@ -83,11 +83,11 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
   "output/view": ["base/source", "language", "checker", "conformance", "output/report"],
-  node: ["base", "language", "checker", "conformance", "output", "node/queue", "jiti", "node:"],
-  "node/code-inputs": ["conformance", "node", "zod", "node:"],
-  "node/queue": ["base/source", "bullmq", "ioredis", "node:"],
-  api: ["base", "language", "checker", "conformance", "output", "node", "node:"],
-  "apps/lsp/language": ["base/source", "language", "checker/checker"],
+  host: ["base", "language", "checker", "conformance", "output", "host/queue", "jiti", "node:"],
+  "host/code-inputs": ["conformance", "host", "zod", "node:"],
+  "host/queue": ["base/source", "bullmq", "ioredis", "node:"],
+  api: ["base", "language", "checker", "conformance", "output", "host", "node:"],
+  "apps/lsp/language": ["base/source", "language", "checker/driver"],
   "apps/lsp": [
     ...layers.slice(0, -2),
     "apps/lsp/language",
@@ -95,15 +95,15 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "vscode-languageserver-textdocument",
     "node:",
   ],
-  "apps/help": ["base/source", "language", "output", "node", "apps/lsp/language", "node:"],
+  "apps/help": ["base/source", "language", "output", "host", "apps/lsp/language", "node:"],
   "apps/mcp/repair": ["base/source", "language", "checker", "output/report"],
   "apps/mcp": [...layers.slice(0, -1), "apps/help", "apps/mcp/repair", "@modelcontextprotocol", "zod", "jiti", "node:"],
-  "apps/web/server": ["language/ir", "output/view", "node", "node:"],
+  "apps/web/server": ["language/ir", "output/view", "host", "node:"],
   "apps/web": [
     "base/source",
     "language",
-    "checker/explore",
-    "checker/checker",
+    "checker/search",
+    "checker/driver",
     "output",
     "apps/lsp/language",
     "preact",
@@ -152,8 +152,8 @@ const entryPoints = new Set([
   "cli.ts",
   "apps/cli/child.ts",
   "apps/cli/job-runner.ts",
-  "node/worker.ts",
-  "node/service-host.ts",
+  "host/worker.ts",
+  "host/service-host.ts",
   "apps/web/start.ts",
   "apps/web/standalone.tsx",
   "apps/web/worker.ts",
@@ -194,7 +194,7 @@ describe("the modules of src", () => {
   it("are imported through an index.ts, except by the Node-specific layers", () => {
     const wrong = imports.filter(({ from, to, external }) => {
       if (external || moduleOf(from) === moduleOf(to)) return false;
-      if (layerOf(from) >= layers.indexOf("node") && allowedImports[moduleOf(from)]!.includes("node:")) return false;
+      if (layerOf(from) >= layers.indexOf("host") && allowedImports[moduleOf(from)]!.includes("node:")) return false;
       // Lowering depends on the syntax tree, not on the parser.
       if (to === "language/syntax/tree.ts") return false;
       return (moduleOf(from) === "language/ir" && moduleOf(to) === "language/syntax") || !to.endsWith("/index.ts");

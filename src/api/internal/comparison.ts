@@ -1,7 +1,7 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Job } from "../../checker/checker/index.ts";
+import type { Job } from "../../checker/driver/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -13,8 +13,8 @@ import {
 } from "../../conformance/lockstep/index.ts";
 import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
-import type { Files } from "../../node/files.ts";
-import { configOf } from "../../node/model-path.ts";
+import type { Files } from "../../host/files.ts";
+import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conform/index.ts";
 import { emptySearchOf } from "./empty-search.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";

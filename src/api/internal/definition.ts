@@ -5,11 +5,11 @@
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
 import { type Protocol, validateDefinition } from "../../conformance/protocol/definition/index.ts";
-import { displayPath } from "../../node/display-paths.ts";
-import type { Host } from "../../node/host.ts";
-import { fileOfModel, pathOfProtocolModel } from "../../node/model-path.ts";
-import { importOwn, ownProtocol, ownProtocols } from "../../node/own-modules.ts";
-import { loadModule } from "../../node/user-module.ts";
+import { displayPath } from "../../host/display-paths.ts";
+import type { Host } from "../../host/host.ts";
+import { fileOfModel, pathOfProtocolModel } from "../../host/model-path.ts";
+import { importOwn, ownProtocol, ownProtocols } from "../../host/own-modules.ts";
+import { loadModule } from "../../host/user-module.ts";
 
 export interface Definition {
   /** The name of its folder or file, such as `my-lock`. */

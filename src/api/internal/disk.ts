@@ -10,8 +10,8 @@ import {
   type JobRequest,
   type JobResult,
   Supervisor,
-} from "../../checker/checker/index.ts";
-import { openDiskFolder } from "../../node/disk/disk-folder.ts";
+} from "../../checker/driver/index.ts";
+import { openDiskFolder } from "../../host/disk/disk-folder.ts";
 
 interface DiskOptions {
   readonly disk?: string | URL;

@@ -1,5 +1,5 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
-import { type CheckerEnvironment, reachesAny } from "../../checker/checker/index.ts";
+import { type CheckerEnvironment, reachesAny } from "../../checker/driver/index.ts";
 import {
   type ComparisonOutcome,
   type RaisedSettings,

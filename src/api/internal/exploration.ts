@@ -1,7 +1,7 @@
 /** Validates the options of `explore`, loads the files that they name, and runs the search. */
 import { resolve } from "node:path";
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type CheckerEnvironment, memoryFor } from "../../checker/checker/index.ts";
+import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
 import {
   type Explored,
@@ -12,8 +12,8 @@ import {
   type Settings,
   settingsOf,
 } from "../../conformance/async/index.ts";
-import { type Files, readSource, withTexts } from "../../node/files.ts";
-import { pathOfModel } from "../../node/model-path.ts";
+import { type Files, readSource, withTexts } from "../../host/files.ts";
+import { pathOfModel } from "../../host/model-path.ts";
 import { jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
 
@@ -50,7 +50,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     return runner;
   };
   const file = host.file ?? resolve("explore.js");
-  const loadTools = async () => (await import("../../node/module-tools.ts")).moduleTools(file);
+  const loadTools = async () => (await import("../../host/module-tools.ts")).moduleTools(file);
   const source = { file, scenario, loadTools };
   return exploreAsyncCode({
     settings: { ...settings, statedMaxTime },

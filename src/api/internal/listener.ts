@@ -1,8 +1,8 @@
 /** The results of a command as structured events, for diagrams and for MCP responses. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import type { Job, JobResult } from "../../checker/checker/index.ts";
 import type { Finding } from "../../checker/counterexample/index.ts";
+import type { Job, JobResult } from "../../checker/driver/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
 import type {
   ConformanceReport,

@@ -4,9 +4,9 @@ import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Operation, Specification } from "../../conformance/histories/index.ts";
 import { likelyObject, objectByValues, specificationOf } from "../../conformance/histories/objects/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
+import { createLibrary, type Files } from "../../host/files.ts";
+import { pathOfModel } from "../../host/model-path.ts";
 import { link, objectsIn } from "../../language/ir/index.ts";
-import { createLibrary, type Files } from "../../node/files.ts";
-import { pathOfModel } from "../../node/model-path.ts";
 
 /** The files of `spec/objects`. If several match a history, the first is used. */
 export const objectFiles = [

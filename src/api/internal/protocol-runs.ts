@@ -18,9 +18,9 @@ import {
   simulatorOf,
   type ValidationSetup,
 } from "../../conformance/simulation/index.ts";
+import { createLibrary, type Files } from "../../host/files.ts";
+import { configOf } from "../../host/model-path.ts";
 import { link, type Model } from "../../language/ir/index.ts";
-import { createLibrary, type Files } from "../../node/files.ts";
-import { configOf } from "../../node/model-path.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";

@@ -1,6 +1,6 @@
 /** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
-import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/checker/index.ts";
-import { Cancelled } from "../../checker/explore/index.ts";
+import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/driver/index.ts";
+import { Cancelled } from "../../checker/search/index.ts";
 import {
   type Pausable,
   type Runner,
@@ -8,8 +8,8 @@ import {
   restoreGlobals,
   type SliceHost,
 } from "../../conformance/lockstep/index.ts";
-import type { Host } from "../../node/host.ts";
-import { MemoryGuard } from "../../node/memory-guard.ts";
+import type { Host } from "../../host/host.ts";
+import { MemoryGuard } from "../../host/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
 
 /**

@@ -6,7 +6,7 @@
 
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
-import { symmetries } from "../../checker/checker/index.ts";
+import { symmetries } from "../../checker/driver/index.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";

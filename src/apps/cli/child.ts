@@ -4,11 +4,11 @@
  */
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
-import { exitWithParent } from "../../node/exit-with-parent.ts";
-import { stampOf } from "../../node/file-watcher.ts";
-import { withTexts } from "../../node/files.ts";
-import { createHost, type Host } from "../../node/host.ts";
-import type { ChildMessage, ChildRequest } from "../../node/subprocess.ts";
+import { exitWithParent } from "../../host/exit-with-parent.ts";
+import { stampOf } from "../../host/file-watcher.ts";
+import { withTexts } from "../../host/files.ts";
+import { createHost, type Host } from "../../host/host.ts";
+import type { ChildMessage, ChildRequest } from "../../host/subprocess.ts";
 import { guardedEraseLine } from "../../output/report/index.ts";
 import type { ToolCall } from "../mcp/call.ts";
 import { main, mainOfProcess } from "./main.ts";

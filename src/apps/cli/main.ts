@@ -5,10 +5,10 @@
 
 import type { CommandListener } from "../../api/internal/listener.ts";
 import { unreachable } from "../../base/source/index.ts";
-import { limitOf, stoppedDiagnostic } from "../../checker/checker/index.ts";
-import { packagePathsNote } from "../../node/display-paths.ts";
-import type { Host } from "../../node/host.ts";
-import { movePasswords } from "../../node/queue/address.ts";
+import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
+import { packagePathsNote } from "../../host/display-paths.ts";
+import type { Host } from "../../host/host.ts";
+import { movePasswords } from "../../host/queue/address.ts";
 import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { parseArguments } from "./arguments.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";

@@ -2,7 +2,7 @@
  * The entry point of `dist/plain-check.js`: the command line without its subcommands, and without the options whose code is
  * imported on demand. `fast-start.ts` loads it.
  */
-import { createHost } from "../../node/host.ts";
+import { createHost } from "../../host/host.ts";
 import { mainOfProcess } from "./main.ts";
 
 export { isPlainCheck } from "./arguments.ts";

@@ -6,9 +6,9 @@
 import { join } from "node:path";
 import { closest, type Rule, rules, wordsOfText } from "../../base/source/index.ts";
 import { legacyRules } from "../../base/source/legacy-rules.ts";
+import { readSource } from "../../host/files.ts";
+import type { Host } from "../../host/host.ts";
 import { operatorForSpelling } from "../../language/syntax/index.ts";
-import { readSource } from "../../node/files.ts";
-import type { Host } from "../../node/host.ts";
 import { verdictTerms } from "../../output/report/index.ts";
 import { languageWords, meaningsOf } from "../lsp/language/index.ts";
 

@@ -1,7 +1,7 @@
 /** Publishes the diagnostics of open files when typing pauses: their errors, and the results of their last check. */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
-import { cancellable } from "../../node/cancellable.ts";
+import { cancellable } from "../../host/cancellable.ts";
 import type { Problem } from "./language/index.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 

@@ -1,6 +1,6 @@
 /** Runs the language server, from `initialize` until `exit` or the end of stdin. */
 import { TextDocumentSyncKind } from "vscode-languageserver";
-import type { Host } from "../../node/host.ts";
+import type { Host } from "../../host/host.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
 import { registerActions } from "./actions.ts";
 import { Checks } from "./checks.ts";

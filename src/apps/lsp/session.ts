@@ -6,8 +6,8 @@ import {
   ResponseError,
   type TextDocumentIdentifier,
 } from "vscode-languageserver";
-import { cancellable } from "../../node/cancellable.ts";
-import type { Host } from "../../node/host.ts";
+import { cancellable } from "../../host/cancellable.ts";
+import type { Host } from "../../host/host.ts";
 import { type Publisher, secondsForAnalysis } from "./publisher.ts";
 import type { OpenFile, Workspace } from "./workspace.ts";
 

@@ -4,8 +4,8 @@
  */
 import { setPriority } from "node:os";
 import { join } from "node:path";
-import { createLibrary, type Files, readSource } from "../../node/files.ts";
-import type { Host } from "../../node/host.ts";
+import { createLibrary, type Files, readSource } from "../../host/files.ts";
+import type { Host } from "../../host/host.ts";
 import { openDocument } from "./language/index.ts";
 
 export function warmUpServer(host: Host): void {

@@ -17,10 +17,10 @@ import {
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import type { Source } from "../../base/source/index.ts";
+import { type SaveWatcher, stampOf, watchSaves } from "../../host/file-watcher.ts";
+import { createLibrary, expandPaths, readSource, withTexts } from "../../host/files.ts";
+import type { Host } from "../../host/host.ts";
 import type { Library } from "../../language/ir/index.ts";
-import { type SaveWatcher, stampOf, watchSaves } from "../../node/file-watcher.ts";
-import { createLibrary, expandPaths, readSource, withTexts } from "../../node/files.ts";
-import type { Host } from "../../node/host.ts";
 import { type FileEdit, type FileRange, openDocument, type SpecDocument, type TextRange } from "./language/index.ts";
 
 export interface OpenFile {

@@ -3,8 +3,8 @@
  * server.
  */
 import { resolve } from "node:path";
-import type { Host } from "../../node/host.ts";
-import { runInSubprocess } from "../../node/subprocess.ts";
+import type { Host } from "../../host/host.ts";
+import { runInSubprocess } from "../../host/subprocess.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
 
 export interface ToolCall {

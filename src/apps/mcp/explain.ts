@@ -1,5 +1,5 @@
 /** The tool `explain`: returns the explanation of a topic, with the full text of its page or section. */
-import type { Host } from "../../node/host.ts";
+import type { Host } from "../../host/host.ts";
 import { closestTopic, explanationOf, topicNames } from "../help/topics.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
 

@@ -8,9 +8,9 @@ import { spanText, wordsOfText } from "../../base/source/index.ts";
 import { type DivergenceContext, pollingRunner } from "../../conformance/lockstep/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
-import type { Host } from "../../node/host.ts";
-import { isOwn } from "../../node/own-modules.ts";
-import { createLoader } from "../../node/user-module.ts";
+import type { Host } from "../../host/host.ts";
+import { isOwn } from "../../host/own-modules.ts";
+import { createLoader } from "../../host/user-module.ts";
 import { boundsText, plural } from "../../output/report/index.ts";
 import { InstrumentedCopies } from "./instrumented-copies.ts";
 import {

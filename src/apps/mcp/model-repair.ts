@@ -5,11 +5,11 @@ import { resolve } from "node:path";
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { parseSettings } from "../../api/internal/settings.ts";
 import { reportableDiagnostics } from "../../base/source/index.ts";
-import { type Job, selectJobs } from "../../checker/checker/index.ts";
+import { type Job, selectJobs } from "../../checker/driver/index.ts";
+import { createLibrary } from "../../host/files.ts";
+import type { Host } from "../../host/host.ts";
 import { type Library, link } from "../../language/ir/index.ts";
 import { parse } from "../../language/syntax/index.ts";
-import { createLibrary } from "../../node/files.ts";
-import type { Host } from "../../node/host.ts";
 import { type RepairContext, type RepairWatch, repairCompileError, repairModel } from "./repair/index.ts";
 
 /** Returns the repair search for a failure, or undefined if none applies. */

@@ -5,7 +5,7 @@
 
 import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
 import type { Fix } from "../../base/source/index.ts";
-import type { Host } from "../../node/host.ts";
+import type { Host } from "../../host/host.ts";
 import {
   createProgressLine,
   type ExitCode,

@@ -12,7 +12,7 @@ import {
   ReadResourceRequestSchema,
 } from "@modelcontextprotocol/sdk/types.js";
 import * as z from "zod/v4";
-import type { Host } from "../../node/host.ts";
+import type { Host } from "../../host/host.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
 import { skillText } from "../help/topics.ts";
 import { compacted, listFields, type ToolAnswer, truncateAnswer } from "./answer.ts";

@@ -2,7 +2,7 @@
  * Entry point of a search thread. The first message sets up the task; each later message is a command, which gets one
  * reply.
  */
-import { createTaskHandler } from "../../checker/explore/index.ts";
+import { createTaskHandler } from "../../checker/search/index.ts";
 
 self.onmessage = ({ data: task }) => {
   const execute = createTaskHandler(task);

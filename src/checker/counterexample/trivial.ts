@@ -5,8 +5,8 @@
  */
 
 import type { Model, Formula as Said } from "../../language/ir/index.ts";
-import { type Formula, isTriviallyTrue } from "../explore/index.ts";
 import { valuesInAnyState } from "../interpreter/index.ts";
+import { type Formula, isTriviallyTrue } from "../search/index.ts";
 
 /**
  * Whether any state would make the named property false. For an axiom, pass its `theory`. Undefined if no such state

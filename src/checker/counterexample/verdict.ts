@@ -2,8 +2,8 @@
 
 import type { Span } from "../../base/source/index.ts";
 import type { Asymmetry, Fairness, Property, TemporalProperty } from "../../language/ir/index.ts";
-import type { Limit } from "../explore/index.ts";
 import type { Failure, Label } from "../interpreter/index.ts";
+import type { Limit } from "../search/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 
 export interface Statistics {

@@ -1,5 +1,5 @@
 /** Reports how a search used its `--disk` folder, and what to do when memory runs out. */
-import type { DiskUse, JobResult } from "../../checker/checker/index.ts";
+import type { DiskUse, JobResult } from "../../checker/driver/index.ts";
 import { byteSize, plural } from "./text/numbers.ts";
 
 /** The field `disk` of a JSON result. */

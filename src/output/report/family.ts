@@ -4,8 +4,8 @@
  */
 
 import { type Diagnostic, positionAt } from "../../base/source/index.ts";
-import type { Expectation, Family, JobResult } from "../../checker/checker/index.ts";
 import { verdictKind } from "../../checker/counterexample/index.ts";
+import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { fallbackNotes } from "./disk.ts";
 import { type Footnote, footnoteLines, modelNotes, selectedPropertiesNotes } from "./notes.ts";

@@ -2,8 +2,9 @@
  * Builds the notes printed under a verdict. They state what was not checked or not decided, so that a verdict never
  * appears to prove more than it does.
  */
-import { isResumable, type Job, type JobResult } from "../../checker/checker/index.ts";
+
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
+import { isResumable, type Job, type JobResult } from "../../checker/driver/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import { simulationTexts, undecidedByWalks } from "./simulation.ts";

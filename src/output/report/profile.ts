@@ -5,7 +5,7 @@
  */
 
 import { positionAt } from "../../base/source/index.ts";
-import type { PartProfile, Profile } from "../../checker/explore/index.ts";
+import type { PartProfile, Profile } from "../../checker/search/index.ts";
 import type { Action, Model, Network, Variable } from "../../language/ir/index.ts";
 import { type StatisticsRow, statisticsTable } from "./text/columns.ts";
 import { count, plural } from "./text/numbers.ts";

@@ -3,8 +3,8 @@
  * taken.
  */
 
-import type { Simulation } from "../../checker/checker/index.ts";
 import type { Verdict } from "../../checker/counterexample/index.ts";
+import type { Simulation } from "../../checker/driver/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { count, plural } from "./text/numbers.ts";
 

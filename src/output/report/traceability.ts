@@ -3,7 +3,7 @@
  * verdict in each model that claims to satisfy the theory. This file defines the data and formats it for the terminal;
  * `traceability-formats.ts` has Markdown, HTML and JSON.
  */
-import type { AxiomVerdict } from "../../checker/checker/index.ts";
+import type { AxiomVerdict } from "../../checker/driver/index.ts";
 import type { Citation } from "../../language/ir/index.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";

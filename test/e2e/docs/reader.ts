@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { splitCommand } from "../../../src/node/program.ts";
+import { splitCommand } from "../../../src/host/program.ts";
 import { installedProject } from "../installed/package.ts";
 import { type CallResult, installedProgram } from "../installed/program.ts";
 

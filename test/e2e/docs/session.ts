@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { main } from "../../../src/apps/cli/main.ts";
-import type { Host } from "../../../src/node/host.ts";
+import type { Host } from "../../../src/host/host.ts";
 
 export interface Session {
   readonly files: Map<string, string>;

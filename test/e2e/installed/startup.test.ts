@@ -61,7 +61,7 @@ it("prints the same counterexample as the whole program", () => {
 it("contains no other command, and no code for conformance checking", () => {
   const script = readFileSync(join(installed, "dist/plain-check.js"), "latin1");
   const sources = [...script.matchAll(/^\/\/ (src\/\S+)$/gm)].map(([, path]) => path!);
-  expect(sources).toContain("src/checker/checker/check-job.ts");
+  expect(sources).toContain("src/checker/driver/check-job.ts");
   const unrelated =
     /^src\/(?:apps\/(?!cli)|apps\/cli\/(?:cluster|commands\/(?!index))|protocols|output\/view|conformance\/(?!.*(?:make-folder|failure)\.ts))/;
   expect(sources.filter((path) => unrelated.test(path))).toEqual([]);

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import { type configurationsOf, membersOf, modelOf, root } from "./model.ts";
 import { verdictOf } from "./verdicts.ts";

@@ -5,8 +5,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { readDocument, replay, runScenario } from "../../../src/checker/counterexample/index.ts";
+import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import {

@@ -7,9 +7,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Phase, spanText } from "../../../src/base/source/index.ts";
-import { membersOfFamily } from "../../../src/checker/checker/families/members.ts";
-import { type SearchOptions, search } from "../../../src/checker/explore/index.ts";
+import { membersOfFamily } from "../../../src/checker/driver/families/members.ts";
 import { asSearchable, createMachine, type Machine, type State } from "../../../src/checker/interpreter/index.ts";
+import { type SearchOptions, search } from "../../../src/checker/search/index.ts";
 import {
   type Configuration,
   configurations,

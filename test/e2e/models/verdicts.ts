@@ -3,9 +3,9 @@
  * summarizes the result as `holds`, `violates P`, `deadlocks` or the message of a model error.
  */
 
-import { checkModel } from "../../../src/checker/checker/check-model.ts";
-import { needsGraph } from "../../../src/checker/checker/needs-graph.ts";
 import type { Verdict } from "../../../src/checker/counterexample/index.ts";
+import { checkModel } from "../../../src/checker/driver/check-model.ts";
+import { needsGraph } from "../../../src/checker/driver/needs-graph.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import type { Model } from "../../../src/language/ir/index.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from "node:fs";
 import { type Phase, positionAt } from "../../../src/base/source/index.ts";
-import { compileAndSearch } from "../../../src/checker/checker/compiled.ts";
-import { type SearchStatistics, search } from "../../../src/checker/explore/index.ts";
+import { compileAndSearch } from "../../../src/checker/driver/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../src/checker/interpreter/index.ts";
+import { type SearchStatistics, search } from "../../../src/checker/search/index.ts";
 import {
   type Configuration,
   configurations,

@@ -5,11 +5,11 @@
  *     client URL JOBS
  */
 import { appendFileSync, existsSync } from "node:fs";
-import { exitWithParent } from "../../../src/node/exit-with-parent.ts";
-import { connectToQueue } from "../../../src/node/queue/connect.ts";
-import type { JobExecutor } from "../../../src/node/queue/job-queue.ts";
-import { runWorker } from "../../../src/node/queue/queue-worker.ts";
-import { serveJobs } from "../../../src/node/queue/serve-jobs.ts";
+import { exitWithParent } from "../../../src/host/exit-with-parent.ts";
+import { connectToQueue } from "../../../src/host/queue/connect.ts";
+import type { JobExecutor } from "../../../src/host/queue/job-queue.ts";
+import { runWorker } from "../../../src/host/queue/queue-worker.ts";
+import { serveJobs } from "../../../src/host/queue/serve-jobs.ts";
 
 export interface ScriptedJob {
   readonly value?: unknown;

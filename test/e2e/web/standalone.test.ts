@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { pageAlone } from "../../../src/node/page-files.ts";
+import { pageAlone } from "../../../src/host/page-files.ts";
 import type { PageData } from "../../../src/output/view/run/index.ts";
 import { accessibilityViolations, launch } from "./browser.ts";
 import { message, result, run, step } from "./runs.ts";

@@ -5,7 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
 import {
   configurationsOf,

@@ -1,8 +1,8 @@
 /** The extended samples of the tests of the compiled engine. */
 import { describe } from "vitest";
 import { loopOrderTests } from "../../fuzz/order/loops.suite.ts";
-import { refinementTests } from "../../integration/checker/checker/refinement/random.suite.ts";
-import { coverageMarkTests } from "../../integration/checker/checker/vacuity/agreement.suite.ts";
+import { refinementTests } from "../../integration/checker/driver/refinement/random.suite.ts";
+import { coverageMarkTests } from "../../integration/checker/driver/vacuity/agreement.suite.ts";
 import { differentialTests } from "../../integration/checker/engine/differential.suite.ts";
 import { sameAnswerTests } from "../../integration/checker/engine/same-answers.suite.ts";
 import { extendedSample } from "../../sample.ts";

@@ -4,7 +4,7 @@ import { publishedCountTests } from "../../e2e/oracle/counts.suite.ts";
 import { evaluatorTests } from "../../fuzz/soundness/soundness.suite.ts";
 import { symmetricModelTests } from "../../integration/checker/engine/symmetry/models.suite.ts";
 import { symmetryTests } from "../../integration/checker/engine/symmetry/random.suite.ts";
-import { diskSearchTests } from "../../integration/checker/explore/disk/models.suite.ts";
+import { diskSearchTests } from "../../integration/checker/search/disk/models.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { incrementalTests } from "../../unit/checker/interpreter/incremental.suite.ts";
 

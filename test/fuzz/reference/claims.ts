@@ -1,7 +1,7 @@
 /** Generates properties ("claims") and computes their expected verdicts from the definitions in docs/language.md. */
 
-import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/reference.ts";
-import { hasRefutingPrefix } from "../../unit/checker/explore/liveness/reference-prefixes.ts";
+import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/search/liveness/reference.ts";
+import { hasRefutingPrefix } from "../../unit/checker/search/liveness/reference-prefixes.ts";
 import { isOfCode, type Label } from "./actions.ts";
 import { environment } from "./environment-predicates.ts";
 import type { Graph, Node } from "./explore.ts";

@@ -1,15 +1,15 @@
 /** Compares the checker's results for a generated model with those of its independent reference model (its "twin"). */
 
 import { traceDocument } from "../../../src/apps/cli/check/trace-document.ts";
-import { checkModel } from "../../../src/checker/checker/check-model.ts";
-import type { SearchRequest } from "../../../src/checker/checker/request.ts";
-import type { Job } from "../../../src/checker/checker/selection.ts";
 import { readDocument, replay, type Verdict, verdictKind } from "../../../src/checker/counterexample/index.ts";
+import { checkModel } from "../../../src/checker/driver/check-model.ts";
+import type { SearchRequest } from "../../../src/checker/driver/request.ts";
+import type { Job } from "../../../src/checker/driver/selection.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { NothingCompared } from "../../comparisons.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { allSymmetry } from "../../unit/checker/engine/symmetry/behaviours.ts";
-import { usualRequest } from "../../unit/checker/explore/liveness/check.ts";
+import { usualRequest } from "../../unit/checker/search/liveness/check.ts";
 import { jobIn, NotAModel } from "../soundness/examine.ts";
 import { type Expected, expected, type TwinModel, textOf } from "./twin-model.ts";
 

@@ -3,10 +3,10 @@
  * formatted text.
  */
 
-import { type CompiledRequest, compileAndSearch } from "../../../src/checker/checker/compiled.ts";
-import type { StartWorker } from "../../../src/checker/explore/index.ts";
+import { type CompiledRequest, compileAndSearch } from "../../../src/checker/driver/compiled.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
-import { bundleWorker } from "../../unit/checker/explore/worker-bundle.ts";
+import type { StartWorker } from "../../../src/checker/search/index.ts";
+import { bundleWorker } from "../../unit/checker/search/worker-bundle.ts";
 import { type Examiner, interpretedFormatted } from "./compare.ts";
 import { findingsOf, modelIn } from "./examine.ts";
 

@@ -7,11 +7,11 @@ import { compareBehaviours } from "../../unit/checker/engine/symmetry/behaviours
 import { compareReduced } from "../../unit/checker/engine/symmetry/comparison.ts";
 import { relationModel } from "../../unit/checker/engine/symmetry/random-relations.ts";
 import { symmetricModel } from "../../unit/checker/engine/symmetry/random-symmetric-models.ts";
-import { compare as compareBehaviour } from "../../unit/checker/explore/liveness/compare.ts";
-import { livenessModel } from "../../unit/checker/explore/liveness/random.ts";
-import { edgeModel } from "../../unit/checker/explore/liveness/random-edges.ts";
-import { checkRandomFormulas } from "../../unit/checker/explore/liveness/random-graphs.ts";
-import { checkRandomGrid } from "../../unit/checker/explore/random-grids.ts";
+import { compare as compareBehaviour } from "../../unit/checker/search/liveness/compare.ts";
+import { livenessModel } from "../../unit/checker/search/liveness/random.ts";
+import { edgeModel } from "../../unit/checker/search/liveness/random-edges.ts";
+import { checkRandomFormulas } from "../../unit/checker/search/liveness/random-graphs.ts";
+import { checkRandomGrid } from "../../unit/checker/search/random-grids.ts";
 import { subjects } from "../../unit/language/ir/histories/free-clients.ts";
 import { HistoryComparison } from "../../unit/language/ir/histories/history-comparison.ts";
 import { bodies, modelWith, networks } from "../order/bodies.ts";

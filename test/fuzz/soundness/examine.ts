@@ -1,8 +1,7 @@
 /** Compiles a model from text, searches it, and extracts the results on which two evaluators must agree. */
 
 import { type Diagnostic, positionAt, spanText } from "../../../src/base/source/index.ts";
-import { type Job, selectJobs } from "../../../src/checker/checker/selection.ts";
-import { type Outcome, search, type Violation } from "../../../src/checker/explore/index.ts";
+import { type Job, selectJobs } from "../../../src/checker/driver/selection.ts";
 import {
   asSearchable,
   createMachine,
@@ -12,6 +11,7 @@ import {
   type State,
   type Step,
 } from "../../../src/checker/interpreter/index.ts";
+import { type Outcome, search, type Violation } from "../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower, type Model } from "../../../src/language/ir/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
 

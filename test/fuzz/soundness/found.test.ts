@@ -1,6 +1,6 @@
 /** Regression tests for bugs that were found while comparing the generators with the language reference. */
 import { expect, it } from "vitest";
-import { check, summary } from "../../unit/checker/explore/liveness/check.ts";
+import { check, summary } from "../../unit/checker/search/liveness/check.ts";
 import { jobIn } from "./examine.ts";
 
 it.each([

@@ -35,7 +35,7 @@ export const plantedBlindly = [
     name: "strong fairness rejects a whole component if the condition is enabled anywhere in it",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fairness-checker.ts",
+        "src/checker/search/liveness/fairness/fairness-checker.ts",
         "const left = members.filter(",
         "const left = members.slice(0, 0).filter(",
       ],
@@ -45,7 +45,7 @@ export const plantedBlindly = [
     name: "`□ (a until b)` does not require b to happen eventually",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/formula.ts",
+        "src/checker/search/liveness/formulas/formula.ts",
         "return disjunction([until(trueFormula, conjunction([right.left, right.right])), eventuallyAlways(right.right)]);",
         "return until(trueFormula, conjunction([right.left, right.right]));",
       ],
@@ -173,7 +173,7 @@ export const plantedBlindly = [
     name: "a component in which two strong fairness conditions fail is rejected whole",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fairness-checker.ts",
+        "src/checker/search/liveness/fairness/fairness-checker.ts",
         "const left = members.filter(",
         "if (this.#conditions.filter((_one, at) => has(failing, at)).length > 1) return rejected; const left = members.filter(",
       ],
@@ -183,7 +183,7 @@ export const plantedBlindly = [
     name: "`always (a until b)` fails only where neither side holds, not when b never happens",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/formula.ts",
+        "src/checker/search/liveness/formulas/formula.ts",
         "disjunction([until(trueFormula, conjunction([right.left, right.right])), eventuallyAlways(right.right)])",
         "until(trueFormula, conjunction([right.left, right.right]))",
       ],
@@ -193,7 +193,7 @@ export const plantedBlindly = [
     name: "strong fairness of the abstract model is satisfied by being disabled infinitely often",
     edits: [
       [
-        "src/checker/checker/abstract-fairness.ts",
+        "src/checker/driver/abstract-fairness.ts",
         '{ kind: "eventually", operand: { kind: "always", operand: disabled } }',
         '{ kind: "always", operand: { kind: "eventually", operand: disabled } }',
       ],
@@ -247,7 +247,7 @@ export const plantedBlindly = [
     name: "in a disjunction of two `◇□` formulas, only the first can be satisfied",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/cases.ts",
+        "src/checker/search/liveness/formulas/cases.ts",
         "if (second || (again.length > 0 && mentionsSteps(first)))",
         "if (again.length > 0 && (second || mentionsSteps(first)))",
       ],
@@ -257,7 +257,7 @@ export const plantedBlindly = [
     name: "a goal counts as reachable wherever a bound cuts a path",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/reach.ts",
+        "src/checker/search/liveness/formulas/reach.ts",
         "this.formula(formula, false)), false)",
         "this.formula(formula, false)), true)",
       ],
@@ -267,7 +267,7 @@ export const plantedBlindly = [
     name: "timelocks are detected only in models with a temporal property",
     edits: [
       [
-        "src/checker/checker/needs-graph.ts",
+        "src/checker/driver/needs-graph.ts",
         "properties.length > 0 || timelock !== undefined ||",
         "properties.length > 0 ||",
       ],
@@ -334,7 +334,7 @@ export const plantedBlindly = [
     name: "`eventually (a until b)` is simplified to `eventually a` instead of `eventually b`",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/formula.ts",
+        "src/checker/search/liveness/formulas/formula.ts",
         'if (right.kind === "release") return release(falseFormula, right.right);',
         'if (right.kind === "release") return release(falseFormula, right.left);',
       ],

@@ -44,7 +44,7 @@ export const plantedLast = [
     name: "a fair abstract action counts as disabled where its bound cuts it",
     edits: [
       [
-        "src/checker/explore/liveness/abstract-engine.ts",
+        "src/checker/search/liveness/abstract-engine.ts",
         "        for (const at of probe.label()?.fair ?? []) this.#fairnessByImage.at(-1)?.enabled.add(at);\n",
         "",
       ],
@@ -58,7 +58,7 @@ export const plantedLast = [
     name: "an initial state outside the constraints is not checked",
     edits: [
       [
-        "src/checker/explore/compiled/initial-states.ts",
+        "src/checker/search/compiled/initial-states.ts",
         "    findings.check(state, undefined, !initialKeys.has(key), 1, arrival);\n    const inside = machine.inside(state);",
         '    const inside = machine.inside(state);\n    if ("failure" in inside || inside.value) findings.check(state, undefined, !initialKeys.has(key), 1, arrival);',
       ],
@@ -78,7 +78,7 @@ export const plantedLast = [
     name: "the case split on a temporal subformula inside `□◇` or `◇□` omits the false case",
     edits: [
       [
-        "src/checker/explore/liveness/formulas/formula.ts",
+        "src/checker/search/liveness/formulas/formula.ts",
         "return disjunction([conjunction([first, given(trueFormula)]), given(falseFormula)]);",
         "return conjunction([first, given(trueFormula)]);",
       ],
@@ -169,7 +169,7 @@ export const plantedLast = [
     name: "a step of one fair abstract action counts for all that are fair and enabled",
     edits: [
       [
-        "src/checker/explore/liveness/abstract-engine.ts",
+        "src/checker/search/liveness/abstract-engine.ts",
         "return [...(this.#fairnessByImage[before]!.taken.get(after) ?? [])];",
         "return this.#fairnessByImage[before]!.taken.has(after) ? this.enabled(before) : [];",
       ],
@@ -179,12 +179,12 @@ export const plantedLast = [
     name: "in `□◇a ∨ ◇□b`, stuttering in a state where a holds does not satisfy a",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fairness-checker.ts",
+        "src/checker/search/liveness/fairness/fairness-checker.ts",
         "      for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
         "",
       ],
       [
-        "src/checker/explore/liveness/fairness/fairness-checker.ts",
+        "src/checker/search/liveness/fairness/fairness-checker.ts",
         "      count += staying;\n",
         "      count += staying;\n      if (staying > 0 && graph.changes(state, step))\n        for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
       ],

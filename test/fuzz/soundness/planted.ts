@@ -24,7 +24,7 @@ export const planted: readonly Planted[] = [
     name: "finite prefixes do not refute temporal properties when steps are cut",
     edits: [
       [
-        "src/checker/checker/temporal.ts",
+        "src/checker/driver/temporal.ts",
         'if (found.kind !== "none" || !this.#isCut) return found;',
         "if (this.#isCut || !this.#isCut) return found;",
       ],
@@ -155,19 +155,19 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "symmetry: per-member fairness conditions do not follow the permutation",
-    edits: [["src/checker/explore/liveness/fairness/threads.ts", "(images?.[at] ?? at)", "at"]],
+    edits: [["src/checker/search/liveness/fairness/threads.ts", "(images?.[at] ?? at)", "at"]],
   },
   {
     name: "symmetry: cycles that permute members are not recognized",
-    edits: [["src/checker/explore/liveness/fairness/threads.ts", "else if (names[slot] !== name)", "else if (false)"]],
+    edits: [["src/checker/search/liveness/fairness/threads.ts", "else if (names[slot] !== name)", "else if (false)"]],
   },
   {
     name: "symmetry: a step within an orbit counts as stuttering",
-    edits: [["src/checker/explore/liveness/graph/graph.ts", "!== state || (orbits?", "!== state || false && (orbits?"]],
+    edits: [["src/checker/search/liveness/graph/graph.ts", "!== state || (orbits?", "!== state || false && (orbits?"]],
   },
   {
     name: "symmetry: refinement sees the step to the orbit representative",
-    edits: [["src/checker/explore/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
+    edits: [["src/checker/search/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
   },
   ...plantedBlindly,
   ...plantedLast,

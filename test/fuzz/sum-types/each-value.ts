@@ -2,7 +2,7 @@
  * Generates models in which a variable of a random type takes a few values, and uses them in quantified formulas,
  * fairness, messages and refinements.
  */
-import { check } from "../../unit/checker/explore/liveness/check.ts";
+import { check } from "../../unit/checker/search/liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { arranged, someShapes } from "./shapes.ts";
 

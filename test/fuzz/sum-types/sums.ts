@@ -3,7 +3,7 @@
  * stores each expression, and invariants check the complete result. Both evaluators trust the inferred range of an
  * expression, so further actions store values that are out of range or undefined, and must fail.
  */
-import { check } from "../../unit/checker/explore/liveness/check.ts";
+import { check } from "../../unit/checker/search/liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { distinct, type Operation, ofConstants, operations, type Sort, sorted, type Values } from "./operations.ts";

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { explore } from "lockstep";
 import { afterAll, expect, it } from "vitest";
-import { dataOfPage } from "../../../src/node/page-files.ts";
+import { dataOfPage } from "../../../src/host/page-files.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-explore-report-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import type { Protocol } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
-import { disk } from "../../../src/node/host.ts";
+import { disk } from "../../../src/host/host.ts";
 import type { Sample } from "../../sample.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { bundleProgram } from "../../unit/conformance/cluster/program.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { jobsOf } from "../../../src/api/internal/jobs.ts";
 import { files } from "../../../src/api/model-file.ts";
-import { disk } from "../../../src/node/host.ts";
+import { disk } from "../../../src/host/host.ts";
 
 it.each(["settings", "faults"])("the command line's %s override a definition's fault budget", (flag) => {
   const choice = { set: { "restart.total": 2 }, [flag]: ["restart.total=1"] };

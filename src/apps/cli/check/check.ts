@@ -17,8 +17,8 @@ import {
   selectJobs,
   stoppedDiagnostic,
   unsupportedFeaturesOfJobs,
-} from "../../../checker/checker/index.ts";
-import { createLibrary, expandPaths } from "../../../node/files.ts";
+} from "../../../checker/driver/index.ts";
+import { createLibrary, expandPaths } from "../../../host/files.ts";
 import {
   type Checked,
   checkedDiagnostic,

@@ -7,10 +7,10 @@ import {
   isJob,
   type Job,
   Supervisor,
-} from "../../../checker/checker/index.ts";
-import { openDiskFolder } from "../../../node/disk/disk-folder.ts";
-import type { Host } from "../../../node/host.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+} from "../../../checker/driver/index.ts";
+import { openDiskFolder } from "../../../host/disk/disk-folder.ts";
+import type { Host } from "../../../host/host.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";

@@ -11,10 +11,10 @@ import {
   Supervisor,
   stoppedDiagnostic,
   unsupportedFeaturesOfJobs,
-} from "../../../checker/checker/index.ts";
+} from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
-import { expandPaths } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import { expandPaths } from "../../../host/files.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import type { CommandContext } from "../invocation/context.ts";

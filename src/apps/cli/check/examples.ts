@@ -5,8 +5,8 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { axiomsOf, isJob, type Job, selectJobs } from "../../../checker/checker/index.ts";
 import { couldFail } from "../../../checker/counterexample/index.ts";
+import { axiomsOf, isJob, type Job, selectJobs } from "../../../checker/driver/index.ts";
 import { type Configuration, configurations, expectedViolations, type Library } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 

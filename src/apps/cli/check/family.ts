@@ -3,7 +3,7 @@
  * does not match is printed in full, and all members appear in a summary. `--max-time` applies to the whole family; the
  * other limits apply to each member.
  */
-import { type checkJob, checkMembers, type Family, limitOf, Supervisor } from "../../../checker/checker/index.ts";
+import { type checkJob, checkMembers, type Family, limitOf, Supervisor } from "../../../checker/driver/index.ts";
 import {
   allHold,
   checksOfResult,

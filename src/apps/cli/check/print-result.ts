@@ -1,7 +1,8 @@
 /** Formats the result of one configuration as text or JSON. */
-import { type Job, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
+
 import { asRun, explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import { type Job, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   allHold,
   type Checked,

@@ -1,8 +1,8 @@
 /** `check --queue`: submits the configurations and families of a command as jobs. Loaded only if the option is given. */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type checkJob, type Family, isJob, type Job } from "../../../checker/checker/index.ts";
-import type { SpecLibrary } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
+import { type checkJob, type Family, isJob, type Job } from "../../../checker/driver/index.ts";
+import type { SpecLibrary } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 import { QueuedChecks } from "../jobs/queued-checks.ts";
 import { withQueue } from "../jobs/session.ts";
 import { type CheckRequest, jobRequest, memberRequest } from "./requests.ts";

@@ -1,8 +1,8 @@
 /** The parsed options of the main `check` command, as produced by `arguments.ts`. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { JobRequest } from "../../../checker/checker/index.ts";
-import type { Host } from "../../../node/host.ts";
+import type { JobRequest } from "../../../checker/driver/index.ts";
+import type { Host } from "../../../host/host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 
 export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">, ReportRequest {

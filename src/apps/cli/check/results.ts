@@ -5,8 +5,8 @@
 
 import type { ModelResultEvent } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { isResumable, type JobResult } from "../../../checker/checker/index.ts";
-import { saveText } from "../../../node/files.ts";
+import { isResumable, type JobResult } from "../../../checker/driver/index.ts";
+import { saveText } from "../../../host/files.ts";
 import {
   type Checked,
   checkedWarning,

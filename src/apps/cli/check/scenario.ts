@@ -2,8 +2,8 @@
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import type { Job } from "../../../checker/checker/index.ts";
 import { runScenario } from "../../../checker/counterexample/index.ts";
+import type { Job } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import type { Run } from "../../../language/ir/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { uniqueDiagnostics } from "../../../checker/checker/index.ts";
-import type { SpecLibrary } from "../../../node/files.ts";
+import { uniqueDiagnostics } from "../../../checker/driver/index.ts";
+import type { SpecLibrary } from "../../../host/files.ts";
 import {
   type Checked,
   type CheckOutcome,

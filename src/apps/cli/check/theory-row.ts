@@ -1,7 +1,7 @@
 /** Builds one theory's row of the axiom table from the verdicts of its models. */
 
 import { positionAt, type Span } from "../../../base/source/index.ts";
-import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/checker/index.ts";
+import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/driver/index.ts";
 import { citations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import { boundsText, type Claim, type Example, type TracedTheory } from "../../../output/report/index.ts";

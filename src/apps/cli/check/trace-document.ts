@@ -1,7 +1,6 @@
 /** Converts counterexamples to ITF documents and saves them. */
 import { dirname, isAbsolute, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Job } from "../../../checker/checker/index.ts";
 import {
   encodeTrace,
   type Finding,
@@ -9,8 +8,9 @@ import {
   type ItfDocument,
   storedDocument,
 } from "../../../checker/counterexample/index.ts";
-import { saveText } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
+import type { Job } from "../../../checker/driver/index.ts";
+import { saveText } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 import { jsonText } from "../../../output/report/index.ts";
 import type { CheckRequest } from "./requests.ts";
 

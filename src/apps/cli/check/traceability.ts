@@ -7,11 +7,11 @@
 
 import { dirname, join } from "node:path";
 import type { Phase } from "../../../base/source/index.ts";
-import { checkAxioms, type Job, Supervisor, selectJobs, uniqueDiagnostics } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import { checkAxioms, type Job, Supervisor, selectJobs, uniqueDiagnostics } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
+import { expandPaths, readSource, type SpecLibrary } from "../../../host/files.ts";
 import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
-import { expandPaths, readSource, type SpecLibrary } from "../../../node/files.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";

@@ -1,9 +1,9 @@
 /** `--watch`: reruns the check whenever a file changes that the last run read or tried to find. */
 import { once } from "node:events";
 import { resolve } from "node:path";
-import { watchSaves } from "../../../node/file-watcher.ts";
-import { expandPaths } from "../../../node/files.ts";
-import { runInSubprocess } from "../../../node/subprocess.ts";
+import { watchSaves } from "../../../host/file-watcher.ts";
+import { expandPaths } from "../../../host/files.ts";
+import { runInSubprocess } from "../../../host/subprocess.ts";
 import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 

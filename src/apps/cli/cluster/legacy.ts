@@ -13,8 +13,8 @@ import {
   type Shell,
   storedIdentity,
 } from "../../../conformance/cluster/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { importOwn, isOwn } from "../../../node/own-modules.ts";
+import type { Host } from "../../../host/host.ts";
+import { importOwn, isOwn } from "../../../host/own-modules.ts";
 import type { CommandContext } from "../invocation/context.ts";
 
 /** In milliseconds: how long a command is retried until the nodes have decided, and the delay between attempts. */

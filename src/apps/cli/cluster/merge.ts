@@ -2,8 +2,8 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type Failure, isFailure, type Merged, mergeTraces } from "../../../conformance/cluster/index.ts";
-import { type InputHost, openInput } from "../../../node/open-input.ts";
-import type { Snapshot } from "../../../node/spool.ts";
+import { type InputHost, openInput } from "../../../host/open-input.ts";
+import type { Snapshot } from "../../../host/spool.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

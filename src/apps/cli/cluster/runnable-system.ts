@@ -22,8 +22,8 @@ import {
 import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/lockstep/index.ts";
 import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
+import type { Host } from "../../../host/host.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import type { Host } from "../../../node/host.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
 import { asSingleNode, loadLegacy } from "./legacy.ts";

@@ -2,8 +2,8 @@
 import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/lockstep/index.ts";
-import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
-import { saveText } from "../../../node/files.ts";
+import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
+import { saveText } from "../../../host/files.ts";
 import {
   type CodeCoverage,
   codeCoverageLcov,
@@ -15,7 +15,7 @@ import type { LockstepRequest } from "./lockstep-request.ts";
 
 /** Call this before loading the code. */
 export async function startCoverage(): Promise<CoverageRecorder | { readonly diagnostic: Diagnostic }> {
-  const { CoverageRecorder } = await import("../../../node/coverage/recorder.ts");
+  const { CoverageRecorder } = await import("../../../host/coverage/recorder.ts");
   const message = "`--coverage` needs Node's inspector, which this process cannot use";
   const hint = "run Node without `--permission`, or omit `--coverage`";
   return CoverageRecorder.start() ?? { diagnostic: { rule: "usage", message, hint } };

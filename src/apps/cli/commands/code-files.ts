@@ -5,8 +5,8 @@
 import { dirname, join, normalize } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
-import { readSource } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
+import { readSource } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 
 const extensions = [".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs"];
 /** The maximum number of files to read, including imported ones. */

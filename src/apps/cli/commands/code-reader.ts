@@ -5,7 +5,7 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Host } from "../../../node/host.ts";
+import type { Host } from "../../../host/host.ts";
 
 export async function loadCodeReader(
   host: Host,

@@ -6,11 +6,11 @@
 import type { Command } from "commander";
 import { parseSettings } from "../../../api/internal/settings.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
-import { selectJobs } from "../../../checker/checker/index.ts";
+import { selectJobs } from "../../../checker/driver/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import { type CodeNames, defaultNames } from "../../../conformance/static/names.ts";
+import { createLibrary } from "../../../host/files.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { createLibrary } from "../../../node/files.ts";
 import {
   type Conclusion,
   conclusionOf,

@@ -2,12 +2,12 @@
 
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { Supervisor } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import { type ConformanceRequest, readMapping } from "../../../conformance/logs/index.ts";
+import { createLibrary } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 import { link, lower } from "../../../language/ir/index.ts";
-import { createLibrary } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { loadMapping } from "./mapping-file.ts";

@@ -3,10 +3,10 @@
  * the log format. The log uses the model's names, unless a mapping translates them.
  */
 
-import { Supervisor } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/logs/index.ts";
-import { openInput } from "../../../node/open-input.ts";
+import { openInput } from "../../../host/open-input.ts";
 import { conformanceJson, conformanceText, logChecks, stoppedOutcome } from "../../../output/report/conform/index.ts";
 import {
   allHold,

@@ -4,8 +4,8 @@
  */
 
 import { type Rule, rules } from "../../../base/source/index.ts";
-import { withCommand } from "../../../node/command-name.ts";
-import { packagePathsNote } from "../../../node/display-paths.ts";
+import { withCommand } from "../../../host/command-name.ts";
+import { packagePathsNote } from "../../../host/display-paths.ts";
 import { type ExitCode, exitCodes, pad, verdictTerms } from "../../../output/report/index.ts";
 import { closestTopic, explanationOf } from "../../help/topics.ts";
 import type { CommandContext } from "../invocation/context.ts";

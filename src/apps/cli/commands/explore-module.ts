@@ -7,9 +7,9 @@ import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../conformance/async/index.ts";
-import { readSource } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
-import { loadModule } from "../../../node/user-module.ts";
+import { readSource } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
+import { loadModule } from "../../../host/user-module.ts";
 
 export interface AsyncSystem {
   /** The name in reports, unless the options have one. */

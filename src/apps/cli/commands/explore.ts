@@ -5,12 +5,12 @@ import { InvalidArgumentError, Option } from "commander";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { stoppedDiagnostic } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import type { Counterexample, ExploreOutcome } from "../../../conformance/async/index.ts";
-import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
-import { saveText } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
+import { saveText } from "../../../host/files.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   type CodeCoverage,
   codeCoverageJson,

@@ -5,8 +5,8 @@
 import { normalize } from "node:path";
 import { Option } from "commander";
 import type { Diagnostic, Source } from "../../../base/source/index.ts";
+import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
 import { type File, parse, print as printFile } from "../../../language/syntax/index.ts";
-import { createLibrary, expandPaths, readSource } from "../../../node/files.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { modernizeSources } from "../../lsp/language/index.ts";
 import type { CommandContext } from "../invocation/context.ts";

@@ -5,8 +5,8 @@
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { Supervisor } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import {
   type Datum,
   datumOf,
@@ -19,8 +19,8 @@ import {
   readHistory,
 } from "../../../conformance/histories/index.ts";
 import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { openInput } from "../../../node/open-input.ts";
+import type { Host } from "../../../host/host.ts";
+import { openInput } from "../../../host/open-input.ts";
 import type { HistoryReport } from "../../../output/report/conform/index.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 

@@ -4,7 +4,7 @@
  */
 import { Option } from "commander";
 import { objectFiles } from "../../../api/internal/objects.ts";
-import { saveText } from "../../../node/files.ts";
+import { saveText } from "../../../host/files.ts";
 import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/conform/index.ts";
 import {
   allHold,

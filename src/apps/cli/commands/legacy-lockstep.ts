@@ -5,8 +5,8 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
-import type { Files } from "../../../node/files.ts";
-import { configOf } from "../../../node/model-path.ts";
+import type { Files } from "../../../host/files.ts";
+import { configOf } from "../../../host/model-path.ts";
 import { atLeast } from "../invocation/subcommand.ts";
 
 export const addLegacyOptions = (command: Command): Command =>

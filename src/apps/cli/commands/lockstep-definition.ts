@@ -7,10 +7,10 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import { commandRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { memoryFor } from "../../../checker/checker/index.ts";
+import { memoryFor } from "../../../checker/driver/index.ts";
 import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
-import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
-import { saveText } from "../../../node/files.ts";
+import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
+import { saveText } from "../../../host/files.ts";
 import {
   type ComparisonResult,
   comparisonText,

@@ -1,8 +1,8 @@
 /** The options of `check compare`, the searches that they ask for, and the command line that reproduces a run. */
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
 import { allSearches, type Options, type Protocol } from "../../../conformance/protocol/definition/index.ts";
-import { isAdaptedFromBundled } from "../../../node/model-path.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import { isAdaptedFromBundled } from "../../../host/model-path.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CodeRequest } from "../invocation/load-code.ts";
 import type { ReportRequest } from "../invocation/reports.ts";

@@ -5,9 +5,9 @@
 import { dirname, relative } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { savedTestText } from "../../../conformance/lockstep/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { pathOfProtocolModel } from "../../../node/model-path.ts";
-import { ownProtocols } from "../../../node/own-modules.ts";
+import type { Host } from "../../../host/host.ts";
+import { pathOfProtocolModel } from "../../../host/model-path.ts";
+import { ownProtocols } from "../../../host/own-modules.ts";
 import { type ComparisonResult, comparisonText } from "../../../output/report/conform/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";

@@ -1,9 +1,9 @@
 /** Loads the user's module that maps a log's names to a model's, and returns its `mapping` or default export. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Cancellable } from "../../../checker/explore/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { loadModule } from "../../../node/user-module.ts";
+import type { Cancellable } from "../../../checker/search/index.ts";
+import type { Host } from "../../../host/host.ts";
+import { loadModule } from "../../../host/user-module.ts";
 
 export async function loadMapping(
   host: Host,

@@ -4,8 +4,8 @@
  */
 import { basename, join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { readSource, saveText } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import { readSource, saveText } from "../../../host/files.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

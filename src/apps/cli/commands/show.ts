@@ -1,7 +1,8 @@
 /** `show`: prints a file with each variant expanded to the full model. */
+
+import { createLibrary, expandPaths } from "../../../host/files.ts";
 import { link } from "../../../language/ir/index.ts";
 import { parse, print as printFile } from "../../../language/syntax/index.ts";
-import { createLibrary, expandPaths } from "../../../node/files.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";

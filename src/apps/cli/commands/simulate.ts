@@ -16,8 +16,8 @@ import {
   type ValidationMode,
   validationModes,
 } from "../../../conformance/simulation/index.ts";
-import { saveText } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-quote.ts";
+import { saveText } from "../../../host/files.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   type SimulatedRuns,
   simulatedChecks,

@@ -1,6 +1,6 @@
 /** `worker`: runs the jobs that commands with `--queue` submit. */
 import { join, resolve } from "node:path";
-import { QueueError } from "../../../node/queue/job-queue.ts";
+import { QueueError } from "../../../host/queue/job-queue.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
@@ -46,7 +46,7 @@ async function work(url: string, request: WorkerRequest, context: CommandContext
     context.printDiagnostics([{ rule: "usage", message: `\`--protocols\`: there is no folder \`${missing}\`` }]);
     return exitCodes.usage;
   }
-  const { runWorker } = await import("../../../node/queue/queue-worker.ts");
+  const { runWorker } = await import("../../../host/queue/queue-worker.ts");
   const cores = host.computer?.cores ?? 1;
   const slots = request.concurrency ?? cores;
   const runner = {

@@ -2,9 +2,9 @@
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { withCommand } from "../../../node/command-name.ts";
-import { packagePathsNote } from "../../../node/display-paths.ts";
-import type { Host } from "../../../node/host.ts";
+import { withCommand } from "../../../host/command-name.ts";
+import { packagePathsNote } from "../../../host/display-paths.ts";
+import type { Host } from "../../../host/host.ts";
 import {
   createPaint,
   diagnosticText,

@@ -5,9 +5,9 @@ import { type Definition, loadDefinition } from "../../../api/internal/definitio
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type Stop, withReplacedCode } from "../../../conformance/lockstep/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
-import type { InputRecorder } from "../../../node/code-inputs/input-recorder.ts";
-import type { Host } from "../../../node/host.ts";
-import { programIn } from "../../../node/program.ts";
+import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
+import type { Host } from "../../../host/host.ts";
+import { programIn } from "../../../host/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conform/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";
 import { printable, verdictMark } from "../../../output/report/index.ts";
@@ -95,7 +95,7 @@ export function withUncompared(definition: Definition, texts: readonly string[])
 }
 
 async function recordedCodeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
-  const inputs = new (await import("../../../node/code-inputs/input-recorder.ts")).InputRecorder();
+  const inputs = new (await import("../../../host/code-inputs/input-recorder.ts")).InputRecorder();
   const loaded = await inputs.loading(() => codeOf(wanted, request, host));
   return "diagnostic" in loaded ? loaded : { ...loaded, inputs };
 }

@@ -4,7 +4,7 @@
  * the options is given.
  */
 import { type Command, Option } from "commander";
-import { saveText } from "../../../node/files.ts";
+import { saveText } from "../../../host/files.ts";
 import { exitCodes, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
 

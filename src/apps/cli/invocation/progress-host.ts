@@ -1,6 +1,6 @@
 /** Adapts the host for the checker by adding a progress line on the terminal. */
-import type { CheckerEnvironment } from "../../../checker/checker/index.ts";
-import type { Host } from "../../../node/host.ts";
+import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
+import type { Host } from "../../../host/host.ts";
 import { createProgressLine } from "../../../output/report/index.ts";
 
 /** `title` names what is being checked. With `quiet`, no progress is shown. */

@@ -2,8 +2,8 @@
 import { basename } from "node:path";
 import type { Command } from "commander";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { saveText } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
+import { saveText } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 import { type Checked, type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
 
 interface ReportInput {

@@ -2,8 +2,8 @@
 
 import { explorationPage } from "../../../api/exploration-report.ts";
 import type { CommandEvent } from "../../../api/internal/listener.ts";
-import type { Host } from "../../../node/host.ts";
-import { pageAlone } from "../../../node/page-files.ts";
+import type { Host } from "../../../host/host.ts";
+import { pageAlone } from "../../../host/page-files.ts";
 import {
   comparisonData,
   historyData,

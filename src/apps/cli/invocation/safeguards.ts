@@ -1,7 +1,7 @@
 /** What surrounds the work of every command: its inputs are never overwritten, and its reports are written if it is stopped. */
 import type { Command } from "commander";
-import { limitOf, stoppedDiagnostic } from "../../../checker/checker/index.ts";
-import { InputFiles, refusalOfSource } from "../../../node/input-files.ts";
+import { limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
+import { InputFiles, refusalOfSource } from "../../../host/input-files.ts";
 import { exitCodeOfLimit } from "../../../output/report/index.ts";
 import { concludeWithErrors } from "./conclude.ts";
 import { reportFormatNames } from "./reports.ts";
@@ -40,7 +40,7 @@ function withProtectedInputs(command: Command, work: Work): Work {
     if (refusals.length > 0) return concludeWithErrors(allowed, context, refusals);
     // Only subcommands run users' code, and only a file that exists can be lost.
     if (hasShell || (command.parent && outputs.some((name) => given.host.kind(options[name]) === "file")))
-      (await import("../../../node/observe-reads.ts")).observeReads();
+      (await import("../../../host/observe-reads.ts")).observeReads();
     return inputs.record(async () => work(context));
   };
 }

@@ -1,6 +1,6 @@
 /** Runs one synchronous phase of a command under its time limit and Ctrl-C. */
-import { Supervisor } from "../../../checker/checker/index.ts";
-import type { Host } from "../../../node/host.ts";
+import { Supervisor } from "../../../checker/driver/index.ts";
+import type { Host } from "../../../host/host.ts";
 
 /** Throws `Cancelled` if `work` is stopped. */
 export function withinLimit<T>(host: Host, limit: { readonly maxTime?: number }, work: () => T): T {

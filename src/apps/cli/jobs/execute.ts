@@ -1,9 +1,9 @@
 /** Runs one job from the queue in a worker's runner process. Everything in a job is data, and is validated first. */
 import * as z from "zod/v4";
-import type { CheckerEnvironment, ProgressStatistics } from "../../../checker/checker/index.ts";
-import { cancellable } from "../../../node/cancellable.ts";
-import type { Host } from "../../../node/host.ts";
-import type { JobAnswer, JobContext, JobExecutor } from "../../../node/queue/job-queue.ts";
+import type { CheckerEnvironment, ProgressStatistics } from "../../../checker/driver/index.ts";
+import { cancellable } from "../../../host/cancellable.ts";
+import type { Host } from "../../../host/host.ts";
+import type { JobAnswer, JobContext, JobExecutor } from "../../../host/queue/job-queue.ts";
 import { plural } from "../../../output/report/index.ts";
 import { modelBatchSchema } from "./model-jobs.ts";
 import type { JobProgress } from "./ordered-batch.ts";
@@ -40,7 +40,7 @@ async function openProtocolBatch(shared: unknown, folders: readonly string[], ho
   const batch = z.discriminatedUnion("kind", [searchBatchSchema, seedBatchSchema]).parse(shared);
   const measures = batch.kind === "searches" && batch.measuresCoverage;
   // V8 counts only in code that is loaded after this.
-  const recorder = measures ? (await import("../../../node/coverage/recorder.ts")).CoverageRecorder.start() : undefined;
+  const recorder = measures ? (await import("../../../host/coverage/recorder.ts")).CoverageRecorder.start() : undefined;
   if (measures && !recorder)
     return async () => ({ refused: "it cannot use Node's inspector, which `--coverage` needs" });
   const protocol = await resolveProtocol(batch.protocol, folders, host);

@@ -4,9 +4,9 @@
  */
 import * as z from "zod/v4";
 import type { Source } from "../../../base/source/index.ts";
+import type { Files } from "../../../host/files.ts";
 import { type Library, link } from "../../../language/ir/index.ts";
 import { parse } from "../../../language/syntax/index.ts";
-import type { Files } from "../../../node/files.ts";
 
 export const modelBundleSchema = z.array(
   z.object({

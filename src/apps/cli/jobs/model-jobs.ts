@@ -1,6 +1,6 @@
 /** The jobs of `check`, and their results: one configuration, one member of a family, or a range of random walks. */
 import * as z from "zod/v4";
-import { symmetries } from "../../../checker/checker/index.ts";
+import { symmetries } from "../../../checker/driver/index.ts";
 import { notices } from "../../../checker/engine/index.ts";
 import { modelBundleSchema } from "./model-bundle.ts";
 import { objectGraphSchema } from "./object-graph.ts";

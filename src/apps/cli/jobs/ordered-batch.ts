@@ -3,8 +3,8 @@
  * sequential loop and only waits where it would have worked, so its output does not depend on when jobs finish.
  */
 import * as z from "zod/v4";
-import type { Supervisor } from "../../../checker/checker/index.ts";
-import { Cancelled } from "../../../checker/explore/index.ts";
+import type { Supervisor } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import {
   type Batch,
   type BatchProgress,
@@ -12,7 +12,7 @@ import {
   type JobOutcome,
   type JobQueue,
   queueError,
-} from "../../../node/queue/job-queue.ts";
+} from "../../../host/queue/job-queue.ts";
 import { count, plural } from "../../../output/report/index.ts";
 
 /** How often a waiting command looks at its limits and redraws its progress line. */

@@ -15,9 +15,9 @@ import {
   type RemoteWalks,
   Supervisor,
   type WalkEnvironment,
-} from "../../../checker/checker/index.ts";
-import { Cancelled, type WalkReport, walksPerBlock } from "../../../checker/explore/index.ts";
+} from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
+import { Cancelled, type WalkReport, walksPerBlock } from "../../../checker/search/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import { bundleModels } from "./model-bundle.ts";
 import {

@@ -10,8 +10,8 @@ import {
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
-import { sumOfCoverage } from "../../../node/coverage/sum.ts";
-import type { Host } from "../../../node/host.ts";
+import { sumOfCoverage } from "../../../host/coverage/sum.ts";
+import type { Host } from "../../../host/host.ts";
 import type { ComparisonResult, CoveredFile } from "../../../output/report/conform/index.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { LimitedRunner } from "../../../api/internal/runner.ts";
-import type { Supervisor } from "../../../checker/checker/index.ts";
+import type { Supervisor } from "../../../checker/driver/index.ts";
 import type { Pausable, Runner, RunResult, Stop } from "../../../conformance/lockstep/index.ts";
 import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import {
@@ -15,8 +15,8 @@ import {
   runSeeds,
   type Simulator,
 } from "../../../conformance/simulation/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { queueError } from "../../../node/queue/job-queue.ts";
+import type { Host } from "../../../host/host.ts";
+import { queueError } from "../../../host/queue/job-queue.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";

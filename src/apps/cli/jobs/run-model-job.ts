@@ -11,7 +11,7 @@ import {
   limitOf,
   selectJobs,
   takeWalkBlocks,
-} from "../../../checker/checker/index.ts";
+} from "../../../checker/driver/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import { filesOfBundle } from "./model-bundle.ts";
 import { type CheckResult, type ModelBatch, type ModelJob, modelJobSchema, walksResultSchema } from "./model-jobs.ts";

@@ -2,10 +2,10 @@
 import { type ComparedFile, prepareComparison } from "../../../api/internal/comparison.ts";
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, questionsOf } from "../../../api/internal/searches.ts";
-import { type CheckerEnvironment, memoryFor } from "../../../checker/checker/index.ts";
+import { type CheckerEnvironment, memoryFor } from "../../../checker/driver/index.ts";
 import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
-import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
-import { collectGarbage } from "../../../node/memory-guard.ts";
+import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
+import { collectGarbage } from "../../../host/memory-guard.ts";
 import { encodeGraph } from "./object-graph.ts";
 import { type ProtocolResult, type SearchBatch, searchJobSchema } from "./protocol-jobs.ts";
 import { portablePath, type WorkerProtocol } from "./protocol-reference.ts";

@@ -1,8 +1,8 @@
 /** A command's connection to the queue, from its first job until its keys are deleted. */
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Host } from "../../../node/host.ts";
-import { connectToQueue } from "../../../node/queue/connect.ts";
-import { QueueError } from "../../../node/queue/job-queue.ts";
+import type { Host } from "../../../host/host.ts";
+import { connectToQueue } from "../../../host/queue/connect.ts";
+import { QueueError } from "../../../host/queue/job-queue.ts";
 import { type BatchPlan, OrderedBatch } from "./ordered-batch.ts";
 
 export interface QueueSession {

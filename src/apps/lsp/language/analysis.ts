@@ -10,7 +10,7 @@ import {
   reportableDiagnostics,
   type Source,
 } from "../../../base/source/index.ts";
-import { selectJobs, uniqueDiagnostics } from "../../../checker/checker/index.ts";
+import { selectJobs, uniqueDiagnostics } from "../../../checker/driver/index.ts";
 import {
   type Configuration,
   configurations,

@@ -15,7 +15,7 @@ import {
   Supervisor,
   selectJobs,
   unsupportedFeaturesOfJobs,
-} from "../../../checker/checker/index.ts";
+} from "../../../checker/driver/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { FamilySummary } from "../../../output/report/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** The checker's host environment inside a browser worker. */
-import type { CheckerEnvironment } from "../../../checker/checker/index.ts";
-import type { StartWorker } from "../../../checker/explore/index.ts";
+import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
+import type { StartWorker } from "../../../checker/search/index.ts";
 
 /** A fixed memory budget. Browsers do not report free memory, and kill a tab that uses much more. */
 const memory = 2 * 2 ** 30;

@@ -1,8 +1,8 @@
 /** Reads the only files that the web UI gets: the bundled models, the model to open, and its dependencies. */
 import { basename, join, relative, resolve, sep } from "node:path";
+import { expandPaths, readSource } from "../../../host/files.ts";
+import type { Host } from "../../../host/host.ts";
 import { link } from "../../../language/ir/index.ts";
-import { expandPaths, readSource } from "../../../node/files.ts";
-import type { Host } from "../../../node/host.ts";
 import { type Site, textLibrary } from "../../../output/view/index.ts";
 
 const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");

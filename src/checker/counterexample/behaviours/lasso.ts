@@ -6,8 +6,8 @@
 
 import { InternalError } from "../../../base/source/index.ts";
 import type { TemporalProperty } from "../../../language/ir/index.ts";
-import type { GraphStep, Lasso } from "../../explore/index.ts";
 import type { Label, Machine, State, Step } from "../../interpreter/index.ts";
+import type { GraphStep, Lasso } from "../../search/index.ts";
 import { fairnessOn, holdsOn, type Reaching } from "./behaviour.ts";
 import { valueOfPrefix } from "./finite-prefix.ts";
 import type { Trace } from "./trace.ts";

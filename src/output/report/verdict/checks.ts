@@ -4,8 +4,8 @@
  * properties, deadlock and model errors.
  */
 
-import { checksProperty, type Job, type JobResult } from "../../../checker/checker/index.ts";
 import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
+import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
 import {
   type Checked,
   type CheckOutcome,

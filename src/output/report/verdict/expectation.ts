@@ -1,6 +1,7 @@
 /** Formats the expected and the actual result of a configuration, both in the syntax of an `expect` clause. */
-import type { Expectation, JobResult } from "../../../checker/checker/index.ts";
+
 import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
+import type { Expectation, JobResult } from "../../../checker/driver/index.ts";
 import { count } from "../text/numbers.ts";
 
 export interface ExpectationText {

@@ -4,8 +4,8 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { checksProperty, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
 import { type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
+import { checksProperty, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {

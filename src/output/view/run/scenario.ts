@@ -1,7 +1,7 @@
 /** Runs one scenario and returns it as a result of its own, without a search. */
 
-import type { Job } from "../../../checker/checker/index.ts";
 import { runScenario } from "../../../checker/counterexample/index.ts";
+import type { Job } from "../../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { boundsText } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";

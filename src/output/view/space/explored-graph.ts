@@ -3,7 +3,7 @@
  * state in full with the step that found it, so that states can be grouped and inspected later. It continues past
  * violations, and uses no symmetry reduction, because a user's expression may distinguish members.
  */
-import { fromPlain, toPlain } from "../../../checker/checker/index.ts";
+import { fromPlain, toPlain } from "../../../checker/driver/index.ts";
 import {
   assembleProbe,
   type Layout,
@@ -12,8 +12,8 @@ import {
   type Probe,
   withDoubledCapacity,
 } from "../../../checker/engine/index.ts";
-import { AbstractSteps, RowInterner } from "../../../checker/explore/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
+import { AbstractSteps, RowInterner } from "../../../checker/search/index.ts";
 import { boundsText } from "../../report/index.ts";
 import type { Extent, GraphNode } from "./data.ts";
 import type { Stepper } from "./stepper.ts";

@@ -1,8 +1,8 @@
 /** Answers the web UI's queries about a model's state space. All work is done lazily. */
 
 import { assert } from "../../../base/source/index.ts";
-import type { Job } from "../../../checker/checker/index.ts";
 import { lastState, type Trace } from "../../../checker/counterexample/index.ts";
+import type { Job } from "../../../checker/driver/index.ts";
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
 import { count } from "../../report/index.ts";
 import { liveTrace, readExpression } from "../run/index.ts";

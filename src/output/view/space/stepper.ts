@@ -4,8 +4,8 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { checksProperty, type Job } from "../../../checker/checker/index.ts";
 import { formatTrace, lastState, stateBeforeLast, type Trace } from "../../../checker/counterexample/index.ts";
+import { checksProperty, type Job } from "../../../checker/driver/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import { alternativesIn, lineRange, stepText } from "../run/index.ts";

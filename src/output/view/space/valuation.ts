@@ -5,7 +5,7 @@
 
 import { valueFormatter } from "../../../checker/counterexample/index.ts";
 import { assembleProbe, canEvaluate, openProbe, type Probe } from "../../../checker/engine/index.ts";
-import { RowInterner } from "../../../checker/explore/index.ts";
+import { RowInterner } from "../../../checker/search/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import type { ExploredGraph } from "./explored-graph.ts";
 

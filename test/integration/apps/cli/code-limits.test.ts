@@ -9,8 +9,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { cancellable } from "../../../../src/node/cancellable.ts";
-import { disk, type Host } from "../../../../src/node/host.ts";
+import { cancellable } from "../../../../src/host/cancellable.ts";
+import { disk, type Host } from "../../../../src/host/host.ts";
 import type { CheckItem } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 

@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { CommandEvent } from "../../../../src/api/internal/listener.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { answerPartOf } from "../../../../src/apps/mcp/findings.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost, type FakeSettings } from "../../../unit/apps/cli/fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-searches-"));

@@ -6,14 +6,14 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { compileAndSearch } from "../../../../src/checker/checker/compiled.ts";
-import { search } from "../../../../src/checker/explore/index.ts";
+import { compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
+import { search } from "../../../../src/checker/search/index.ts";
 import type { Model } from "../../../../src/language/ir/index.ts";
 import { modelOf, root, type Variation } from "../../../e2e/models/model.ts";
 import { type Found, findingsOf } from "../../../fuzz/soundness/examine.ts";
 import type { Sample } from "../../../sample.ts";
-import { bundleWorker, type WorkerBundle } from "../../../unit/checker/explore/worker-bundle.ts";
+import { bundleWorker, type WorkerBundle } from "../../../unit/checker/search/worker-bundle.ts";
 
 interface Case {
   readonly path: string;

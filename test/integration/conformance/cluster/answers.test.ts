@@ -10,7 +10,7 @@ import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { isAnsweredInModel } from "../../../../src/apps/cli/cluster/answered-messages.ts";
 import { type RequestProgress, RequestTracker } from "../../../../src/conformance/cluster/node/request-tracker.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-answers-"));

@@ -19,7 +19,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { main } from "../../../../src/apps/cli/main.ts";
 import { encodeRecord } from "../../../../src/conformance/cluster/disk/record-format.ts";
 import { findFreeAddresses } from "../../../../src/conformance/cluster/network/addresses.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { bundleProgram, type Program } from "../../../unit/conformance/cluster/program.ts";
 import { readTrace } from "../../../unit/conformance/cluster/witness.ts";

@@ -6,8 +6,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { estimateFreeMemory } from "../../../../src/node/free-memory.ts";
-import { createComputer } from "../../../../src/node/host.ts";
+import { estimateFreeMemory } from "../../../../src/host/free-memory.ts";
+import { createComputer } from "../../../../src/host/host.ts";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
 
 const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), "lockstep-platforms-")));

@@ -19,7 +19,7 @@ import {
 import { migrateJournal } from "../../../../src/conformance/cluster/legacy/journal.ts";
 import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import raftLegacy from "../../../../src/protocols/raft/legacy.ts";
 import commitLegacy from "../../../../src/protocols/two-phase-commit/legacy.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
-import { disk } from "../../../../src/node/host.ts";
-import { type OpenedInput, openInput } from "../../../../src/node/open-input.ts";
-import { maxBytesInMemory, type Snapshot } from "../../../../src/node/spool.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { type OpenedInput, openInput } from "../../../../src/host/open-input.ts";
+import { maxBytesInMemory, type Snapshot } from "../../../../src/host/spool.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-input-"));
 afterAll(() => rmSync(folder, { recursive: true }));

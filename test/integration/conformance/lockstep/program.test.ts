@@ -4,9 +4,9 @@
 import { expect, it } from "vitest";
 import { programProcess } from "../../../../src/conformance/lockstep/index.ts";
 import type { ImplementationError } from "../../../../src/conformance/protocol/runtime/index.ts";
+import { Coprocess } from "../../../../src/host/coprocess.ts";
+import { splitCommand } from "../../../../src/host/program.ts";
 import { type Process, program } from "../../../../src/index.ts";
-import { Coprocess } from "../../../../src/node/coprocess.ts";
-import { splitCommand } from "../../../../src/node/program.ts";
 import { failureOf } from "../../../unit/conformance/lockstep/failure.ts";
 
 const me = { name: "server", names: {}, peers: [], nodes: {}, parameters: {} };

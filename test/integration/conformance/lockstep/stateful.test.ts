@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { programProcess } from "../../../../src/conformance/lockstep/index.ts";
 import { LiveNode, LostStateError } from "../../../../src/conformance/protocol/runtime/index.ts";
+import { Coprocess } from "../../../../src/host/coprocess.ts";
 import { type Call, lockstep, type Process, simulate } from "../../../../src/index.ts";
-import { Coprocess } from "../../../../src/node/coprocess.ts";
 import { failureOf } from "../../../unit/conformance/lockstep/failure.ts";
 import { type Behaviour, type Input, type MemoryNode, statefulProgram } from "./stateful-program.ts";
 

@@ -6,7 +6,7 @@ import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 
 const typesOf = async (model: string): Promise<string> => {

@@ -9,7 +9,7 @@ import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
 import { isEvent, requestOf, simulated } from "../../../unit/conformance/logs/logs.ts";

@@ -6,7 +6,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseSettings } from "../../../../src/api/internal/settings.ts";
-import { selectJobs } from "../../../../src/checker/checker/index.ts";
 import {
   explainFinding,
   messageText,
@@ -15,6 +14,7 @@ import {
   stateAt,
   valueFormatter,
 } from "../../../../src/checker/counterexample/index.ts";
+import { selectJobs } from "../../../../src/checker/driver/index.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { createPaint, formatCounterexample } from "../../../../src/output/report/index.ts";
 import { liveFinding } from "../../../../src/output/view/index.ts";

@@ -1,7 +1,7 @@
 /** Checks state spaces against the checker's counts and the interpreter, and tests manual walks and `--dot`. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { checkJob, type Job } from "../../../../src/checker/checker/index.ts";
+import { checkJob, type Job } from "../../../../src/checker/driver/index.ts";
 import { readExpression } from "../../../../src/output/view/run/index.ts";
 import {
   type Chart,

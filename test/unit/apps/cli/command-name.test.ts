@@ -1,6 +1,6 @@
 /** Tests that hints spell the command the way the user started it, and suggest `npx check` only in a clone. */
 import { expect, it } from "vitest";
-import { commandAsStarted, withCommand } from "../../../../src/node/command-name.ts";
+import { commandAsStarted, withCommand } from "../../../../src/host/command-name.ts";
 
 const npm = { npm_config_user_agent: "npm/11.0.0 node/v20.19.0" };
 const installed = { isClone: false, packageFolder: "/app/node_modules/lockstep", workingFolder: "/app/models" };

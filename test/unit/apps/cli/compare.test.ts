@@ -1,7 +1,7 @@
 /** Tests the subcommand `compare` and its alias, `lockstep`. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { withCommand } from "../../../../src/node/command-name.ts";
+import { withCommand } from "../../../../src/host/command-name.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 async function run(args: readonly string[], files: Readonly<Record<string, string>> = {}) {

@@ -8,7 +8,7 @@ import path from "node:path";
 import { rules } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadDefinition } from "../../../../src/api/internal/definition.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-definition-"));

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { disk } from "../../../../src/node/host.ts";
-import { dataOfPage } from "../../../../src/node/page-files.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { dataOfPage } from "../../../../src/host/page-files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-explore-"));

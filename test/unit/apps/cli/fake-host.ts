@@ -1,7 +1,7 @@
 /** A host with in-memory files and a fake clock, so that the whole CLI can run inside a test. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, normalize } from "node:path";
-import type { Host } from "../../../../src/node/host.ts";
+import type { Host } from "../../../../src/host/host.ts";
 
 export interface FakeHost extends Host {
   readonly files: Map<string, string | Uint8Array>;

@@ -1,7 +1,7 @@
 /** Tests files that are not UTF-8 text, and the list of subcommand names used for spelling suggestions. */
 import { expect, test } from "vitest";
 import { subcommandAliases, subcommands } from "../../../../src/apps/cli/commands/index.ts";
-import { readSource, subcommandNames } from "../../../../src/node/files.ts";
+import { readSource, subcommandNames } from "../../../../src/host/files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const model = "model Small\nstate x: 0..3 = 0\n";

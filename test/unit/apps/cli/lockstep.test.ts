@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-command-"));

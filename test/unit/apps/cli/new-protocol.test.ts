@@ -9,7 +9,7 @@ import ts from "typescript";
 import { afterAll, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { protocolProperties } from "../../../../src/conformance/protocol/definition/validate.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-new-"));

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { spanText } from "../../../../src/base/source/index.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { modelPathOf } from "../../conformance/simulation/simulators.ts";
 
 /** Returns the number of processes of each type, or the first diagnostic. */

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import type { Host } from "../../../../src/host/host.ts";
 import { check } from "../../../../src/index.ts";
-import type { Host } from "../../../../src/node/host.ts";
 import { type CheckItem, conclusionOf } from "../../../../src/output/report/index.ts";
 import { readXml } from "../../output/report/xml.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";

@@ -1,7 +1,7 @@
 /** Pins the random sequences that recorded seeds depend on. If one changes, users can no longer replay their failures. */
 import { describe, expect, it } from "vitest";
 import { sfc32 } from "../../../../src/base/random/index.ts";
-import { createGenerator } from "../../../../src/checker/explore/simulation/generator.ts";
+import { createGenerator } from "../../../../src/checker/search/walks/generator.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 
 const firstFive = <Value>(draw: () => Value): Value[] => Array.from({ length: 5 }, () => draw());

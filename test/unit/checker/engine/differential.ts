@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { spanText } from "../../../../src/base/source/index.ts";
-import { firstDifference, toPlain } from "../../../../src/checker/checker/plain-states.ts";
+import { firstDifference, toPlain } from "../../../../src/checker/driver/plain-states.ts";
 import { compile } from "../../../../src/checker/engine/compile.ts";
 import { type Layout, layOut } from "../../../../src/checker/engine/layout/layout.ts";
 import { ModuleBuilder } from "../../../../src/checker/engine/wasm/module.ts";
@@ -365,7 +365,7 @@ class Comparing {
 
   #compareProperties(state: State, words: Uint32Array): string | undefined {
     const expected = this.#machine.model.properties.flatMap((property, position) => {
-      // Refinements are compared in test/unit/checker/checker/refinement, because the compiled code delegates them and
+      // Refinements are compared in test/unit/checker/driver/refinement, because the compiled code delegates them and
       // does not check them in every state.
       if (property.kind === "step invariant" || property.kind === "refinement") return [];
       if (property.kind === "reachable" && this.#reached.has(position)) return [];

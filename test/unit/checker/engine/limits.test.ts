@@ -4,7 +4,7 @@
  * ran out of memory.
  */
 import { describe, expect, it } from "vitest";
-import { searchCompiled } from "../../../../src/checker/explore/index.ts";
+import { searchCompiled } from "../../../../src/checker/search/index.ts";
 import { compare } from "../../../fuzz/soundness/compare.ts";
 import { evaluators } from "../../../fuzz/soundness/evaluators.ts";
 import { type Toy, toyEngine, toyMachine } from "./toy.ts";

@@ -3,9 +3,9 @@
  * Statistics, verdicts and traces must be identical, also with other fingerprint seeds and in exact mode.
  */
 import { expect, it } from "vitest";
-import { compileAndSearch } from "../../../../src/checker/checker/compiled.ts";
-import { search } from "../../../../src/checker/explore/index.ts";
+import { compileAndSearch } from "../../../../src/checker/driver/compiled.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
+import { search } from "../../../../src/checker/search/index.ts";
 import type { Found } from "../../../fuzz/soundness/examine.ts";
 import { modelOf, modelOfText } from "./differential.ts";
 

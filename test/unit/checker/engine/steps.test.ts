@@ -3,7 +3,7 @@
  * satisfy it.
  */
 import { expect, it } from "vitest";
-import { check } from "../explore/liveness/check.ts";
+import { check } from "../search/liveness/check.ts";
 
 const requests = [{ engine: "interpreter" }, {}, { exact: true }, { workers: 2 }] as const;
 

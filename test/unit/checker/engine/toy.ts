@@ -17,7 +17,7 @@ import {
   ret,
   when,
 } from "../../../../src/checker/engine/wasm/instructions.ts";
-import type { Engine, PropertyOutline, Searchable } from "../../../../src/checker/explore/index.ts";
+import type { Engine, PropertyOutline, Searchable } from "../../../../src/checker/search/index.ts";
 import type { Model } from "../../../../src/language/ir/index.ts";
 
 export interface Toy {

@@ -2,8 +2,8 @@
  * Tests the interpreter and the search on minimal models built directly as IR, whose states can be counted manually.
  */
 import { expect, test } from "vitest";
-import { search } from "../../../../src/checker/explore/index.ts";
 import { asSearchable, createMachine } from "../../../../src/checker/interpreter/index.ts";
+import { search } from "../../../../src/checker/search/index.ts";
 import { integer } from "../../../../src/language/ir/index.ts";
 import type { Model } from "../../../../src/language/ir/model/model.ts";
 import {

@@ -1,9 +1,9 @@
 /** Helpers that run the interpreter and the search on the source text of a model. */
 
 import { spanText } from "../../../../src/base/source/index.ts";
-import type { SearchOptions } from "../../../../src/checker/explore/index.ts";
-import { search } from "../../../../src/checker/explore/index.ts";
 import { asSearchable, createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
+import type { SearchOptions } from "../../../../src/checker/search/index.ts";
+import { search } from "../../../../src/checker/search/index.ts";
 import { configurations, type Library, link, lower } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 

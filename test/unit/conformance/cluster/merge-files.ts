@@ -2,7 +2,7 @@
 import { mergeTraceFiles } from "../../../../src/apps/cli/cluster/merge.ts";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import type { Failure, Merged } from "../../../../src/conformance/cluster/index.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 
 export async function mergeTraces(files: readonly string[], out: string): Promise<Merged | Failure> {
   const result = await mergeTraceFiles(disk, files, out);

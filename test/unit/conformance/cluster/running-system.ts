@@ -20,8 +20,8 @@ import {
   systemOf,
 } from "../../../../src/conformance/cluster/index.ts";
 import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
+import { disk } from "../../../../src/host/host.ts";
 import type { Protocol } from "../../../../src/index.ts";
-import { disk } from "../../../../src/node/host.ts";
 import { checkLog, verdictOf } from "../logs/logs.ts";
 import { mergeTraces } from "./merge-files.ts";
 

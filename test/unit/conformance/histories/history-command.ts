@@ -1,7 +1,7 @@
 /** Helpers that run the `history` command in-process on a text, and that write small histories in each format. */
 
 import { main } from "../../../../src/apps/cli/main.ts";
-import type { Host } from "../../../../src/node/host.ts";
+import type { Host } from "../../../../src/host/host.ts";
 import { createFakeHost, type FakeHost, type FakeSettings } from "../../apps/cli/fake-host.ts";
 
 export interface HistoryRun {

@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { ReadingStopped } from "../../../../src/conformance/input/index.ts";
-import type { Host } from "../../../../src/node/host.ts";
+import type { Host } from "../../../../src/host/host.ts";
 import { op, runHistory } from "./history-command.ts";
 
 const [good, stale] = ["2", "1"].map((read) => op("write", "1") + op("write", "2") + op("read", "nil", read)) as [

@@ -2,9 +2,9 @@
 
 import { loadObject } from "../../../../src/api/internal/objects.ts";
 import type { Operation, SequentialObject, Specification } from "../../../../src/conformance/histories/index.ts";
+import { createLibrary } from "../../../../src/host/files.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { type DeclaredObject, objectsIn } from "../../../../src/language/ir/index.ts";
-import { createLibrary } from "../../../../src/node/files.ts";
-import { disk } from "../../../../src/node/host.ts";
 
 /** The objects that the brute-force oracle supports. */
 export const objectNames = ["register", "kv", "queue", "lock", "counter"] as const;

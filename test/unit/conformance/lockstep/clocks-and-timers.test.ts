@@ -10,7 +10,7 @@ import { runInNewContext } from "node:vm";
 import { lockstep, type Process } from "lockstep";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { guardProtocol, restoreGlobals } from "../../../../src/conformance/lockstep/index.ts";
-import { cancellable } from "../../../../src/node/cancellable.ts";
+import { cancellable } from "../../../../src/host/cancellable.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 

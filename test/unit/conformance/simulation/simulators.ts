@@ -7,9 +7,9 @@ import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
 import { createSimulationConfig } from "../../../../src/conformance/simulation/config.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
 import type { SimulationConfig } from "../../../../src/conformance/simulation/run.ts";
+import { disk } from "../../../../src/host/host.ts";
+import { pathOfModel } from "../../../../src/host/model-path.ts";
 import type { Protocol } from "../../../../src/index.ts";
-import { disk } from "../../../../src/node/host.ts";
-import { pathOfModel } from "../../../../src/node/model-path.ts";
 
 const reach = { ...files, ...disk };
 

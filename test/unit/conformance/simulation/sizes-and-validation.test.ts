@@ -12,7 +12,7 @@ import { main } from "../../../../src/apps/cli/main.ts";
 import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/index.ts";
 import { ValidationSample } from "../../../../src/conformance/simulation/validation-sample.ts";
-import { disk } from "../../../../src/node/host.ts";
+import { disk } from "../../../../src/host/host.ts";
 import { simulatedChecks } from "../../../../src/output/report/conform/index.ts";
 import { loadEdited } from "../../../fuzz/mutation/load.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";

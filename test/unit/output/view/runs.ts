@@ -1,7 +1,7 @@
 /** Builds view data for small models, and checks the invariants of all run data. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { checkJob, type JobRequest, selectJobs } from "../../../../src/checker/checker/index.ts";
+import { checkJob, type JobRequest, selectJobs } from "../../../../src/checker/driver/index.ts";
 import { liveResult, type MessageData, type RunData, textLibrary } from "../../../../src/output/view/index.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 

@@ -1,6 +1,6 @@
 /** Models and helpers for the state space tests. */
 import { readFileSync } from "node:fs";
-import { selectJobs } from "../../../../src/checker/checker/index.ts";
+import { selectJobs } from "../../../../src/checker/driver/index.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { textLibrary } from "../../../../src/output/view/site.ts";
 import { type Chart, type Grouping, type LiveSpace, liveSpace } from "../../../../src/output/view/space/index.ts";

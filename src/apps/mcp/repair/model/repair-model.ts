@@ -1,5 +1,5 @@
 /** Searches for edits that make a failing model pass. */
-import type { JobResult } from "../../../../checker/checker/index.ts";
+import type { JobResult } from "../../../../checker/driver/index.ts";
 import type { Unit } from "../../../../language/syntax/index.ts";
 import { searchFixes } from "../search/search.ts";
 import { editsOfCode } from "./code-edits.ts";

@@ -1,7 +1,6 @@
 /** Fault localization: lists the guards and statements involved in a finding, closest first. */
 
 import type { Span } from "../../../../base/source/index.ts";
-import type { JobResult } from "../../../../checker/checker/index.ts";
 import {
   type Finding,
   lastState,
@@ -9,6 +8,7 @@ import {
   stateAt,
   type Trace,
 } from "../../../../checker/counterexample/index.ts";
+import type { JobResult } from "../../../../checker/driver/index.ts";
 import type { Label, Machine } from "../../../../checker/interpreter/index.ts";
 import { type Action, blocksOf } from "../../../../language/ir/index.ts";
 

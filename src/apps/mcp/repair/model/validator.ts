@@ -2,15 +2,6 @@
 
 import { applyEdits, type Phase, type SourceEdit } from "../../../../base/source/index.ts";
 import {
-  type CheckerEnvironment,
-  checkJob,
-  defaultRequest,
-  type Job,
-  type JobResult,
-  limitOf,
-  unsupportedFeaturesOfJobs,
-} from "../../../../checker/checker/index.ts";
-import {
   extendedTrace,
   type Finding,
   lastState,
@@ -19,6 +10,15 @@ import {
   type Trace,
   verdictKind,
 } from "../../../../checker/counterexample/index.ts";
+import {
+  type CheckerEnvironment,
+  checkJob,
+  defaultRequest,
+  type Job,
+  type JobResult,
+  limitOf,
+  unsupportedFeaturesOfJobs,
+} from "../../../../checker/driver/index.ts";
 import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
 import { expectedViolations } from "../../../../language/ir/index.ts";
 import { boundsText, plural } from "../../../../output/report/index.ts";

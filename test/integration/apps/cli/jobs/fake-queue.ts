@@ -7,14 +7,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createExecutor } from "../../../../../src/apps/cli/jobs/execute.ts";
 import { main } from "../../../../../src/apps/cli/main.ts";
-import type { Host } from "../../../../../src/node/host.ts";
+import type { Host } from "../../../../../src/host/host.ts";
 import {
   type Batch,
   type BatchRequest,
   type JobOutcome,
   type JobQueue,
   QueueError,
-} from "../../../../../src/node/queue/job-queue.ts";
+} from "../../../../../src/host/queue/job-queue.ts";
 import { createFakeHost, type FakeHost } from "../../../../unit/apps/cli/fake-host.ts";
 
 const throughJson = <T>(value: T): T => JSON.parse(JSON.stringify(value));

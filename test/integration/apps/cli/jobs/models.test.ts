@@ -1,7 +1,7 @@
 /** Tests that `check --queue` reports exactly what a local run does, for configurations, families and random walks. */
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
-import { displayPath } from "../../../../../src/node/display-paths.ts";
+import { displayPath } from "../../../../../src/host/display-paths.ts";
 import { bucketOf } from "../../../../sample.ts";
 import { createFakeHost, type FakeSettings } from "../../../../unit/apps/cli/fake-host.ts";
 import { FakeQueue, observe, packageWithPage } from "./fake-queue.ts";

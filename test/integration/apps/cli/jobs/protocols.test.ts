@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, write
 import { dirname, join, resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { createExecutor } from "../../../../../src/apps/cli/jobs/execute.ts";
-import { disk } from "../../../../../src/node/host.ts";
+import { disk } from "../../../../../src/host/host.ts";
 import { createFakeHost, type FakeSettings } from "../../../../unit/apps/cli/fake-host.ts";
 import { FakeQueue, type FakeWorker, observe, packageWithPage } from "./fake-queue.ts";
 

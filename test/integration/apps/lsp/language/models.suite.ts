@@ -19,7 +19,7 @@ import {
   type Source,
   spanText,
 } from "../../../../../src/base/source/index.ts";
-import { isJob, selectJobs } from "../../../../../src/checker/checker/index.ts";
+import { isJob, selectJobs } from "../../../../../src/checker/driver/index.ts";
 import { configurations, type Library, link, lower } from "../../../../../src/language/ir/index.ts";
 import { lexemesOf } from "../../../../../src/language/syntax/index.ts";
 import type { Sample } from "../../../../sample.ts";

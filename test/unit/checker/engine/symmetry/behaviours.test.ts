@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { symmetryOf, TrackedMembers } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { standardSample } from "../../../../sample.ts";
-import { check, summary } from "../../explore/liveness/check.ts";
+import { check, summary } from "../../search/liveness/check.ts";
 import { symmetricBehaviourTests } from "./behaviours.suite.ts";
 import { allSymmetry } from "./behaviours.ts";
 

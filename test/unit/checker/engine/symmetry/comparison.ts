@@ -2,10 +2,9 @@
  * Searches a model with and without symmetry reduction. The verdicts must match, the number of representatives must
  * equal the number of orbits, and every counterexample must be a behaviour of the model.
  */
-import { compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
-import { toPlain } from "../../../../../src/checker/checker/plain-states.ts";
+import { compileAndSearch } from "../../../../../src/checker/driver/compiled.ts";
+import { toPlain } from "../../../../../src/checker/driver/plain-states.ts";
 import { layOut, type PlainState } from "../../../../../src/checker/engine/index.ts";
-import type { Violation } from "../../../../../src/checker/explore/index.ts";
 import {
   asSearchable,
   createMachine,
@@ -15,6 +14,7 @@ import {
   type State,
   type Step,
 } from "../../../../../src/checker/interpreter/index.ts";
+import type { Violation } from "../../../../../src/checker/search/index.ts";
 import { type Model, type Sort, symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { NothingCompared } from "../../../../comparisons.ts";
 import type { Found } from "../../../../fuzz/soundness/examine.ts";

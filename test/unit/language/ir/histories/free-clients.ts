@@ -4,9 +4,9 @@
  */
 
 import { type Diagnostic, spanText } from "../../../../../src/base/source/index.ts";
+import { createLibrary } from "../../../../../src/host/files.ts";
 import * as ir from "../../../../../src/language/ir/index.ts";
 import { parse } from "../../../../../src/language/syntax/index.ts";
-import { createLibrary } from "../../../../../src/node/files.ts";
 import { packageFiles } from "../../../conformance/histories/objects.ts";
 
 export interface Subject {

@@ -1,0 +1,117 @@
+/**
+ * Checks the liveness half of a refinement. The safety check shows that each step of the model maps to a step of the
+ * abstract model; this one shows that the abstract model's fairness conditions are met too. For each such condition, it
+ * searches for a fair behaviour that does not meet it.
+ */
+
+import { InternalError } from "../../base/source/index.ts";
+import {
+  type Fairness,
+  type Model,
+  type Property,
+  renamableParts,
+  type TrackedMembers,
+} from "../../language/ir/index.ts";
+import {
+  asTemporal,
+  conditionsOf,
+  type Finding,
+  type Numbering,
+  type PropertyResult,
+  traceOfLasso,
+  validateFairnessViolation,
+} from "../counterexample/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+import {
+  type AbstractBehaviour,
+  type FairCore,
+  findBehaviour,
+  holdsByCore,
+  type ParallelCaseSearch,
+  type Pause,
+  planSearches,
+  refinedGraph,
+  type StateGraph,
+} from "../search/index.ts";
+
+/** Returns the refinements whose abstract model has fairness conditions. */
+export const fairRefinements = ({ properties }: Model): readonly Property[] =>
+  properties.filter((property) => property.kind === "refinement" && conditionsOf(property).length > 0);
+
+/** The context shared by all refinements of a model. */
+interface RefinementContext {
+  readonly graph: StateGraph;
+  readonly core: FairCore;
+  readonly numbering: Numbering;
+  readonly pause: Pause;
+  readonly followed: TrackedMembers | undefined;
+  readonly workersOn: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
+}
+
+export async function decideAbstractFairness(
+  machine: Machine,
+  refinement: Property,
+  abstract: AbstractBehaviour,
+  { graph, core, numbering, pause, followed, workersOn }: RefinementContext,
+): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
+  const { name } = refinement;
+  const conditions = conditionsOf(refinement);
+  const heldUp = new Set<string>();
+  const coreGraph = await core.stepsOf(graph, pause);
+  const refinedCore = coreGraph && refinedGraph(coreGraph, abstract, conditions.length);
+  const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
+  const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
+  for (const [at, condition] of conditions.entries()) {
+    if (followed && !followed.has(members[at]!)) continue;
+    const formula = fairnessFormula(condition, at);
+    if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, pause)))
+      open.push({ condition, formula });
+  }
+  if (open.length === 0) return { verdict: { name, verdict: "holds" } };
+  const refined = refinedGraph(graph, abstract, conditions.length);
+  const shared = { sideBySide: await workersOn(refined.graph) };
+  planSearches(
+    refined.graph,
+    open.map(({ formula }) => [formula, true]),
+    shared,
+  );
+  for (const { condition, formula } of open) {
+    const { fairness } = machine.model.behaviours;
+    const found = await findBehaviour(refined.graph, formula, true, fairness, pause, shared);
+    if (found.kind === "large") return { verdict: { name, verdict: "unknown" }, open: "formula" };
+    if (found.kind === "stopped") return { verdict: { name, verdict: "unknown" } };
+    if (found.kind === "none") {
+      for (const one of found.heldUp) heldUp.add(one);
+      continue;
+    }
+    const trace = traceOfLasso(refined.original(found.lasso), machine, numbering);
+    const problem = validateFairnessViolation(trace, refinement, condition, machine);
+    if (problem !== undefined)
+      throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
+    const finding: Finding = {
+      kind: "liveness",
+      property: asTemporal(refinement),
+      unmetFairness: { refinement, condition },
+      trace,
+    };
+    return { verdict: { name, verdict: "violated" }, finding };
+  }
+  return { verdict: { name, verdict: "holds", ...(heldUp.size === 0 ? {} : { heldUp: [...heldUp] }) } };
+}
+
+type Formula = Parameters<typeof findBehaviour>[1];
+
+/**
+ * The temporal formula for a fairness condition. Weak fairness is `□◇¬enabled ∨ □◇taken`; strong fairness is
+ * `◇□¬enabled ∨ □◇taken`.
+ */
+function fairnessFormula({ strength }: Fairness, at: number): Formula {
+  const disabled: Formula = { kind: "not", operand: { kind: "state", atom: at } };
+  const infinitelyOften = (operand: Formula): Formula => ({ kind: "always", operand: { kind: "eventually", operand } });
+  const taken = infinitelyOften({ kind: "taken", event: at });
+  const off: Formula =
+    strength === "weak"
+      ? infinitelyOften(disabled)
+      : { kind: "eventually", operand: { kind: "always", operand: disabled } };
+  return { kind: "or", operands: [off, taken] };
+}

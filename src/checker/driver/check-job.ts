@@ -1,0 +1,215 @@
+/**
+ * Runs all checks for one configuration. The search (exhaustive, or by random walks) comes first. Then, as time allows,
+ * come measurements, scenarios and vacuity warnings, and the result is compared with the file's `expect` clause.
+ */
+
+import type { Diagnostic } from "../../base/source/index.ts";
+import {
+  type Coverage,
+  type Finding,
+  type RunResult,
+  runScenario,
+  type Verdict,
+  verdictKind,
+  warningsOf,
+} from "../counterexample/index.ts";
+import { limitsOf } from "../engine/index.ts";
+import { createMachine, type Machine } from "../interpreter/index.ts";
+import { Cancelled, type Profile } from "../search/index.ts";
+import { checkModel } from "./check-model.ts";
+import { measureCoverage } from "./coverage.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import { checkExpectation, countMismatch, type Expectation, missingViolation, withoutCounts } from "./expectation.ts";
+import type { CounterexampleCache } from "./families/counterexamples.ts";
+import { profile } from "./profile.ts";
+import type { JobRequest, SearchRequest } from "./request.ts";
+import { continuesAfterViolation, identityOf } from "./search-identity.ts";
+import { checksProperty, type Job } from "./selection.ts";
+import { type Simulation, simulateModel } from "./simulate.ts";
+import { limitOf } from "./stopped.ts";
+import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
+import { Supervisor } from "./supervisor.ts";
+import { planSymmetry } from "./symmetry.ts";
+
+export interface JobResult {
+  readonly job: Job;
+  readonly machine: Machine;
+  readonly verdict: Verdict;
+  readonly runs: readonly RunResult[];
+  readonly profile?: Profile;
+  readonly coverage?: Coverage;
+  /** Warnings, such as those about properties that hold vacuously. */
+  readonly warnings: readonly Diagnostic[];
+  /** Present if the request asks to check the file's `expect` clause, and there is one. */
+  readonly expectation?: Expectation;
+  /**
+   * If the `expect` clause was not being checked: the part of it that the result contradicts, unless a violation
+   * already explains that.
+   */
+  readonly mismatch?: Expectation;
+  /** Present only for random walks. */
+  readonly simulation?: Simulation;
+  /** Present only for a disk-backed search. */
+  readonly disk?: DiskUse;
+  /** The tasks after the search that a limit stopped. */
+  readonly unfinished: readonly UnfinishedTask[];
+}
+
+interface UnfinishedTask {
+  readonly task: "scenarios" | "warnings" | "profile" | "coverage";
+  readonly limit: "time" | "memory" | "interrupted";
+}
+
+/** Returns the witness behaviours of the `possible` properties. */
+export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
+  verdict.properties.flatMap(({ name, witness }): readonly Finding[] => {
+    const property = witness && job.model.behaviours.properties.find((item) => item.name === name);
+    return property ? [{ kind: "liveness", property, trace: witness }] : [];
+  });
+
+export async function checkJob(job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> {
+  const watch = new Supervisor(environment, request);
+  try {
+    const result = await runJob(job, request, environment, watch);
+    if (!isExpectedViolationAbsent(result, request)) return result;
+    // The search looked only for the expected violation and did not find it, so the other properties still have to be
+    // checked.
+    const whole = watch.cancellable(() => job.withAllProperties?.());
+    if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
+    const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
+    const second = await runJob(whole, { ...request, maxTime }, environment, watch);
+    return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
+  } finally {
+    watch.end();
+  }
+}
+
+/** Random walks cannot show that the expectation is stale, but they can still find another violation. */
+function isExpectedViolationAbsent({ mismatch, verdict }: JobResult, { simulate, compares }: JobRequest): boolean {
+  if (!simulate) return mismatch !== undefined && verdictKind(verdict) === "holds";
+  return !compares && verdict.findings.length === 0 && verdict.limit !== "time" && verdict.limit !== "interrupted";
+}
+
+/**
+ * Tries to settle a family member that expects one violation by replaying a known counterexample. Returns undefined if
+ * none applies.
+ */
+export function refuteJob(job: Job, known: CounterexampleCache): JobResult | undefined {
+  const machine = createMachine(job.model);
+  const verdict = known.tryOn(machine);
+  const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict);
+  return verdict && expectation?.met === true
+    ? { job, machine, verdict, expectation, runs: [], warnings: job.warnings, unfinished: [] }
+    : undefined;
+}
+
+async function runJob(
+  job: Job,
+  request: JobRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+): Promise<JobResult> {
+  const machine = watch.cancellable(() => createMachine(job.model));
+  const renaming = watch.cancellable(() => planSymmetry(job, request));
+  const { outcomes } = job.configuration;
+  const asked = {
+    ...request,
+    continue: continuesAfterViolation(job, request),
+    deadlock: checksProperty("deadlock", job),
+    renaming,
+  };
+  const { verdict, simulation, disk }: Pick<JobResult, "verdict" | "simulation" | "disk"> = request.simulate
+    ? await simulateModel(machine, asked, environment)
+    : await searchExhaustively(job, machine, asked, environment);
+  /** The request with its time limit reduced to the time that remains after the search. */
+  const remainingRequest = () => {
+    const { maxTime } = asked;
+    return { ...asked, ...(maxTime === undefined ? {} : { maxTime: Math.max(0, maxTime - watch.seconds) }) };
+  };
+  const unfinished: UnfinishedTask[] = [];
+  /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */
+  const runWithinLimit = async <T>(
+    task: UnfinishedTask["task"],
+    work: () => T | Promise<T>,
+  ): Promise<T | undefined> => {
+    try {
+      if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Cancelled("interrupted");
+      return await work();
+    } catch (error) {
+      const limit = limitOf(error);
+      if (limit === undefined) throw error;
+      unfinished.push({ task, limit });
+      return undefined;
+    }
+  };
+  const profiled = request.profile
+    ? await runWithinLimit("profile", () => profile(machine, verdict, remainingRequest(), environment))
+    : undefined;
+  if (profiled?.limit === "time" || profiled?.limit === "interrupted")
+    unfinished.push({ task: "profile", limit: profiled.limit });
+  const measured = request.coverage
+    ? await runWithinLimit("coverage", () => measureCoverage(job.model, remainingRequest(), environment))
+    : undefined;
+  if (measured?.limit) unfinished.push({ task: "coverage", limit: measured.limit });
+  const runs =
+    job.withRuns && job.model.runs.length > 0
+      ? await runWithinLimit("scenarios", () =>
+          watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
+        )
+      : [];
+  const warnings = await runWithinLimit("warnings", () => watch.cancellable(() => warningsOf(machine, verdict)));
+  const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
+  const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
+  // Counts are comparable only if the search stopped where the file's own run would. `continue` or another selection of
+  // properties changes the level at which a violation stops it.
+  const isCounted =
+    job.isAsWritten && !request.compares && (verdict.findings.length === 0 || !(request.continue || job.wanted));
+  return {
+    job,
+    machine,
+    // If time ran out before the scenarios finished, the verdict is inconclusive.
+    verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
+    simulation,
+    ...(disk && { disk }),
+    runs: runs ?? [],
+    profile: profiled,
+    coverage: measured,
+    warnings: [...job.warnings, ...(warnings ?? [])],
+    unfinished,
+    expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
+    mismatch:
+      (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
+      (isCounted ? countMismatch(outcomes, verdict) : undefined),
+  };
+}
+
+/** Runs the exhaustive search, in its own storage if the request has a folder for that. */
+async function searchExhaustively(
+  job: Job,
+  machine: Machine,
+  request: JobRequest & SearchRequest,
+  environment: CheckerEnvironment,
+): Promise<Pick<JobResult, "verdict" | "disk">> {
+  const storage = request.storageFolder?.open(identityOf(job, request));
+  if (!storage) return { verdict: await checkModel(machine, request, environment) };
+  let verdict: Verdict;
+  let disk: DiskUse;
+  try {
+    verdict = await checkModel(machine, { ...request, storage }, withDiskProgress(environment, storage));
+  } finally {
+    disk = storage.close();
+  }
+  return { verdict, disk };
+}
+
+/**
+ * Returns a diagnostic for each feature of these models that the compiled engine does not support, without duplicates.
+ */
+export function unsupportedFeaturesOfJobs(jobs: readonly Job[]): readonly Diagnostic[] {
+  const all = new Map<string, Diagnostic>();
+  for (const limit of jobs.flatMap(({ model }) => limitsOf(model))) {
+    const name = `${limit.span?.start} ${limit.message}`;
+    if (!all.has(name)) all.set(name, limit);
+  }
+  return [...all.values()];
+}

@@ -1,0 +1,135 @@
+/**
+ * Runs a search with the compiled engine. The model is compiled with an estimated state layout, and recompiled with
+ * larger capacities if the search overflows it. That can happen with a network that has no declared capacity, or a
+ * branch with many choices.
+ */
+
+import type { Sort, StepClasses } from "../../language/ir/index.ts";
+import { assemble, type CapacityOverflow, type Layout, withSufficientCapacity } from "../engine/index.ts";
+import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import {
+  type Attempt,
+  type CompiledSearchOptions,
+  type Outcome,
+  type Progress,
+  type Resources,
+  type SearchStorage,
+  type StartWorker,
+  savedAttempt,
+  searchCompiled,
+  searchOnDisk,
+} from "../search/index.ts";
+import { type ImagedGraph, recordingOf, withImages } from "./graph.ts";
+import { fromPlain, toPlain } from "./plain-states.ts";
+
+export interface CompiledRequest extends CompiledSearchOptions {
+  /** Compare whole states instead of fingerprints. */
+  readonly exact: boolean;
+  /** The sorts to use for symmetry reduction. States are counted up to renaming of their members. */
+  readonly sorts?: readonly Sort[];
+  /** Present if the state graph is needed too. It is recorded during the search as long as it fits in memory. */
+  readonly classes?: StepClasses;
+  readonly startWorker?: StartWorker;
+  /** Present for a disk-backed search. */
+  readonly disk?: { readonly storage: SearchStorage; readonly stage: Attempt["stage"] };
+}
+
+interface CompiledResult {
+  readonly outcome: Outcome<State, Step, Label, Failure>;
+  readonly resources: Resources;
+  /** Coverage marks (`coverageMarksOf`). */
+  readonly marks: Uint8Array;
+  /** The state graph, if it was requested and the search visited all of it. */
+  readonly graph?: ImagedGraph;
+  /** Whether an earlier attempt was abandoned, so that the outcome's time is that of the last attempt only. */
+  readonly isRestarted?: boolean;
+  /** If an attempt that recorded the graph ran out of memory: the number of states that it had found. */
+  readonly outOfMemoryAt?: number;
+}
+
+type Found = { readonly kind: "done" } & CompiledResult;
+
+const maxTableBytes = 4 * 2 ** 30;
+const maxTables = 4;
+
+export async function compileAndSearch(
+  machine: Machine,
+  request: CompiledRequest,
+  progress?: Progress,
+): Promise<CompiledResult> {
+  // The search does not compute which steps are enabled in states just outside the constraints, so such models need a
+  // second pass to build the graph. So does a disk-backed search.
+  const isRecorded = !request.exact && !request.sorts && !request.disk && machine.model.constraints.length === 0;
+  const classes = isRecorded ? request.classes : undefined;
+  let started: number | undefined;
+  let isRestarted = false;
+  /** All attempts share the time limit. */
+  const inRemainingTime = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | CapacityOverflow> => {
+    isRestarted = started !== undefined;
+    const now = request.maxTime === undefined ? 0 : request.now();
+    started ??= now;
+    const maxTime = request.maxTime && Math.max(0, request.maxTime - (now - started) / 1000);
+    return attempt(machine, layout, { ...request, maxTime }, recorded, progress);
+  };
+  const search = async (layout: Layout): Promise<Found | CapacityOverflow> => {
+    const first = await inRemainingTime(layout, classes);
+    if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
+      return first;
+    // Without the graph, the states alone may fit in memory.
+    const second = await inRemainingTime(layout, undefined);
+    if (!("outcome" in second)) return second;
+    const { outcome } = second;
+    const outOfMemoryAt = first.outcome.statistics.states;
+    if (outcome.kind !== "inconclusive" || outcome.statistics.states >= outOfMemoryAt)
+      return { ...second, outOfMemoryAt };
+    // The first attempt got further, so report its results.
+    return { ...first, outcome: { ...first.outcome, limit: outcome.limit }, outOfMemoryAt };
+  };
+  // A resumed search starts with the capacities of its checkpoint.
+  const saved = request.disk && savedAttempt(request.disk.storage);
+  const slots = saved?.slots.map((count) => count ?? undefined);
+  const found = await withSufficientCapacity(machine.model, search, slots);
+  return { ...found, isRestarted };
+}
+
+async function attempt(
+  machine: Machine,
+  layout: Layout,
+  request: CompiledRequest,
+  classes: StepClasses | undefined,
+  progress: Progress | undefined,
+): Promise<Found | CapacityOverflow> {
+  const { model } = machine;
+  const properties = [...model.properties.keys()].filter(
+    (at) => request.only?.includes(model.properties[at]!.name) ?? true,
+  );
+  const options = {
+    tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
+    exact: request.exact,
+    wide: request.disk !== undefined,
+    properties,
+    sorts: request.sorts,
+    recording: classes && recordingOf(model, classes),
+  };
+  const make = () => assemble(model, layout, options);
+  const assembly = request.cancellable ? request.cancellable(make) : make();
+  const encode = (state: State) => layout.encode(toPlain(layout, state));
+  const decode = (words: Uint32Array) => fromPlain(layout, machine, layout.decode(words));
+  const engine = { assembly, encode, decode };
+  const searchable = asSearchable(machine);
+  const { disk } = request;
+  const slots = layout.slots.map((count) => count ?? null);
+  const found = await (disk
+    ? searchOnDisk(
+        searchable,
+        engine,
+        { ...request, storage: disk.storage, attempt: { stage: disk.stage, slots } },
+        progress,
+      )
+    : searchCompiled(searchable, engine, request, progress));
+  if (!("outcome" in found)) return found;
+  const { graph: built, ...rest } = found;
+  if (!built || !assembly.recorded) return rest;
+  const graph = withImages(model, built, assembly.recorded.images);
+  return "crowded" in graph ? graph : { ...rest, graph };
+}

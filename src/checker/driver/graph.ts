@@ -1,0 +1,209 @@
+/**
+ * Builds the state graph for liveness checking with the compiled engine. The model is compiled a second time, with the
+ * code that the graph needs.
+ */
+
+import { assert } from "../../base/source/index.ts";
+import { type Expr, type Model, type Property, type StepClasses, TrackedMembers } from "../../language/ir/index.ts";
+import type { Verdict } from "../counterexample/index.ts";
+import {
+  assembleGraph,
+  type CapacityOverflow,
+  type GraphImage,
+  graphTableBytes,
+  type RecordingOptions,
+  withSufficientCapacity,
+} from "../engine/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
+import {
+  type AbstractBehaviour,
+  AbstractEngine,
+  Annotations,
+  type BuiltGraph,
+  buildCompiledGraph,
+  type GraphSize,
+  graphBuildBytes,
+  shiftFor,
+} from "../search/index.ts";
+import { fairRefinements } from "./abstract-fairness.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import type { Naming } from "./numbering.ts";
+import { toPlain } from "./plain-states.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
+import type { Supervisor } from "./supervisor.ts";
+import { renamingsAmong } from "./symmetry.ts";
+
+/** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
+const maxTableBytes = 2 ** 32 - 2 ** 28;
+
+/** A state graph, together with its image in each abstract model that the model refines. */
+export interface ImagedGraph extends BuiltGraph<State> {
+  readonly abstract: ReadonlyMap<Property, AbstractBehaviour>;
+  readonly naming?: Naming;
+}
+
+/**
+ * The initial estimate of graph states per orbit (capped by the number of renamings), and the factor by which it grows
+ * on each retry.
+ */
+const orbitSizeEstimate = { first: 32, growth: 4 };
+
+/**
+ * Workers start after `from` states. Each has capacity for `successors` successors per chunk, and uses about `bytes` of
+ * memory.
+ */
+const workerSettings = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
+
+/** Builds the graph. Returns "memory" if it would exceed the memory limit, and undefined if the caller stopped it. */
+export async function writeGraph(
+  machine: Machine,
+  classes: StepClasses,
+  { statistics, symmetry }: Verdict,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+): Promise<ImagedGraph | "memory" | undefined> {
+  const { model } = machine;
+  const known = graphSize(model, statistics);
+  const sorts = (request.renaming?.sorts ?? []).filter(({ name }) => symmetry?.types.includes(name));
+  let followed = sorts.length > 0 ? new TrackedMembers(model, sorts, statistics.cut > 0) : undefined;
+  // Some members keep their names in the graph, so each orbit of the safety search splits into several.
+  let statesPerOrbit = Math.min(
+    orbitSizeEstimate.first,
+    Math.round(renamingsAmong(sorts) / renamingsAmong(followed?.sorts ?? [])) || orbitSizeEstimate.first,
+  );
+  for (;;) {
+    const size = {
+      states: known.states * statesPerOrbit,
+      steps: known.steps * statesPerOrbit,
+      hasMore: known.hasMore || sorts.length > 0,
+    };
+    const result = await attempt(machine, classes, size, followed, request, environment, watch);
+    if (!("kind" in result)) return result;
+    if (result.kind === "memory") return "memory";
+    if (result.kind === "stopped") return undefined;
+    assert(sorts.length > 0, "the graph has more states than the safety search found");
+    if (result.kind === "larger") statesPerOrbit *= orbitSizeEstimate.growth;
+    else followed = undefined;
+  }
+}
+
+async function attempt(
+  machine: Machine,
+  classes: StepClasses,
+  size: GraphSize,
+  followed: TrackedMembers | undefined,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+  { pause, cancellable }: Supervisor,
+): Promise<ImagedGraph | { readonly kind: "memory" | "stopped" | "larger" | "names matter" }> {
+  const { model } = machine;
+  const refinements = fairRefinements(model);
+  const atoms = atomsOf(model);
+  const labels = labelsOf(model, classes);
+  const { states } = size;
+  const shift = shiftFor(states, labels.length);
+  const initial = cancellable(() => machine.initialStates().states);
+  return withSufficientCapacity(model, async (layout) => {
+    const kept = request.exact ? states * layout.wordCount * 4 : 0;
+    if (graphTableBytes(states) + kept > maxTableBytes) return { kind: "memory" } as const;
+    const assemble = (states: number) =>
+      assembleGraph(model, layout, {
+        states,
+        sorts: followed?.sorts,
+        classes: { ...classes, labels },
+        atoms,
+        refinements,
+        shift,
+        exact: request.exact,
+      });
+    const assembly = cancellable(() => assemble(states));
+    const bytesLeft = memoryFor(request, environment) - graphBuildBytes(assembly, size, shift === undefined);
+    if (bytesLeft < 0) return { kind: "memory" } as const;
+    const { computer } = environment;
+    const workers = Math.min(request.workers ?? computer?.cores ?? 1, Math.floor(bytesLeft / workerSettings.bytes));
+    const from = request.spreadFrom ?? workerSettings.from;
+    const help =
+      computer && workers > 1
+        ? {
+            from,
+            workers,
+            start: computer.startWorker,
+            sleep: computer.sleep,
+            assemble: () => assemble(workerSettings.successors),
+          }
+        : undefined;
+    const encode = (state: State) => layout.encode(toPlain(layout, state));
+    const seed = request.seed ?? 0;
+    const atomCount = 32 * assembly.atomWords;
+    const places = assembly.addresses.annotations;
+    const naming = followed && places && { followed, names: places.names };
+    const annotations =
+      naming &&
+      places &&
+      new Annotations({
+        width: places.width,
+        members: places.names.length,
+        exchanges: naming.followed.adjacentSwaps(places.names),
+      });
+    const written = await buildCompiledGraph(
+      { assembly, encode, annotations, help, cancellable },
+      initial,
+      size,
+      labels,
+      seed,
+      atomCount,
+      pause,
+    );
+    return written.kind === "graph" ? withImages(model, written, assembly.images, naming) : written;
+  });
+}
+
+/**
+ * The state predicates used by temporal formulas. If the model has constraints, an extra predicate says whether a state
+ * satisfies them.
+ */
+export function atomsOf({ behaviours: { atoms }, constraints }: Model): readonly Expr[] {
+  const [first] = constraints;
+  if (!first) return atoms;
+  return [...atoms, { kind: "logic", operator: "and", operands: constraints, type: first.type, span: first.span }];
+}
+
+/**
+ * The step labels. If the model has constraints, an extra label stands for unknown steps from states outside them, and
+ * counts as enabling every fairness condition.
+ */
+export function labelsOf({ behaviours, constraints }: Model, { labels }: StepClasses): StepClasses["labels"] {
+  return constraints.length === 0 ? labels : [...labels, { fair: [...behaviours.fairness.keys()], events: [] }];
+}
+
+/**
+ * Estimates the size of the graph. The search does not count states outside the constraints, but there is at most one
+ * per cut step.
+ */
+export function graphSize({ constraints }: Model, { states, transitions, cut }: Verdict["statistics"]): GraphSize {
+  const hasMore = constraints.length > 0;
+  return { states: hasMore ? states + cut : states, steps: transitions + cut, hasMore };
+}
+
+/** The options that make the safety search record the graph as it goes. */
+export function recordingOf(model: Model, classes: StepClasses): RecordingOptions {
+  const shift = shiftFor(0, classes.labels.length) ?? 0;
+  return { classes, atoms: model.behaviours.atoms, refinements: fairRefinements(model), shift };
+}
+
+/**
+ * Adds to a graph its image in each abstract model. Fails if the layout of an abstract model turns out to be too small.
+ */
+export function withImages(
+  model: Model,
+  { graph, numberOf, failed }: BuiltGraph<State>,
+  images: readonly GraphImage[],
+  naming?: Naming,
+): ImagedGraph | CapacityOverflow {
+  const behaviours = images.map((image) => new AbstractEngine(graph, image, images[0]!.from));
+  const crowded = behaviours.find((behaviour) => behaviour.crowded !== undefined)?.crowded;
+  if (crowded !== undefined) return { kind: "crowded", crowded: model.networks.length + crowded };
+  const abstract = new Map(fairRefinements(model).map((one, at) => [one, behaviours[at]!]));
+  return { graph, numberOf, failed, abstract, naming };
+}

@@ -1,0 +1,323 @@
+/**
+ * Checks temporal properties after the safety search. It builds the state graph, decides each formula on it, and turns
+ * a violating behaviour into a trace that the interpreter validates independently.
+ */
+
+import { InternalError } from "../../base/source/index.ts";
+import type { Model, StepClasses } from "../../language/ir/index.ts";
+import {
+  AbstractMachine,
+  type Finding,
+  lastState,
+  type Numbering,
+  type PropertyResult,
+  type Verdict,
+} from "../counterexample/index.ts";
+import type { Label, Machine, State } from "../interpreter/index.ts";
+import {
+  type AbstractBehaviour,
+  type BuiltGraph,
+  buildGraph,
+  type CaseWorkers,
+  ParallelCaseSearch,
+  type Pause,
+  type StateGraph,
+} from "../search/index.ts";
+import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
+import { labelling, type Naming, numberingOf } from "./numbering.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
+import { limitOf } from "./stopped.ts";
+import { Supervisor } from "./supervisor.ts";
+import { withLivenessSymmetry } from "./symmetry.ts";
+import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
+
+/**
+ * Returns `verdict` extended with the results for temporal properties. They are checked only if the safety search was
+ * complete, and either found no violation or `continue` is set. `graph` is the graph recorded during that search, if
+ * any.
+ */
+export async function checkLiveness(
+  machine: Machine,
+  verdict: Verdict,
+  graph: ImagedGraph | undefined,
+  classes: StepClasses,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+): Promise<Verdict> {
+  const { properties } = machine.model.behaviours;
+  const stopped = verdict.limit !== undefined || (verdict.findings.length > 0 && !request.continue);
+  if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
+  const watch = new Supervisor(environment, request, verdict.statistics.seconds);
+  try {
+    watch.enter("building the state graph");
+    watch.show({ ...verdict.statistics, queue: 0 });
+    return await new LivenessChecker(machine, verdict, classes, request, watch, environment).run(graph);
+  } finally {
+    watch.end();
+  }
+}
+
+class LivenessChecker {
+  readonly #machine: Machine;
+  readonly #verdict: Verdict;
+  readonly #request: SearchRequest;
+  readonly #watch: Supervisor;
+  readonly #environment: CheckerEnvironment;
+  readonly #classes: StepClasses;
+  readonly #findings: Finding[] = [];
+  /** The results of the temporal properties so far, in order. */
+  readonly #results: PropertyResult[] = [];
+  #sideBySide: ParallelCaseSearch | undefined;
+
+  constructor(
+    machine: Machine,
+    verdict: Verdict,
+    classes: StepClasses,
+    request: SearchRequest,
+    watch: Supervisor,
+    environment: CheckerEnvironment,
+  ) {
+    this.#machine = machine;
+    this.#verdict = verdict;
+    this.#request = request;
+    this.#watch = watch;
+    this.#environment = environment;
+    this.#classes = classes;
+  }
+
+  /**
+   * Decides all temporal properties. `recorded` is the graph from the safety search; if it is absent, the graph is
+   * built first.
+   */
+  async run(recorded: ImagedGraph | undefined): Promise<Verdict> {
+    try {
+      return await this.#run(recorded);
+    } catch (error) {
+      const limit = limitOf(error);
+      if (limit === undefined) throw error;
+      return { ...this.#ended(limit), ...(limit === "memory" && { isAllocationRefused: true }) };
+    }
+  }
+
+  async #run(recorded: ImagedGraph | undefined): Promise<Verdict> {
+    const labelOf = labelling(this.#machine, this.#classes);
+    const built =
+      recorded ??
+      (this.#request.engine === "interpreter"
+        ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch.pause)
+        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#environment, this.#watch));
+    if (built === undefined) return this.#ended();
+    if (built === "memory") return this.#ended("memory");
+    const numbering = numberingOf(built, labelOf);
+    if (built.failed) {
+      this.#findings.push(failingAtom(this.#machine, built, numbering));
+      return this.#ended();
+    }
+    const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
+    return {
+      ...verdict,
+      ...(this.#request.storage && { statistics: this.#withGraphCollisions(verdict.statistics, built) }),
+      symmetry: verdict.symmetry && withLivenessSymmetry(verdict.symmetry, built.naming?.followed.sorts ?? []),
+    };
+  }
+
+  /**
+   * A disk-backed search has wide fingerprints, but the graph is built with 64 bits. It has missed no state if it must
+   * have as many as the search found, and does. Otherwise its chance of a collision counts too.
+   */
+  #withGraphCollisions(statistics: Verdict["statistics"], { graph }: ImagedGraph): Verdict["statistics"] {
+    const hasSameStates = this.#machine.model.constraints.length === 0 && !this.#verdict.symmetry?.types.length;
+    if (hasSameStates && graph.size === statistics.states) return statistics;
+    return { ...statistics, collision: (statistics.collision ?? 0) + (graph.size * (graph.size - 1)) / 2 ** 65 };
+  }
+
+  async #decideAll({ graph, abstract, naming }: ImagedGraph, numbering: Numbering): Promise<Verdict> {
+    const { behaviours } = this.#machine.model;
+    const { pause, cancellable } = this.#watch;
+    const findings = this.#findings;
+    this.#watch.enter("behaviours");
+    const isCut = this.#verdict.statistics.cut > 0;
+    const workers = await this.#workersOn(graph);
+    if (await pause()) return this.#ended();
+    const checker = cancellable(() => new TemporalChecker(this.#machine, graph, numbering, pause, isCut, workers));
+    const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
+    const stopped = cancellable(() => {
+      checker.foresee(narrowed);
+      return checker.timelock();
+    });
+    if (stopped) findings.push(stopped);
+    let open: "bounds" | "formula" | undefined;
+    for (const [at, property] of behaviours.properties.entries()) {
+      if ((findings.length > 0 && !this.#request.continue) || (await pause())) break;
+      this.#watch.show(property.name);
+      const decided = await checker.decide(narrowed[at]!);
+      this.#results.push(this.#ofEach(decided.verdict, naming));
+      if (decided.finding) findings.push({ ...decided.finding, property });
+      open ??= decided.open;
+    }
+    const refined = new Map<string, PropertyResult>();
+    for (const [refinement, behaviour] of abstract) {
+      const isOver = this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue);
+      const isRefused = this.#verdict.properties.some(
+        ({ name, verdict }) => name === refinement.name && verdict !== "holds",
+      );
+      if (isRefused) continue;
+      const decided = isOver
+        ? { verdict: { name: refinement.name, verdict: "unknown" } as const }
+        : await decideAbstractFairness(this.#machine, refinement, behaviour, {
+            graph,
+            core: checker.core,
+            numbering,
+            pause,
+            followed: naming?.followed,
+            workersOn: (seen) => this.#workersOn(seen),
+          });
+      refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
+      if (decided.finding) findings.push(decided.finding);
+      open ??= decided.open;
+    }
+    return this.#ended(this.#watch.limit ?? open, refined);
+  }
+
+  /** Starts workers for `graph`, after stopping those for the previous graph. */
+  async #workersOn(graph: StateGraph): Promise<ParallelCaseSearch | undefined> {
+    await this.#sideBySide?.end();
+    const workers = caseWorkersFor(graph, this.#request, this.#environment);
+    this.#sideBySide = workers && new ParallelCaseSearch(workers);
+    return this.#sideBySide;
+  }
+
+  /**
+   * Extends `heldUp` by symmetry: if bounds block a fairness condition for the members that were checked, they block it
+   * for all members.
+   */
+  #ofEach(result: PropertyResult, naming: Naming | undefined): PropertyResult {
+    const { heldUp } = result;
+    if (!heldUp || !naming) return result;
+    const names = this.#machine.model.behaviours.fairness.map(({ name }) => name);
+    const all = naming.followed.withImages(heldUp.map((name) => names.indexOf(name)));
+    return { ...result, heldUp: [...new Set(names.filter((_name, at) => all.includes(at)))] };
+  }
+
+  /** Marks each refinement with fairness as unknown, because only its safety half was checked. */
+  get #undecided(): ReadonlyMap<string, PropertyResult> {
+    return new Map(fairRefinements(this.#machine.model).map(({ name }) => [name, { name, verdict: "unknown" }]));
+  }
+
+  #ended(
+    limit: Verdict["limit"] = this.#watch.limit,
+    refined: ReadonlyMap<string, PropertyResult> = this.#undecided,
+  ): Verdict {
+    const { statistics } = this.#verdict;
+    const verdicts = this.#machine.model.behaviours.properties.map((one, at) => this.#results[at] ?? unknown(one));
+    return {
+      ...this.#verdict,
+      findings: [...this.#verdict.findings, ...this.#findings],
+      ...(limit === undefined ? {} : { limit }),
+      properties: [...this.#verdict.properties.map((item) => refined.get(item.name) ?? item), ...verdicts],
+      statistics: {
+        ...statistics,
+        seconds: this.#watch.seconds,
+        ...(this.#environment.computer
+          ? { cpuSeconds: this.#environment.computer.cpuSeconds(), peakMemory: this.#environment.computer.peakMemory() }
+          : {}),
+      },
+    };
+  }
+}
+
+/** A graph with fewer steps is traversed in less time than it takes to start a worker. */
+const minStepsForWorkers = 1_000_000;
+
+/** The approximate memory of a worker: a fixed cost, plus a cost per state for the index and stacks of a traversal. */
+const workerBytes = { ofWorker: 2 ** 25, ofState: 64 };
+
+/** Returns as many workers as cores and memory allow, or undefined if the graph is too small to benefit. */
+function caseWorkersFor(
+  graph: StateGraph,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+): CaseWorkers | undefined {
+  const { computer } = environment;
+  if (!computer || graph.steps.length < (request.spreadFrom ?? minStepsForWorkers)) return undefined;
+  // The graph may have to be copied into shared memory.
+  const left = memoryFor(request, environment) - 2 * graph.bytes;
+  const ofEach = workerBytes.ofWorker + workerBytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
+  const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
+  return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
+}
+
+async function interpretedGraph(
+  machine: Machine,
+  classes: StepClasses,
+  labelOf: (label: Label) => number,
+  { statistics }: Verdict,
+  pause: Pause,
+): Promise<ImagedGraph | undefined> {
+  const { model } = machine;
+  const atoms = atomsOf(model);
+  // Each abstract image of a state is stored as a 32-bit number after the state's predicate bits.
+  const first = 32 * Math.ceil(atoms.length / 32);
+  const images = fairRefinements(machine.model).map((refinement) => new AbstractMachine(machine, refinement));
+  const isTrue = (state: State) => (formula: Model["constraints"][number]) => {
+    const result = machine.evaluate(formula, state);
+    return "value" in result && result.value;
+  };
+  const inside = (state: State) => model.constraints.every(isTrue(state));
+  const all = labelsOf(model, classes);
+  const built = await buildGraph(
+    {
+      initial: () => machine.initialStates().states,
+      expand: (state) => {
+        const { steps, cuts, failures } = machine.expand(state);
+        const isUnknown = failures.length > 0 && !inside(state);
+        return {
+          steps: steps.map(({ target, label }) => ({ target, label: labelOf(label) })),
+          cuts: [...cuts.map((label) => labelOf(label)), ...(isUnknown ? [all.length - 1] : [])],
+        };
+      },
+      key: (state) => machine.key(state),
+      inside,
+      atom: (position, state) => {
+        if (position >= first) {
+          const number = images[(position - first) >>> 5]?.numberOf(state);
+          return number === undefined ? undefined : ((number >>> (position & 31)) & 1) === 1;
+        }
+        if (position >= atoms.length) return false;
+        const result = machine.evaluate(atoms[position]!, state);
+        return "value" in result ? result.value : undefined;
+      },
+    },
+    graphSize(model, statistics),
+    all,
+    images.length === 0 ? atoms.length : first + 32 * images.length,
+    pause,
+  );
+  if (!built) return undefined;
+  const abstract = fairRefinements(machine.model).map((refinement, at) => {
+    const image = images[at]!;
+    const behaviour: AbstractBehaviour = {
+      imageOf: (valuation) => built.graph.valuations[valuation]?.[first / 32 + at] ?? 0,
+      enabled: (number) => image.enabled(number),
+      taken: (before, after) => image.taken(before, after),
+    };
+    return [refinement, behaviour] as const;
+  });
+  return { ...built, abstract: new Map(abstract) };
+}
+
+/**
+ * Builds the model error for a predicate that cannot be evaluated in the last state of the graph, with the trace to
+ * that state.
+ */
+function failingAtom(machine: Machine, { graph }: BuiltGraph<State>, numbering: Numbering): Finding {
+  const trace = pathToLast(graph, machine, numbering);
+  const state = lastState(trace);
+  for (const atom of machine.model.behaviours.atoms) {
+    const result = machine.evaluate(atom, state);
+    if ("failure" in result) return { kind: "error", failure: result.failure, trace };
+  }
+  throw new InternalError("the engine and the interpreter disagree about a predicate of a property");
+}

@@ -1,0 +1,82 @@
+/** The options of a model check: what to look for, which engine to use, and when to stop. */
+import type { Sort } from "../../language/ir/index.ts";
+import type { SymmetryUse } from "../counterexample/index.ts";
+import type { SearchStorage } from "../search/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import type { StorageFolder } from "./storage-folder.ts";
+
+/** Options for one search, and for the liveness check on the states that it finds. */
+export interface SearchRequest {
+  /** Look for all violations, not only the first. */
+  readonly continue: boolean;
+  readonly maxStates?: number;
+  readonly maxDepth?: number;
+  /** The time limit, in seconds. */
+  readonly maxTime?: number;
+  /** Whether to check for deadlock. */
+  readonly deadlock: boolean;
+  readonly engine: "compiled" | "interpreter";
+  /** The number of search threads. Defaults to the number of cores. */
+  readonly workers?: number;
+  /** The number of states at which worker threads are started. */
+  readonly spreadFrom?: number;
+  /** Compare whole states, not their fingerprints. */
+  readonly exact: boolean;
+  /** The seed for the fingerprint keys, or for random walks. */
+  readonly seed?: number;
+  /** The memory limit in bytes. Defaults to 70% of free memory. */
+  readonly memory?: number;
+  /** The symmetry reduction to apply, and how to report it. */
+  readonly renaming?: SymmetryPlan;
+  /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
+  readonly storage?: SearchStorage;
+}
+
+export interface SymmetryPlan {
+  readonly sorts: readonly Sort[];
+  readonly use: SymmetryUse;
+  /** A model with at most this many states is searched without symmetry reduction. */
+  readonly fewStates: number;
+}
+
+export const symmetries = ["off", "auto"] as const;
+
+/** Options for a whole configuration. The configuration itself determines which properties are checked. */
+export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming" | "storage"> {
+  /**
+   * Whether to use symmetry reduction. By default it is used if it is sound and worthwhile, and the file expects no
+   * state or transition counts.
+   */
+  readonly symmetry?: (typeof symmetries)[number];
+  /** Take random walks instead of visiting every state. */
+  readonly simulate: boolean;
+  readonly walks?: number;
+  /** The maximum number of states in a walk. */
+  readonly depth?: number;
+  readonly profile: boolean;
+  readonly coverage: boolean;
+  /** Whether to check the verdict against the configuration's `expect` clause. */
+  readonly compares: boolean;
+  /** Present for a disk-backed search. */
+  readonly storageFolder?: StorageFolder;
+}
+
+/** An exhaustive search that stops at the first violation, with no extra tasks. */
+export const defaultRequest: JobRequest = {
+  engine: "compiled",
+  continue: false,
+  exact: false,
+  simulate: false,
+  profile: false,
+  coverage: false,
+  compares: false,
+};
+
+/** The fraction of free memory that a search may use, and the free memory assumed if the real amount is unknown. */
+const freeMemoryFraction = 0.7;
+const assumedFreeMemory = 2 ** 30;
+
+/** Returns the memory limit of a search, in bytes. */
+export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: CheckerEnvironment): number {
+  return request.memory ?? Math.floor((computer?.freeMemory() ?? assumedFreeMemory) * freeMemoryFraction);
+}

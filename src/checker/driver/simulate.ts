@@ -1,0 +1,240 @@
+/**
+ * Runs random walks through a model on all cores. If a walk finds a violation, its trace is minimized, and a limited
+ * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
+ */
+
+import type { Model } from "../../language/ir/index.ts";
+import { type Finding, minimize, type Traced, type Verdict } from "../counterexample/index.ts";
+import { assembleProbe, type Layout, layOut, withSufficientCapacity } from "../engine/index.ts";
+import {
+  asSearchable,
+  createMachine,
+  type Failure,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../interpreter/index.ts";
+import {
+  randomWalks,
+  type SimulationResult,
+  type WalkReport,
+  type WalkSource,
+  type WalkStatistics,
+  walkBlocks,
+} from "../search/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import { findingOf, reordered } from "./findings.ts";
+import { toPlain } from "./plain-states.ts";
+import type { SearchRequest } from "./request.ts";
+import { checkSafety } from "./safety.ts";
+import { Supervisor } from "./supervisor.ts";
+
+interface SimulationRequest extends SearchRequest {
+  readonly walks?: number;
+  readonly depth?: number;
+}
+
+/** The statistics of a simulation, reported along with its verdict. */
+export interface Simulation extends WalkStatistics {
+  readonly seed: number;
+  /** The maximum number of states in a walk. */
+  readonly depth: number;
+  /** How the violation was found, if there is one. */
+  readonly found?: {
+    /** The 1-based number of the walk. */
+    readonly walk: number;
+    /** The number of steps in that walk. */
+    readonly steps: number;
+    /** Whether the search confirmed that no shorter trace has this violation. */
+    readonly shortest: boolean;
+  };
+}
+
+/** The walks to take, and the capacities of the layout that they must use. */
+interface WalkPlan {
+  readonly model: Model;
+  readonly slots: Layout["slots"];
+  readonly walks: number;
+  readonly depth: number;
+  /** The limits and the progress line of the simulation. */
+  readonly watch: Supervisor;
+}
+
+/** Has the walks taken elsewhere, by `takeWalkBlocks`. */
+export type RemoteWalks = (plan: WalkPlan) => WalkSource;
+
+export interface WalkEnvironment extends CheckerEnvironment {
+  readonly remoteWalks?: RemoteWalks;
+}
+
+const defaults = { walks: 10_000, depth: 100, seed: 1 };
+/** The maximum number of states to visit when searching for a shorter trace. */
+const maxShorteningStates = 2_000_000;
+
+interface SimulatedModel {
+  readonly verdict: Verdict;
+  readonly simulation: Simulation;
+}
+
+export async function simulateModel(
+  machine: Machine,
+  request: SimulationRequest,
+  environment: WalkEnvironment,
+): Promise<SimulatedModel> {
+  const watch = new Supervisor(environment, request);
+  try {
+    return await simulate(machine, request, environment, watch);
+  } finally {
+    watch.end();
+  }
+}
+
+async function simulate(
+  machine: Machine,
+  request: SimulationRequest,
+  environment: WalkEnvironment,
+  watch: Supervisor,
+): Promise<SimulatedModel> {
+  const { walks, depth, seed } = { ...defaults, ...defined(request) };
+  const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment, watch);
+  const { outcome, statistics } = result;
+  const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], machine) : undefined;
+  const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment, watch) : undefined;
+  const finding = shorter?.finding ?? first;
+  return {
+    verdict: {
+      findings: finding ? [await reordered(finding, machine, watch)] : [],
+      limit: outcome.kind === "inconclusive" ? outcome.limit : watch.limit === "interrupted" ? watch.limit : undefined,
+      properties: outcome.properties,
+      statistics: {
+        states: statistics.states,
+        transitions: statistics.steps,
+        depth: outcome.statistics.depth,
+        seconds: statistics.seconds,
+        cut: outcome.statistics.cut,
+        cpuSeconds: environment.computer?.cpuSeconds(),
+        peakMemory: environment.computer?.peakMemory(),
+      },
+    },
+    simulation: {
+      ...statistics,
+      seed,
+      depth,
+      found:
+        first && isTraced(first) && shorter
+          ? { walk: (result.walk ?? 0) + 1, steps: first.trace.steps.length, shortest: shorter.shortest }
+          : undefined,
+    },
+  };
+}
+
+const defined = (request: SimulationRequest): Partial<typeof defaults> =>
+  Object.fromEntries(
+    (["walks", "depth", "seed"] as const).flatMap((name) =>
+      request[name] === undefined ? [] : [[name, request[name]]],
+    ),
+  );
+
+const isTraced = (finding: Finding): finding is Traced => "trace" in finding && finding.trace !== undefined;
+
+type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly kind: "done" }>;
+
+async function takeWalks(
+  machine: Machine,
+  request: SimulationRequest & typeof defaults,
+  environment: WalkEnvironment,
+  watch: Supervisor,
+): Promise<Done> {
+  const { model } = machine;
+  watch.enter("random walks");
+  return withSufficientCapacity(model, (layout) => {
+    const { walks, depth } = request;
+    const options = {
+      ...walkOptions(request, environment),
+      cancellable: watch.cancellable,
+      source: environment.remoteWalks?.({ model, slots: layout.slots, walks, depth, watch }),
+    };
+    return randomWalks<State, Step, Label, Failure>(
+      asSearchable(machine),
+      watch.cancellable(() => walkable(layout)),
+      options,
+      async (seen) => {
+        watch.show(seen);
+        await watch.pause();
+        return watch.limit ?? "continue";
+      },
+    );
+  });
+}
+
+const walkable = (layout: Layout) => ({
+  probe: assembleProbe(layout, [...layout.model.properties.keys()]),
+  encode: (state: State) => layout.encode(toPlain(layout, state)),
+});
+
+const walkOptions = (request: SimulationRequest & typeof defaults, environment: CheckerEnvironment) => ({
+  walks: request.walks,
+  depth: request.depth,
+  seed: request.seed,
+  deadlock: request.deadlock,
+  workers: request.workers ?? environment.computer?.cores ?? 1,
+  startWorker: environment.computer?.startWorker,
+  sleep: environment.computer?.sleep,
+  now: () => environment.now(),
+});
+
+/** Takes the walks in `[from, to)` for a simulation that runs elsewhere. Returns the reports of each block. */
+export function takeWalkBlocks(
+  model: Model,
+  request: SimulationRequest,
+  { from, to, slots }: { readonly from: number; readonly to: number; readonly slots: Layout["slots"] },
+  environment: CheckerEnvironment,
+): Promise<readonly (readonly WalkReport[])[]> {
+  const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, environment);
+  return walkBlocks(asSearchable(createMachine(model)), walkable(layOut(model, { slots })), options, from);
+}
+
+/**
+ * Returns the same violation with as few steps as can be found, and whether that trace is known to be a shortest one.
+ */
+async function shorten(
+  finding: Traced,
+  machine: Machine,
+  request: SimulationRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
+  watch.enter("shrinking the trace");
+  watch.show(`${finding.trace.steps.length} steps`);
+  const minimal = await watch.bestOf(minimize(finding, machine));
+  const states = minimal.trace.steps.length + 1;
+  if (states === 1) return { finding: minimal, shortest: true };
+  if (await watch.pause()) return { finding: minimal, shortest: false };
+  watch.clear();
+  const search = {
+    ...request,
+    maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
+    continue: false,
+    // A failing step has no target state, so a trace to an error has one more step than its states account for.
+    maxDepth: finding.kind === "error" ? states : states - 1,
+    maxStates: maxShorteningStates,
+    exact: false,
+  };
+  const { showProgress } = environment;
+  const shown = showProgress && ((phase: string) => showProgress(`looking for a shorter trace, ${phase}`));
+  const { verdict } = await checkSafety(machine, search, { ...environment, showProgress: shown });
+  if (verdict.limit === "interrupted") watch.limit = verdict.limit;
+  const other = verdict.findings.find((item) => isSame(item, finding));
+  if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)
+    return { finding: other, shortest: true };
+  const complete = verdict.findings.length === 0 && (verdict.limit === undefined || verdict.limit === "depth");
+  return { finding: minimal, shortest: complete };
+}
+
+function isSame(one: Finding, other: Finding): boolean {
+  if (one.kind !== other.kind) return false;
+  if (one.kind === "violated" && other.kind === "violated") return one.property === other.property;
+  if (one.kind === "error" && other.kind === "error") return one.failure.span === other.failure.span;
+  return true;
+}

@@ -1,0 +1,70 @@
+/** The host's side of `--disk`: a folder that gives each search its own storage, and reports how that was used. */
+import type { Source } from "../../base/source/index.ts";
+import type { Verdict } from "../counterexample/index.ts";
+import type { Limit, SearchStorage } from "../search/index.ts";
+import type { CheckerEnvironment, DiskProgress } from "./environment.ts";
+
+export interface StorageFolder {
+  /** Opens the storage of a search, with its last checkpoint if it has one. */
+  open(identity: SearchIdentity): JobStorage;
+}
+
+/** Everything that determines the result of a search. */
+export interface SearchIdentity {
+  readonly model: string;
+  readonly config: string;
+  /** The model's file, and the files that it uses directly or indirectly. */
+  readonly sources: readonly Source[];
+  /** The values of all parameters, and of the fault settings that override the model's. */
+  readonly parameters: Readonly<Record<string, string>>;
+  /** The properties to check, including `deadlock`. */
+  readonly properties: readonly string[];
+  /** The types to which symmetry reduction applies. */
+  readonly symmetry: readonly string[];
+  readonly seed: number;
+  readonly continue: boolean;
+}
+
+export interface DiskUse {
+  /** The largest total size of the search's files during this run. */
+  readonly peakBytes: number;
+  /** The number of states in the checkpoint from which the search continued. Absent if it started from the beginning. */
+  readonly resumedFrom?: number;
+  /** The number of states in the last checkpoint. Absent if there is none. */
+  readonly savedStates?: number;
+  /** Whether a checkpoint was discarded because another version of the engine wrote it. */
+  readonly isRestarted?: boolean;
+  /** Whether the search was to be resumed, but had no checkpoint. */
+  readonly isCheckpointMissing?: boolean;
+  /** Whether the failure is a file that differs from what was written. */
+  readonly isDamaged?: boolean;
+  /** The I/O error that stopped the search. */
+  readonly failure?: string;
+}
+
+export interface JobStorage extends SearchStorage {
+  readonly progress: DiskProgress;
+  close(): DiskUse;
+}
+
+/** Returns an environment whose progress display also shows the use of `storage`. */
+export function withDiskProgress(environment: CheckerEnvironment, storage: JobStorage): CheckerEnvironment {
+  const { showProgress } = environment;
+  if (!showProgress) return environment;
+  return {
+    ...environment,
+    showProgress(phase) {
+      const display = showProgress(phase);
+      if (phase !== "searching") return display;
+      return {
+        show: (progress) =>
+          display.show(typeof progress === "string" ? progress : { ...progress, disk: storage.progress }),
+        clear: () => display.clear(),
+      };
+    },
+  };
+}
+
+/** Whether `limit` stopped a search that can be resumed. The other limits do not depend on resources. */
+export const isResumable = (limit: Verdict["limit"]): limit is Exclude<Limit, "walks"> =>
+  limit !== undefined && limit !== "bounds" && limit !== "formula" && limit !== "walks";

@@ -1,0 +1,326 @@
+/**
+ * Decides a temporal property on the state graph, and returns a counterexample or witness. The interpreter
+ * independently validates every behaviour that is found. If the answer depends on steps that a bound cut, the property
+ * is left undecided.
+ */
+
+import { assert, InternalError, type Span } from "../../base/source/index.ts";
+import { symmetricSwaps, type TemporalProperty } from "../../language/ir/index.ts";
+import {
+  conditionsOf,
+  type Finding,
+  lastState,
+  type Numbering,
+  type PropertyResult,
+  type Reaching,
+  reachingBySearch,
+  type Trace,
+  timelockFailure,
+  timelockIn,
+  traceOfLasso,
+  validateTemporalTrace,
+  valueOfPrefix,
+} from "../counterexample/index.ts";
+import type { Machine, State } from "../interpreter/index.ts";
+import {
+  FairCore,
+  type FinitePrefix,
+  findBehaviour,
+  findDecidingPrefix,
+  firstPermanentState,
+  type GraphStep,
+  isEverTrue,
+  type Lasso,
+  type ParallelCaseSearch,
+  type Pause,
+  planSearches,
+  Reachability,
+  type StateGraph,
+  stateWhere,
+  subgraphWhere,
+} from "../search/index.ts";
+import { fairRefinements } from "./abstract-fairness.ts";
+import { atomsOf } from "./graph.ts";
+
+interface Decided {
+  readonly verdict: PropertyResult;
+  readonly finding?: Extract<Finding, { readonly kind: "liveness" | "impossible" }>;
+  /** Why the property is undecided: a bound cut steps that it depends on, or its formula is too large. */
+  readonly open?: "bounds" | "formula";
+}
+
+/** A lasso or finite prefix that violates a property, or that witnesses a `possible` one. */
+type Evidence =
+  | Extract<Awaited<ReturnType<typeof findBehaviour>>, { readonly kind: "violated" }>
+  | { readonly kind: "begun"; readonly beginning: FinitePrefix };
+
+/** In a graph with more steps than this, the vacuity check of temporal antecedents is skipped. */
+const maxStepsForVacuityCheck = 5_000_000;
+
+/** The maximum number of states that the interpreter explores to validate a reachability result. */
+const maxValidationStates = 500;
+
+export class TemporalChecker {
+  readonly reach: Reachability;
+  /** Also valid for the graph that `reach.graph` was derived from, which has the same states and steps. */
+  readonly core: FairCore;
+  readonly #machine: Machine;
+  readonly #numbering: Numbering;
+  readonly #pause: Pause;
+  /** Whether any step leads out of the graph, because a bound cut it. */
+  readonly #isCut: boolean;
+  readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
+  /** The index of the predicate that is true in states that satisfy the constraints. */
+  readonly #inside: number | undefined;
+
+  constructor(
+    machine: Machine,
+    graph: StateGraph,
+    numbering: Numbering,
+    pause: Pause,
+    isCut: boolean,
+    sideBySide?: ParallelCaseSearch,
+  ) {
+    const { goals, atoms, fairness } = machine.model.behaviours;
+    this.reach = new Reachability(graph, goals, atomsOf(machine.model).length);
+    this.#inside = machine.model.constraints.length > 0 ? atoms.length : undefined;
+    this.#machine = machine;
+    this.#numbering = numbering;
+    this.#pause = pause;
+    this.#isCut = isCut;
+    // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
+    // cannot be used with it.
+    const alike = goals.length === 0 ? symmetricSwaps(machine.model) : [];
+    this.core = new FairCore(this.reach.graph, fairness);
+    const abstractConditions = fairRefinements(machine.model).flatMap(conditionsOf);
+    const formulas = machine.model.behaviours.properties.length + abstractConditions.length;
+    this.#shared = { exchanges: alike, core: this.core, formulas, sideBySide };
+  }
+
+  /** Announces the properties that will be decided, in order, so that work on them can start early. */
+  foresee(properties: readonly TemporalProperty[]): void {
+    const questions = properties
+      .filter(({ kind }) => kind !== "invariant")
+      .map(({ kind, formula }) => [this.reach.formula(formula, kind !== "possible"), kind !== "possible"] as const);
+    planSearches(this.reach.graph, questions, this.#shared);
+  }
+
+  decide(property: TemporalProperty): Promise<Decided> {
+    if (property.kind === "possible") return this.#decidePossible(property);
+    if (property.kind === "invariant") return Promise.resolve(this.#decideInvariant(property));
+    return this.#decideForAll(property);
+  }
+
+  /** Finds the first state in which time can never advance again. */
+  timelock(): Finding | undefined {
+    const { timelock } = this.#machine.model.behaviours;
+    const state = timelock && firstPermanentState(this.reach.graph, timelock.blocked, timelock.except);
+    if (state === undefined) return undefined;
+    const trace = this.#traceTo(state);
+    const last = lastState(trace);
+    if (timelockIn(this.#machine, last, maxValidationStates) === undefined)
+      throw new InternalError("the graph has a timelock, but the interpreter can advance time");
+    return { kind: "error", failure: timelockFailure(this.#machine, last), trace };
+  }
+
+  async #decideForAll(property: TemporalProperty): Promise<Decided> {
+    const { name } = property;
+    const found = await this.#find(property, true, true);
+    if (found.kind === "stopped") return { verdict: unknown(property) };
+    if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
+    if (found.kind !== "none") {
+      const trace = this.#traceOf(found, property);
+      if (!trace) return { verdict: unknown(property), open: "bounds" };
+      return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
+    }
+    if (this.#isDoubtful) {
+      const doubtful = await this.#find(property, true, false, this.#insideOnly);
+      if (doubtful.kind === "stopped") return { verdict: unknown(property) };
+      if (doubtful.kind === "large") return { verdict: unknown(property), open: "formula" };
+      if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
+    }
+    const { heldUp } = found;
+    const empty = await this.#vacuousAntecedents(property);
+    const more = { ...(heldUp.length === 0 ? {} : { heldUp }), ...(empty.length === 0 ? {} : { empty }) };
+    return { verdict: { name, verdict: "holds", ...more } };
+  }
+
+  async #decidePossible(property: TemporalProperty): Promise<Decided> {
+    const { name } = property;
+    const found = await this.#find(property, false, false);
+    if (found.kind === "stopped") return { verdict: unknown(property) };
+    if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
+    const witness = found.kind === "none" ? undefined : this.#traceOf(found, property);
+    if (witness) return { verdict: { name, verdict: "holds", witness } };
+    if (this.#isCut) return { verdict: unknown(property), open: "bounds" };
+    return { verdict: { name, verdict: "violated" }, finding: { kind: "impossible", property } };
+  }
+
+  /** Decides an invariant. The first state in which it is false is a counterexample, whatever follows. */
+  #decideInvariant(property: TemporalProperty): Decided {
+    const { name, formula } = property;
+    const { graph } = this.reach;
+    const badWith = (doubt: boolean) => {
+      const whole = this.reach.formula(formula, doubt);
+      assert(whole.kind === "always", "an invariant must have the form `always P`");
+      const bad = { kind: "not", operand: whole.operand } as const;
+      // In states just outside the constraints, count only definite violations.
+      const isAsked = doubt || this.#inside === undefined;
+      return stateWhere(
+        graph,
+        isAsked ? bad : { kind: "and", operands: [{ kind: "state", atom: this.#inside! }, bad] },
+      );
+    };
+    const bad = badWith(true);
+    if (bad !== undefined) {
+      const trace = this.#traceTo(bad);
+      this.#validate(trace, property);
+      return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
+    }
+    if (this.#isDoubtful && badWith(false) !== undefined) return { verdict: unknown(property), open: "bounds" };
+    const empty = property.antecedents.filter(({ formulas }) => !formulas.some((item) => this.#isEverTrue(item)));
+    const more = empty.length === 0 ? {} : { empty: empty.map(({ span }) => span) };
+    return { verdict: { name, verdict: "holds", ...more } };
+  }
+
+  /** Returns the antecedents of the property's implications that are never true. */
+  async #vacuousAntecedents({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
+    const empty: Span[] = [];
+    for (const { formulas, span } of antecedents) {
+      let isSeen = false;
+      for (const formula of formulas) isSeen ||= this.#isEverTrue(formula) ?? (await this.#isEventuallyTrue(formula));
+      if (!isSeen) empty.push(span);
+    }
+    return empty;
+  }
+
+  /**
+   * Whether the formula is true in some state or step; an unknown value counts as true. Undefined if the formula spans
+   * more than one step.
+   */
+  #isEverTrue(formula: TemporalProperty["formula"]): boolean | undefined {
+    return isEverTrue(this.reach.graph, this.reach.formula(formula, true));
+  }
+
+  /**
+   * Whether the formula is true at some point of some fair behaviour. Assumes so if the graph is too large or has cut
+   * steps.
+   */
+  async #isEventuallyTrue(operand: TemporalProperty["formula"]): Promise<boolean> {
+    const { graph } = this.reach;
+    if (graph.steps.length > maxStepsForVacuityCheck || this.#isCut) return true;
+    const sometimes = { formula: { kind: "eventually", operand } } as const;
+    const found = await this.#find(sometimes, false, true);
+    return found.kind !== "none";
+  }
+
+  #traceTo(state: number): Trace {
+    return this.#finite(shortestPath(this.reach.graph, state));
+  }
+
+  #finite(path: Omit<Lasso, "loop">): Trace {
+    const { model, initial, steps } = traceOfLasso({ ...path, loop: [] }, this.#machine, this.#numbering);
+    return { model, initial, steps };
+  }
+
+  get #isDoubtful(): boolean {
+    return this.#isCut && this.#machine.model.behaviours.goals.length > 0;
+  }
+
+  /** The graph without the states just outside the constraints, whose successors are unknown. */
+  get #insideOnly(): StateGraph {
+    const { graph } = this.reach;
+    return this.#inside === undefined ? graph : subgraphWhere(graph, this.#inside);
+  }
+
+  /**
+   * Searches for a lasso. If there is none and steps were cut, searches for a finite prefix that decides the formula
+   * whatever follows.
+   */
+  async #find(
+    { formula }: Pick<TemporalProperty, "formula">,
+    negated: boolean,
+    doubt: boolean,
+    graph = this.reach.graph,
+  ): Promise<Evidence | Exclude<Awaited<ReturnType<typeof findBehaviour>>, Evidence>> {
+    const { fairness } = this.#machine.model.behaviours;
+    const read = this.reach.formula(formula, doubt);
+    const shared = graph === this.reach.graph ? this.#shared : {};
+    const found = await findBehaviour(graph, read, negated, fairness, this.#pause, shared);
+    if (found.kind !== "none" || !this.#isCut) return found;
+    const beginning = await findDecidingPrefix(graph, read, negated, this.#pause);
+    if (beginning === "stopped" || beginning === "large") return { kind: beginning };
+    return beginning === "none" ? found : { kind: "begun", beginning };
+  }
+
+  /**
+   * Builds and validates the trace. Undefined if the interpreter cannot confirm that a finite prefix decides the
+   * property.
+   */
+  #traceOf(evidence: Evidence, property: TemporalProperty): Trace | undefined {
+    if (evidence.kind === "violated") {
+      const trace = traceOfLasso(evidence.lasso, this.#machine, this.#numbering);
+      this.#validate(trace, property);
+      return trace;
+    }
+    const { initial, steps } = evidence.beginning;
+    const trace = this.#finite({ initial, prefix: steps });
+    const { behaviours } = this.#machine.model;
+    if (valueOfPrefix(trace, property.formula, behaviours, this.#machine, this.#reaching) === undefined)
+      return undefined;
+    this.#validate(trace, property);
+    return trace;
+  }
+
+  #validate(trace: Trace, property: TemporalProperty): void {
+    const problem = validateTemporalTrace(trace, property, this.#machine, this.#reaching);
+    if (problem !== undefined)
+      throw new InternalError(`a behaviour was reported to decide ${property.name}, but ${problem}`);
+  }
+
+  /**
+   * Answers reachability queries from the graph, and cross-checks each answer with a limited search by the interpreter.
+   */
+  get #reaching(): Reaching {
+    const bySearch = reachingBySearch(this.#machine, maxValidationStates);
+    return (goal: number, state: State) => {
+      const { numberOf, orbitOf = numberOf } = this.#numbering;
+      const number = orbitOf(state);
+      if (number === undefined) return undefined;
+      const fromGraph = this.reach.canReach(number, goal);
+      const found = bySearch(goal, state);
+      if (found !== undefined && found !== fromGraph)
+        throw new InternalError("the graph and the interpreter disagree about reachability");
+      return fromGraph;
+    };
+  }
+}
+
+export const unknown = ({ name }: TemporalProperty): PropertyResult => ({ name, verdict: "unknown" });
+
+/** Returns the trace to the last state of the graph. */
+export function pathToLast(graph: StateGraph, machine: Machine, numbering: Numbering): Trace {
+  const { model, initial, steps } = traceOfLasso({ ...shortestPath(graph, graph.size), loop: [] }, machine, numbering);
+  return { model, initial, steps };
+}
+
+/** States are numbered breadth-first, so the first step that leads to a state is on a shortest path. */
+function shortestPath(
+  graph: StateGraph,
+  goal: number,
+): { readonly initial: number; readonly prefix: readonly GraphStep[] } {
+  const prefix: GraphStep[] = [];
+  let at = goal;
+  searching: while (!graph.initial.includes(at)) {
+    for (let state = 1; state < at; state++) {
+      for (let step = graph.offsets[state]!; step < graph.offsets[state + 1]!; step++) {
+        if (graph.target(step) !== at) continue;
+        prefix.unshift(graph.stepAt(step));
+        at = state;
+        continue searching;
+      }
+    }
+    throw new InternalError("every state must have a predecessor with a lower number");
+  }
+  return { initial: at, prefix };
+}

@@ -1,0 +1,83 @@
+/** The inputs and results of a search over a compiled model. */
+
+import { assert } from "../../../base/source/index.ts";
+import type { Assembly, CapacityOverflow } from "../../engine/index.ts";
+import { overOrbits } from "../generic/orbits.ts";
+import type { Outcome } from "../generic/outcome.ts";
+import type { SearchOptions } from "../generic/search.ts";
+import type { Edge, Searchable } from "../generic/searchable.ts";
+import type { StartWorkerFor } from "../generic/worker.ts";
+import type { BuiltGraph } from "../liveness/index.ts";
+import type { SearchInstance } from "./instance.ts";
+import type { SearchTask } from "./parallel-expander.ts";
+
+/** A compiled model, with conversions between interpreter states and packed words. */
+export interface Engine<State> {
+  readonly assembly: Assembly;
+  encode(state: State): Uint32Array | CapacityOverflow;
+  /** Unpacks a state. Required for searches with symmetry reduction. */
+  readonly decode?: (words: Uint32Array) => State;
+}
+
+/** The default of `spreadFrom`. */
+export const defaultParallelThreshold = 20_000;
+
+export interface CompiledSearchOptions extends SearchOptions {
+  /** The memory budget for the visited table, the frontier and the predecessor log together. */
+  readonly memoryBytes: number;
+  /** The seed for the fingerprint keys. */
+  readonly seed: number;
+  readonly workers: number;
+  readonly startWorker?: StartWorkerFor<SearchTask>;
+  /** Resolves after the given delay. */
+  readonly sleep?: (milliseconds: number) => Promise<void>;
+  /** The minimum number of states in a level for it to be expanded in parallel. */
+  readonly spreadFrom?: number;
+  /** The maximum size of one visited table, in pages. For tests. */
+  readonly maxTablePages?: number;
+}
+
+export interface Resources {
+  /** Whether the system refused memory that the budget allowed. */
+  readonly isAllocationRefused?: boolean;
+  /** Memory per state in the visited table and the predecessor log, including unused slots. */
+  readonly bytesPerState: number;
+  /** An upper bound on the probability of a fingerprint collision. 0 if full states were compared. */
+  readonly collision: number;
+  /** With symmetry reduction: some orbits may have had several representatives, so the state count may be too high. */
+  readonly approximate?: boolean;
+  /**
+   * With symmetry reduction: whether an evaluation fails may depend on the iteration order of symmetric members, so the
+   * states of an orbit may not be equivalent.
+   */
+  readonly orderShows?: boolean;
+}
+
+export type CompiledOutcome<State, Step, Label, Failure> =
+  | {
+      readonly kind: "done";
+      readonly outcome: Outcome<State, Step, Label, Failure>;
+      readonly resources: Resources;
+      /** Coverage marks (see `coverageMarksOf`): 1 for each mark that was hit in an expanded state. */
+      readonly marks: Uint8Array;
+      /** The state graph that the engine recorded. Present only if the search was complete. */
+      readonly graph?: BuiltGraph<State>;
+    }
+  | CapacityOverflow;
+
+/**
+ * Returns the state machine that the engine actually searches: the quotient by symmetry if the engine computes
+ * representatives, otherwise `machine` itself.
+ */
+export function withSymmetryReduction<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  { assembly, encode, decode }: Engine<State>,
+  instance: SearchInstance,
+): Searchable<State, Step, Label, Failure> {
+  if (!assembly.symmetric) return machine;
+  return overOrbits(machine, (state) => {
+    const words = encode(state);
+    assert(decode && !("crowded" in words), "every reached state can be encoded");
+    return decode(instance.representative(words));
+  });
+}

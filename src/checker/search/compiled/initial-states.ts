@@ -1,0 +1,42 @@
+/** Computes, checks and packs the initial states of a compiled search. The interpreter does this, not the engine. */
+import type { CapacityOverflow } from "../../engine/index.ts";
+import type { Findings } from "../generic/findings.ts";
+import type { SearchOptions } from "../generic/search.ts";
+import type { Edge, Searchable } from "../generic/searchable.ts";
+import type { Engine } from "./engine.ts";
+
+interface InitialStates<State> {
+  readonly states: readonly State[];
+  /** The number of states that fail the constraints. */
+  readonly constrained: number;
+  readonly overflow: CapacityOverflow | undefined;
+}
+
+/** Passes each state that satisfies the constraints to `offer`, with its index among all initial states. */
+export function checkInitialStates<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  engine: Engine<State>,
+  findings: Findings<State, Step, Label, Failure>,
+  { show }: SearchOptions,
+  offer: (words: Uint32Array, ordinal: number) => void,
+): InitialStates<State> {
+  const { states, failures } = machine.initial((count) => show?.(`${count} initial states`));
+  const initialKeys = new Set<string>();
+  let constrained = 0;
+  let overflow: CapacityOverflow | undefined;
+  for (const failure of failures) findings.fail(failure, 1, undefined);
+  for (const [ordinal, state] of states.entries()) {
+    const arrival = { parent: undefined, ordinal };
+    const key = machine.key(state);
+    findings.check(state, undefined, !initialKeys.has(key), 1, arrival);
+    const inside = machine.inside(state);
+    if ("failure" in inside) findings.fail(inside.failure, 1, arrival);
+    if (!("failure" in inside) && inside.value) {
+      initialKeys.add(key);
+      const words = engine.encode(state);
+      if ("crowded" in words) overflow ??= words;
+      else offer(words, ordinal);
+    } else constrained += 1;
+  }
+  return { states, constrained, overflow };
+}

@@ -1,0 +1,93 @@
+/** The JSON value that a disk-backed search commits. With the files that it names, it is enough to continue. */
+import { type Assembly, randomKeys } from "../../engine/index.ts";
+import type { KeyedEvent } from "../compiled/instance.ts";
+import type { SearchStatistics } from "../generic/outcome.ts";
+import type { SavedLog } from "./disk-log.ts";
+import type { StepCounts } from "./expander.ts";
+import type { Cursor, SavedQueue } from "./queue.ts";
+import type { SearchStorage } from "./storage.ts";
+import type { SavedVisitedSet } from "./visited-set.ts";
+
+/** One check may need several searches. This says which one a checkpoint belongs to. */
+export interface Attempt {
+  /** Without symmetry reduction, with it, or without it again because it turned out to be unsound. */
+  readonly stage: "unreduced" | "reduced" | "fallback";
+  /** The capacities that the model was compiled with (`Layout.slots`), with null for none. */
+  readonly slots: readonly (number | null)[];
+}
+
+/** The level that is being expanded. */
+export interface Level {
+  /** The depth of its states. It is 0 while the initial states are added. */
+  readonly depth: number;
+  /** The numbers of its states in the queue. */
+  readonly start: number;
+  readonly end: number;
+  /** The statistics from before it was expanded. */
+  readonly before: SearchStatistics;
+}
+
+export interface Identity {
+  readonly attempt: Attempt;
+  /** A hash of the generated code, which determines how states are packed and fingerprinted. */
+  readonly signature: string;
+}
+
+export interface Checkpoint extends Identity {
+  readonly version: 1;
+  /** The statistics so far, or the final ones. */
+  readonly statistics: SearchStatistics;
+  /** Whether the search has its verdict. The queue and the visited set have then been removed. */
+  readonly isComplete: boolean;
+  readonly level: Level;
+  /** The first state that has not been expanded. */
+  readonly next: Cursor;
+  readonly counts: StepCounts;
+  /** An event's position is the number of its state. */
+  readonly events: readonly {
+    readonly event: Omit<KeyedEvent, "words"> & { readonly words: readonly number[] };
+    readonly level: number;
+  }[];
+  readonly marks: readonly number[];
+  readonly approximate: boolean;
+  readonly orderShows: boolean;
+  readonly queue: SavedQueue;
+  readonly log: SavedLog;
+  readonly visited: SavedVisitedSet;
+}
+
+/** The host has verified that a committed value is intact, and belongs to this model with these options. */
+function lastCheckpoint({ committed }: SearchStorage): Checkpoint | undefined {
+  return (committed as Partial<Checkpoint> | undefined)?.version === 1 ? (committed as Checkpoint) : undefined;
+}
+
+/** Returns the attempt that the storage's checkpoint belongs to, so that earlier attempts can be skipped. */
+export const savedAttempt = (storage: SearchStorage): Attempt | undefined => lastCheckpoint(storage)?.attempt;
+
+/** The storages in which this process has started an attempt. */
+const attempted = new WeakSet<SearchStorage>();
+
+/** Returns the checkpoint to continue from. If there is none for this attempt and this code, empties the storage. */
+export function checkpointFor(storage: SearchStorage, { attempt, signature }: Identity): Checkpoint | undefined {
+  const saved = lastCheckpoint(storage);
+  const isSameStage = saved?.attempt.stage === attempt.stage;
+  const hasSameSlots = JSON.stringify(saved?.attempt.slots) === JSON.stringify(attempt.slots);
+  // The first attempt of a run takes its capacities from the checkpoint, unless another version wrote that.
+  const isEarlier = saved && (!isSameStage || (!hasSameSlots && attempted.has(storage)));
+  attempted.add(storage);
+  if (isSameStage && hasSameSlots && saved?.signature === signature) return saved;
+  storage.clear(isEarlier || storage.committed === undefined ? undefined : "incompatible");
+  return undefined;
+}
+
+/** Hashes the search module, its constant data and its first key, with two 32-bit multiplicative hashes. */
+export function signatureOf({ search, addresses }: Assembly, seed: number): string {
+  const data = new TextEncoder().encode(JSON.stringify([addresses.tables, String(randomKeys(1, seed))]));
+  let [one, other] = [0x811c9dc5, 0];
+  for (const bytes of [search, data])
+    for (let at = 0; at < bytes.length; at++) {
+      one = Math.imul(one ^ bytes[at]!, 0x01000193);
+      other = Math.imul(other + (other >>> 15) + bytes[at]! + 1, 0x9e3779b1);
+    }
+  return [one, other].map((half) => (half >>> 0).toString(16).padStart(8, "0")).join("");
+}

@@ -1,0 +1,231 @@
+/**
+ * The main loop of a disk-backed search. It expands the queue level by level, and spills, merges and writes checkpoints
+ * between chunks. As in memory, a state is checked when it is expanded, and the last level is checked but not expanded.
+ *
+ * A step of a model can take arbitrarily long, so this thread expands states inside `cancellable`. Wide levels are
+ * absorbed outside it, so that an interrupt finds the search in a state that can be saved. That would cost too much for
+ * narrow levels. If an interrupt hits one of those in mid-update, the previous checkpoint stands.
+ */
+import type { CapacityOverflow } from "../../engine/index.ts";
+import { type CompiledSearchOptions, defaultParallelThreshold } from "../compiled/engine.ts";
+import type { Limit, SearchStatistics } from "../generic/outcome.ts";
+import { Cancelled, runToCompletion } from "../generic/time-slices.ts";
+import type { Expansion } from "./expander.ts";
+import type { Exploration } from "./exploration.ts";
+import type { Pacer } from "./pacer.ts";
+import type { Pipeline, Slot } from "./pipeline.ts";
+import { StorageError } from "./storage.ts";
+
+export type Ending =
+  | CapacityOverflow
+  | {
+      readonly statistics: SearchStatistics;
+      readonly limit?: Limit;
+      /** Whether unchecked states may have a shorter counterexample than the problems found so far. */
+      readonly isPartial?: boolean;
+    };
+
+type DriverOptions = Omit<CompiledSearchOptions, "startWorker">;
+
+/** An expanded chunk, whose candidates before `from` have been absorbed. Initial states have no slot. */
+interface Unabsorbed {
+  readonly slot: Slot | undefined;
+  readonly expansion: Expansion;
+  readonly from: number;
+}
+
+/** Up to this many candidates are absorbed, or suspects resolved, inside `cancellable`. */
+const smallUpdate = 1024;
+
+export class LevelDriver {
+  readonly #exploration: Exploration;
+  readonly #pipeline: Pipeline;
+  readonly #pacer: Pacer;
+  readonly #options: DriverOptions;
+  readonly #hasInitialProblems: boolean;
+  /** False if the rest of the level is only checked, after which the search ends. */
+  #isExpanding = true;
+  /** The state or depth limit that the current level has reached. */
+  #limit: Limit | undefined;
+  #ending: Ending | undefined;
+  /** True while cancelling would leave the exploration inconsistent. */
+  #isUpdating = false;
+
+  constructor(
+    exploration: Exploration,
+    pipeline: Pipeline,
+    pacer: Pacer,
+    options: DriverOptions,
+    hasInitialProblems: boolean,
+  ) {
+    this.#exploration = exploration;
+    this.#pipeline = pipeline;
+    this.#pacer = pacer;
+    this.#options = options;
+    this.#hasInitialProblems = hasInitialProblems;
+  }
+
+  async start(initial: Expansion): Promise<Ending> {
+    await this.#pacer.finish(this.#exploration.visited.open());
+    await this.#absorb({ slot: undefined, expansion: initial, from: 0 });
+    await this.#pacer.finish(this.#exploration.resolve());
+    this.#finishLevel();
+    return this.#run();
+  }
+
+  async resume(): Promise<Ending> {
+    await this.#pacer.attempt(this.#exploration.visited.open());
+    if (this.#pacer.stop) return this.#stopped();
+    this.#enterLevel();
+    return this.#run();
+  }
+
+  async #run(): Promise<Ending> {
+    const [exploration, pacer] = [this.#exploration, this.#pacer];
+    while (!this.#ending && !pacer.stop) {
+      if (this.#pipeline.isEmpty) {
+        if (this.#isExpanding) await pacer.finish(exploration.resolve());
+        this.#finishLevel();
+      } else if (this.#isParallel) await this.#expandInWorkers();
+      else await this.#expandHere();
+      if (this.#ending || pacer.stop || !pacer.isCheckpointDue) continue;
+      await this.#checkpoint();
+      await pacer.attempt(exploration.visited.compact());
+    }
+    const ending = this.#ending;
+    if (ending && "crowded" in ending) return ending;
+    if (!ending || ending.limit) await this.#checkpoint();
+    else this.#complete(ending.statistics);
+    return ending ?? this.#stopped();
+  }
+
+  get #isParallel(): boolean {
+    const { start, end } = this.#exploration.level;
+    return this.#pipeline.hasWorkers && end - start >= (this.#options.spreadFrom ?? defaultParallelThreshold);
+  }
+
+  async #expandInWorkers(): Promise<void> {
+    const result = await this.#pacer.wait(this.#pipeline.expandInWorkers(this.#isExpanding));
+    if (!result) return;
+    const { slot, response: expansion } = result;
+    this.#exploration.observe(expansion.observations);
+    if (this.#examine(slot, expansion)) await this.#absorb({ slot, expansion, from: 0 });
+    if (this.#pacer.isPauseDue) await this.#pacer.pause();
+  }
+
+  async #expandHere(): Promise<void> {
+    const { cancellable = runToCompletion } = this.#options;
+    // A signal that is still pending when `cancellable` starts would be lost.
+    await this.#pacer.pause();
+    if (this.#pacer.stop) return;
+    let rest: Unabsorbed | undefined;
+    try {
+      rest = cancellable(() => this.#expandForOneSlice());
+    } catch (error) {
+      if (!(error instanceof Cancelled) || this.#isUpdating) throw error;
+      this.#pacer.stop = error.limit;
+    }
+    if (rest) await this.#absorb(rest);
+    this.#isUpdating = false;
+  }
+
+  /** Expands chunks, also across levels, until a pause or a long update is due. */
+  #expandForOneSlice(): Unabsorbed | undefined {
+    const [exploration, pipeline, pacer] = [this.#exploration, this.#pipeline, this.#pacer];
+    do {
+      const slot = pipeline.read();
+      const expansion = pipeline.expandHere(slot, this.#isExpanding);
+      this.#isUpdating = true;
+      if (this.#examine(slot, expansion)) {
+        const isWide = expansion.count > smallUpdate && !pipeline.isEmpty;
+        const from = isWide ? 0 : exploration.absorb(expansion, 0, slot);
+        this.#isUpdating = !isWide;
+        if (from < expansion.count) return { slot, expansion, from };
+        this.#advance(slot, expansion);
+        if (pipeline.isEmpty && exploration.visited.suspectCount <= smallUpdate) {
+          Array.from(exploration.resolve());
+          this.#finishLevel();
+        }
+      }
+      this.#isUpdating = false;
+    } while (!this.#ending && !pipeline.isEmpty && !this.#isParallel && !pacer.isPauseDue && !pacer.isCheckpointDue);
+    return undefined;
+  }
+
+  /** Records a chunk's events. Returns true if its candidates are needed, and otherwise releases it. */
+  #examine(slot: Slot, { events }: Expansion): boolean {
+    for (const event of events) {
+      if (event.notice === "crowded") this.#ending ??= { kind: "crowded", crowded: event.id };
+      // A worker may have expanded this chunk before an earlier one ended the search.
+      else if (event.expanding && !this.#isExpanding) continue;
+      else if (event.notice !== "deadlock" || this.#options.deadlock !== false) this.#exploration.record(event, slot);
+    }
+    if (events.length > 0 && this.#hasShortestCounterexample) this.#isExpanding = false;
+    const isNeeded = this.#isExpanding && !this.#ending;
+    if (!isNeeded) this.#pipeline.release(slot);
+    return isNeeded;
+  }
+
+  async #absorb({ slot, expansion, from }: Unabsorbed): Promise<void> {
+    const [exploration, pacer] = [this.#exploration, this.#pacer];
+    for (let at = exploration.absorb(expansion, from, slot); at < expansion.count; ) {
+      await pacer.finish(exploration.resolve());
+      await pacer.finish(exploration.visited.makeRoom());
+      await pacer.attempt(exploration.visited.compact());
+      at = exploration.absorb(expansion, at, slot);
+    }
+    this.#advance(slot, expansion);
+  }
+
+  #advance(slot: Slot | undefined, { counts }: Expansion): void {
+    this.#exploration.advance(counts, slot);
+    if (slot) this.#pipeline.release(slot);
+  }
+
+  /** Ends the search or starts the next level. If the level was expanded, its suspects must have been resolved. */
+  #finishLevel(): void {
+    const exploration = this.#exploration;
+    if (!this.#isExpanding)
+      this.#ending = {
+        statistics: exploration.level.before,
+        limit: this.#hasShortestCounterexample ? undefined : this.#limit,
+      };
+    else if (exploration.startLevel()) this.#enterLevel();
+    else this.#ending = { statistics: exploration.statistics };
+  }
+
+  #enterLevel(): void {
+    const { maxStates = Number.POSITIVE_INFINITY, maxDepth = Number.POSITIVE_INFINITY } = this.#options;
+    const { level, next } = this.#exploration;
+    this.#limit = level.before.states >= maxStates ? "states" : level.depth >= maxDepth ? "depth" : undefined;
+    this.#isExpanding = !this.#limit && !this.#hasShortestCounterexample;
+    this.#pipeline.start(next, level.end);
+  }
+
+  /** Whether the search ends at the first problem, and expanding more states cannot lead to a shorter one. */
+  get #hasShortestCounterexample(): boolean {
+    if (this.#options.continueAfterViolation) return false;
+    const { problems, level: current } = this.#exploration;
+    return this.#hasInitialProblems || problems.some(({ event, level }) => level < current.depth || !event.expanding);
+  }
+
+  #stopped(): Ending {
+    const isPartial = !this.#options.continueAfterViolation && !this.#hasShortestCounterexample;
+    return { statistics: this.#exploration.statistics, limit: this.#pacer.stop, isPartial };
+  }
+
+  #checkpoint(): Promise<void> {
+    this.#exploration.observe(this.#pipeline.expander.observations);
+    return this.#pacer.checkpoint(this.#exploration.checkpoint(this.#pacer.seconds));
+  }
+
+  #complete(statistics: SearchStatistics): void {
+    this.#exploration.observe(this.#pipeline.expander.observations);
+    try {
+      this.#exploration.complete({ ...statistics, seconds: this.#pacer.seconds });
+    } catch (error) {
+      // The verdict is known, and does not depend on this last checkpoint.
+      if (!(error instanceof StorageError)) throw error;
+    }
+  }
+}

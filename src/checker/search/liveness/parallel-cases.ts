@@ -1,0 +1,109 @@
+/**
+ * Searches the cases of formulas speculatively on a worker pool. The caller still requests the results in source order
+ * and gets what a sequential search would find, so verdicts and lassos do not depend on timing.
+ */
+
+import type { StartWorkerFor } from "../generic/worker.ts";
+import { WorkerPool } from "../generic/worker-pool.ts";
+import type { FairCondition } from "./fairness/fairness-checker.ts";
+import { caseKey, type Disjunct } from "./formulas/cases.ts";
+import { BitSet } from "./graph/bit-set.ts";
+import type { Pause } from "./graph/pause.ts";
+import { receiveGraph, type SharedGraph, shareGraph } from "./graph/shared-graph.ts";
+import { type CaseOutcome, type FairGraph, searchCase } from "./search-case.ts";
+
+export interface CasesTask {
+  readonly kind: "cases";
+  readonly graph: SharedGraph;
+  readonly conditions: readonly FairCondition[];
+  readonly core?: Uint32Array;
+}
+
+/**
+ * Worker side: returns a handler that searches one case per request. It has no stop flag; the pool terminates the
+ * worker instead.
+ */
+export function createCaseHandler({
+  graph,
+  conditions,
+  core,
+}: CasesTask): (disjunct: Disjunct) => Promise<CaseOutcome> {
+  const fair = { graph: receiveGraph(graph), conditions, core: core && new BitSet(core) };
+  return (disjunct) => searchCase(fair, disjunct, async () => false);
+}
+
+export interface CaseWorkers {
+  readonly count: number;
+  readonly start: StartWorkerFor<CasesTask>;
+  readonly sleep: (milliseconds: number) => Promise<unknown>;
+}
+
+const millisecondsBetweenPauses = 20;
+
+export class ParallelCaseSearch {
+  readonly #workers: CaseWorkers;
+  /** The cases that have not been started, by key, in priority order. */
+  #planned = new Map<string, Disjunct>();
+  readonly #outcomes = new Map<string, Promise<CaseOutcome>>();
+  #pool: WorkerPool<Disjunct, CaseOutcome> | undefined;
+  #idle = 0;
+
+  constructor(workers: CaseWorkers) {
+    this.#workers = workers;
+  }
+
+  /** Schedules cases that will be requested, ahead of those planned earlier. */
+  plan(cases: readonly Disjunct[]): void {
+    const keyed = cases.map((disjunct) => [caseKey(disjunct), disjunct] as const);
+    this.#planned = new Map([...keyed.filter(([key]) => !this.#outcomes.has(key)), ...this.#planned]);
+  }
+
+  /** Returns the outcome of a planned case. Every call must pass the same graph and conditions. */
+  async search(fair: FairGraph, disjunct: Disjunct, stop: Pause): Promise<CaseOutcome> {
+    const key = caseKey(disjunct);
+    if (!this.#pool && this.#planned.size <= 1) {
+      this.#planned.delete(key);
+      return searchCase(fair, disjunct, stop);
+    }
+    this.#pool ??= this.#start(fair);
+    this.#dispatch(this.#pool);
+    for (;;) {
+      const slept = this.#workers.sleep(millisecondsBetweenPauses).then(() => undefined);
+      const outcome = await Promise.race([this.#outcomes.get(key) ?? slept, slept]);
+      if (outcome) return outcome;
+      if (await stop()) return { kind: "stopped" };
+    }
+  }
+
+  async end(): Promise<void> {
+    this.#planned.clear();
+    await this.#pool?.terminate();
+  }
+
+  #start({ graph, conditions, core }: FairGraph): WorkerPool<Disjunct, CaseOutcome> {
+    const task: CasesTask = {
+      kind: "cases",
+      graph: shareGraph(graph),
+      conditions: conditions.map(({ name, strength }) => ({ name, strength })),
+      core: core?.words,
+    };
+    this.#idle = Math.min(this.#workers.count, this.#planned.size);
+    return new WorkerPool(this.#idle, () => this.#workers.start(task));
+  }
+
+  /** Gives each idle worker one case. Cases are not queued in advance, because their running time is unpredictable. */
+  #dispatch(pool: WorkerPool<Disjunct, CaseOutcome>): void {
+    const next = () => {
+      this.#idle += 1;
+      this.#dispatch(pool);
+    };
+    for (const [key, disjunct] of this.#planned) {
+      if (this.#idle === 0) return;
+      this.#idle -= 1;
+      this.#planned.delete(key);
+      const outcome = pool.ask(disjunct);
+      this.#outcomes.set(key, outcome);
+      outcome.then(next, next);
+    }
+  }
+}

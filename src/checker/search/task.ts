@@ -1,0 +1,43 @@
+/** The job that a worker thread is started with. */
+import { unreachable } from "../../base/source/index.ts";
+import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
+import { createSearchHandler } from "./compiled/search-worker.ts";
+import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";
+import type { StartWorkerFor } from "./generic/worker.ts";
+import { type CasesTask, createCaseHandler, createGraphHandler, type GraphTask } from "./liveness/index.ts";
+import { Walker, type WalkRequest, type WalkTask } from "./walks/walker.ts";
+
+export type Task = SearchTask | ExpanderTask | GraphTask | CasesTask | WalkTask;
+
+export type StartWorker = StartWorkerFor<Task>;
+
+/**
+ * Worker-side entry point. Sets up `task` and returns a handler that takes one request at a time and returns the
+ * response, or a promise of it.
+ */
+export function createTaskHandler(task: Task): (request: unknown) => unknown {
+  switch (task.kind) {
+    case "search": {
+      const handle = createSearchHandler(task.assignment);
+      return (request) => handle(request as ExpandRequest);
+    }
+    case "expander": {
+      const expand = createExpanderHandler(task);
+      return (request) => expand(request as ChunkRequest);
+    }
+    case "graph": {
+      const expand = createGraphHandler(task);
+      return (request) => expand(request as Uint32Array);
+    }
+    case "cases": {
+      const search = createCaseHandler(task);
+      return (request) => search(request as Parameters<typeof search>[0]);
+    }
+    case "walks": {
+      const walker = new Walker(task.assignment);
+      return (request) => walker.run(request as WalkRequest);
+    }
+    default:
+      return unreachable(task);
+  }
+}

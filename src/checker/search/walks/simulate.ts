@@ -1,0 +1,246 @@
+/**
+ * Checks a model with random walks. This finds bugs in models that are too large to explore exhaustively, but never
+ * proves their absence. Walks run in blocks. A block with a failure is completed, and its lowest-numbered failing walk
+ * is reported, so the statistics and the trace depend on the seed but not on the number of workers.
+ */
+
+import { assert } from "../../../base/source/index.ts";
+import type { CapacityOverflow, ProbeAssembly } from "../../engine/index.ts";
+import { confirmEvents, type Levels } from "../compiled/confirm-events.ts";
+import type { Engine } from "../compiled/engine.ts";
+import { Findings } from "../generic/findings.ts";
+import type { Limit, Outcome } from "../generic/outcome.ts";
+import type { Arrival } from "../generic/path.ts";
+import type { Edge, Searchable } from "../generic/searchable.ts";
+import { type Cancellable, runToCompletion } from "../generic/time-slices.ts";
+import type { StartWorkerFor } from "../generic/worker.ts";
+import { SeenStates } from "./seen.ts";
+import { WalkRunner, type WalkSource } from "./walk-runner.ts";
+import type { WalkAssignment, WalkFailure, WalkReport, WalkTask } from "./walker.ts";
+
+export interface SimulationOptions {
+  readonly walks: number;
+  /** The maximum number of states in a walk. */
+  readonly depth: number;
+  readonly seed: number;
+  readonly deadlock: boolean;
+  readonly workers: number;
+  readonly startWorker?: StartWorkerFor<WalkTask>;
+  /** Resolves after the given delay. */
+  readonly sleep?: (milliseconds: number) => Promise<void>;
+  readonly now: () => number;
+  /** Lets the host cancel a walk that runs on the current thread. */
+  readonly cancellable?: Cancellable;
+  /** Supplies the reports of the walks, if they are taken elsewhere. */
+  readonly source?: WalkSource;
+}
+
+/** Running totals over all walks so far. */
+export interface WalkCounts {
+  readonly walks: number;
+  readonly steps: number;
+  /** The number of distinct states. */
+  readonly states: number;
+  readonly seconds: number;
+}
+
+export interface WalkStatistics extends WalkCounts {
+  /** How often each action was taken, in the model's order. */
+  readonly taken: readonly number[];
+}
+
+/** Resolves to the limit that ends the walks, if one is reached. */
+export type WalkProgress = (counts: WalkCounts) => Promise<"continue" | "time" | "interrupted">;
+
+export type SimulationResult<State, Step, Label, Failure> =
+  | {
+      readonly kind: "done";
+      readonly outcome: Outcome<State, Step, Label, Failure>;
+      readonly statistics: WalkStatistics;
+      /** The number of the walk that found the violation. */
+      readonly walk?: number;
+    }
+  | CapacityOverflow;
+
+export const walksPerBlock = 256;
+
+/** The model to walk: its probe, and the function that packs an interpreter state for it. */
+export interface WalkableModel<State> {
+  readonly probe: ProbeAssembly;
+  readonly encode: Engine<State>["encode"];
+}
+
+/** Checks the initial states, and packs those that walks can start in. */
+function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  { probe, encode }: WalkableModel<State>,
+  options: SimulationOptions,
+) {
+  const findings = new Findings(machine, undefined);
+  const { states, failures } = machine.initial();
+  for (const failure of failures) findings.fail(failure, 1, undefined);
+  const starts: { readonly words: Uint32Array; readonly ordinal: number }[] = [];
+  for (const [ordinal, state] of states.entries()) {
+    const arrival = { parent: undefined, ordinal };
+    findings.check(state, undefined, true, 1, arrival);
+    const inside = machine.inside(state);
+    if ("failure" in inside) findings.fail(inside.failure, 1, arrival);
+    else if (inside.value) {
+      const words = encode(state);
+      if ("crowded" in words) return words;
+      starts.push({ words, ordinal });
+    }
+  }
+  const assignment: WalkAssignment = {
+    assembly: probe,
+    initial: starts.map(({ words }) => words),
+    seed: options.seed,
+    depth: options.depth,
+    deadlock: options.deadlock,
+    stop: new SharedArrayBuffer(4),
+  };
+  return { findings, starts, assignment };
+}
+
+/** Takes the walks from number `first` on, and returns the reports of each block up to the first that ends a simulation. */
+export async function walkBlocks<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  model: WalkableModel<State>,
+  options: SimulationOptions,
+  first: number,
+): Promise<readonly (readonly WalkReport[])[]> {
+  const prepared = prepareWalks(machine, model, options);
+  assert("assignment" in prepared, "the initial states fit the layout");
+  const runner = new WalkRunner(prepared.assignment, options);
+  const blocks: (readonly WalkReport[])[] = [];
+  try {
+    for (let from = first; from < options.walks; from += walksPerBlock) {
+      const reports = await runner.run(from, Math.min(options.walks, from + walksPerBlock), async () => false);
+      blocks.push(reports);
+      if (reports.some(({ failures, crowded }) => failures.length > 0 || crowded !== undefined)) break;
+    }
+  } finally {
+    await runner.terminate();
+  }
+  return blocks;
+}
+
+export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  { probe, encode }: WalkableModel<State>,
+  options: SimulationOptions,
+  progress?: WalkProgress,
+): Promise<SimulationResult<State, Step, Label, Failure>> {
+  const started = options.now();
+  const { cancellable = runToCompletion } = options;
+  const prepared = cancellable(() => prepareWalks(machine, { probe, encode }, options));
+  if (!("assignment" in prepared)) return prepared;
+  const { findings, starts, assignment } = prepared;
+  const runner = options.source ?? new WalkRunner(assignment, options);
+  const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
+  let limit: Limit | undefined = "walks";
+  let walkFailure: WalkFailure | undefined;
+  try {
+    const last = findings.any || starts.length === 0 ? 0 : options.walks;
+    for (let from = 0; from < last && walkFailure === undefined; from += walksPerBlock) {
+      let stopped: Limit | undefined;
+      const shouldStop = async () => {
+        const answer = (await progress?.(total.counts)) ?? "continue";
+        if (answer !== "continue") stopped = answer;
+        return stopped !== undefined;
+      };
+      const reports = await runner.run(from, Math.min(last, from + walksPerBlock), shouldStop);
+      const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
+      if (crowded !== undefined) return { kind: "crowded", crowded };
+      walkFailure = total.add(reports);
+      if (stopped) {
+        limit = stopped;
+        break;
+      }
+    }
+  } finally {
+    await runner.terminate();
+  }
+  for (const position of total.reached) findings.reach(position);
+  const ordinals = [starts[walkFailure?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
+  const levels = new WalkPath(ordinals);
+  if (walkFailure) {
+    const { notice, id, expanding, words } = walkFailure;
+    const levelEvent = { event: { notice, id, expanding, position: 0, words }, level: ordinals.length };
+    confirmEvents(machine, { encode }, findings, levels, [levelEvent], options.deadlock);
+  }
+  const { walks, ...statistics } = { ...total.counts, taken: total.taken };
+  const counts = {
+    states: statistics.states,
+    transitions: statistics.steps,
+    depth: total.longest,
+    cut: total.cut,
+    constrained: 0,
+    queue: 0,
+    seconds: statistics.seconds,
+  };
+  return {
+    kind: "done",
+    outcome: findings.outcome(levels, counts, findings.any ? undefined : limit, false),
+    statistics: { ...statistics, walks },
+    walk: walkFailure?.walk,
+  };
+}
+
+/** Presents a single walk as a predecessor log with one state per level. */
+class WalkPath implements Levels {
+  readonly #ordinals: readonly number[];
+
+  constructor(ordinals: readonly number[]) {
+    this.#ordinals = ordinals;
+  }
+
+  number(level: number): number {
+    return level - 1;
+  }
+
+  arrival(number: number): Arrival {
+    const ordinal = this.#ordinals[number];
+    assert(ordinal !== undefined, "the walk reached this state");
+    return { parent: number === 0 ? undefined : number - 1, ordinal };
+  }
+}
+
+/** Accumulates the reports of all walks. */
+class Totals {
+  readonly taken: number[];
+  readonly reached = new Set<number>();
+  longest = 0;
+  cut = 0;
+  readonly #seen = new SeenStates();
+  readonly #seconds: () => number;
+  #walks = 0;
+  #steps = 0;
+
+  constructor(actions: number, seconds: () => number) {
+    this.taken = new Array<number>(actions).fill(0);
+    this.#seconds = seconds;
+  }
+
+  get counts(): WalkCounts {
+    return { walks: this.#walks, steps: this.#steps, states: this.#seen.size, seconds: this.#seconds() };
+  }
+
+  /** Adds the reports, and returns the failure of the lowest-numbered failing walk, if any. */
+  add(reports: readonly WalkReport[]): WalkFailure | undefined {
+    for (const report of reports) {
+      this.#walks += report.walks;
+      this.#steps += report.steps;
+      this.cut += report.cut;
+      this.longest = Math.max(this.longest, report.longest);
+      for (const [action, times] of report.taken.entries()) this.taken[action]! += times;
+      for (const position of report.reached) this.reached.add(position);
+      for (let at = 0; at < report.fresh.length; at += 2) this.#seen.add(report.fresh[at]!, report.fresh[at + 1]!);
+    }
+    const walkFailures = reports.flatMap((report) => report.failures);
+    return walkFailures.reduce<WalkFailure | undefined>(
+      (first, walkFailure) => (first && first.walk < walkFailure.walk ? first : walkFailure),
+      undefined,
+    );
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
+ * so the results do not depend on timing.
+ */
+import { type Cancellable, runToCompletion } from "../generic/time-slices.ts";
+import type { StartWorkerFor } from "../generic/worker.ts";
+import { WorkerPool } from "../generic/worker-pool.ts";
+import { type WalkAssignment, Walker, type WalkReport, type WalkRequest, type WalkTask } from "./walker.ts";
+
+export interface WalkRunnerOptions {
+  readonly workers: number;
+  readonly startWorker?: StartWorkerFor<WalkTask>;
+  /** Resolves after the given delay. */
+  readonly sleep?: (milliseconds: number) => Promise<void>;
+  /** Lets the host cancel a walk that runs on the current thread. */
+  readonly cancellable?: Cancellable;
+}
+
+/** The number of walks that the current thread runs between two polls. */
+const walksPerPoll = 8;
+const pollMilliseconds = 100;
+
+export interface WalkSource {
+  /** Runs the walks with numbers in `[from, to)`, polling `shouldStop` periodically. */
+  run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]>;
+  terminate(): Promise<void>;
+}
+
+export class WalkRunner implements WalkSource {
+  readonly #options: WalkRunnerOptions;
+  /** A flag in shared memory that asks the workers to stop. */
+  readonly #stop: Int32Array;
+  readonly #executor: Walker | WorkerPool<WalkRequest, WalkReport>;
+
+  constructor(assignment: WalkAssignment, options: WalkRunnerOptions) {
+    const { workers, startWorker } = options;
+    this.#options = options;
+    this.#stop = new Int32Array(assignment.stop);
+    this.#executor =
+      workers < 2 || !startWorker
+        ? new Walker(assignment)
+        : new WorkerPool(workers, () => startWorker<WalkRequest, WalkReport>({ kind: "walks", assignment }));
+  }
+
+  async run(from: number, to: number, shouldStop: () => Promise<boolean>): Promise<readonly WalkReport[]> {
+    if (this.#executor instanceof Walker) return this.#runHere(this.#executor, from, to, shouldStop);
+    const { workers, sleep } = this.#options;
+    const reports: WalkReport[] = [];
+    await this.#executor.broadcast({
+      request: (index) => ({ from: from + index, to, stride: workers }),
+      onResponse: (report, index) => {
+        reports[index] = report;
+      },
+      poll: async (done) => {
+        if (sleep) await Promise.race([done, sleep(pollMilliseconds)]);
+        const isStopping = await shouldStop();
+        if (isStopping) Atomics.store(this.#stop, 0, 1);
+        // Without a timer, poll only once.
+        if (!sleep) await done;
+        return isStopping ? "stopping" : "continue";
+      },
+    });
+    return reports;
+  }
+
+  async terminate(): Promise<void> {
+    if (this.#executor instanceof WorkerPool) await this.#executor.terminate();
+  }
+
+  async #runHere(walker: Walker, from: number, to: number, shouldStop: () => Promise<boolean>): Promise<WalkReport[]> {
+    const { cancellable = runToCompletion } = this.#options;
+    const reports: WalkReport[] = [];
+    for (let at = from; at < to; at += walksPerPoll) {
+      const request = { from: at, to: Math.min(to, at + walksPerPoll), stride: 1 };
+      reports.push(cancellable(() => walker.run(request)));
+      if (await shouldStop()) break;
+    }
+    return reports;
+  }
+}

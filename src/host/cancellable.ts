@@ -1,0 +1,37 @@
+/**
+ * Cancels synchronous work. While JavaScript is busy, timers and signal handlers do not run, but Node's `vm` can
+ * terminate a script on a timeout or SIGINT, even inside WebAssembly. So the work runs as such a script.
+ */
+import { Script } from "node:vm";
+import type { CancellableResult } from "../checker/driver/index.ts";
+
+const name = Symbol.for("lockstep.cancellable");
+const script = new Script(`globalThis[Symbol.for("lockstep.cancellable")]()`);
+
+const reasons: Readonly<Record<string, "time" | "interrupted">> = {
+  ERR_SCRIPT_EXECUTION_TIMEOUT: "time",
+  ERR_SCRIPT_EXECUTION_INTERRUPTED: "interrupted",
+};
+
+/**
+ * Runs `work` until it returns, `milliseconds` elapse, or the user interrupts it. The library passes
+ * `breakOnSigint: false` and leaves signals to its caller.
+ *
+ * While the script runs, the process's own SIGINT handlers are detached, and a signal pending for them is lost. So long
+ * work belongs inside, with little in between calls.
+ *
+ * Scripts take no arguments, so `work` is passed through a global property. It is read at once, which allows nested
+ * calls.
+ */
+export function cancellable<T>(work: () => T, milliseconds?: number, breakOnSigint = true): CancellableResult<T> {
+  Object.defineProperty(globalThis, name, { value: work, configurable: true });
+  const timeout =
+    milliseconds === undefined ? {} : { timeout: Math.min(2 ** 31 - 1, Math.ceil(Math.max(1, milliseconds))) };
+  try {
+    return { value: script.runInThisContext({ ...timeout, breakOnSigint }) as T };
+  } catch (error) {
+    const ended = error instanceof Error && "code" in error ? reasons[String(error.code)] : undefined;
+    if (ended === undefined) throw error;
+    return { ended };
+  }
+}

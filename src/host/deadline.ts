@@ -1,0 +1,64 @@
+/**
+ * A time limit for asynchronous work that `cancellable` cannot cover, such as loading a user's module: its top-level
+ * code runs in a later microtask, outside any script. If that code never returns, no timer fires, so a thread
+ * terminates it through the inspector.
+ */
+import { Worker } from "node:worker_threads";
+import type { CancellableResult } from "../checker/driver/index.ts";
+
+/** Work gets this much time beyond the limit, as it does in a `Supervisor`. */
+export const graceMilliseconds = 500;
+/** If the main thread's timer is this late, the thread is busy. */
+const overdueMilliseconds = 250;
+const maxTimeout = 2 ** 31 - 1;
+
+/** Statements for a thread, which end the task that the main thread is running. */
+export const terminateMainThread = `
+  const session = new (require("node:inspector").Session)();
+  const keepAlive = setInterval(() => {}, 1000);
+  session.connectToMainThread();
+  session.post("Runtime.terminateExecution", () => {
+    session.disconnect();
+    clearInterval(keepAlive);
+  });`;
+
+/** `state[0]` becomes 1 when the main thread has given up waiting, or the work is done. */
+const watchdog = `
+  const { state, deadline } = require("node:worker_threads").workerData;
+  if (Atomics.wait(state, 0, 0, Math.max(0, deadline - Date.now())) === "timed-out") {
+    ${terminateMainThread}
+  }`;
+
+export async function withDeadline<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>> {
+  if (milliseconds === Infinity) return { value: await work() };
+  const wait = Math.min(maxTimeout, Math.max(0, milliseconds) + graceMilliseconds);
+  const state = new Int32Array(new SharedArrayBuffer(4));
+  const workerData = { state, deadline: Date.now() + wait + overdueMilliseconds };
+  // If this build of Node has no inspector, only work that awaits can be abandoned.
+  new Worker(watchdog, { eval: true, execArgv: [], workerData }).on("error", () => {});
+  const release = () => {
+    Atomics.store(state, 0, 1);
+    Atomics.notify(state, 0);
+  };
+  let timer: NodeJS.Timeout | undefined;
+  const timeUp = new Promise<CancellableResult<T>>((resolve) => {
+    timer = setTimeout(() => {
+      release();
+      exitAfterVerdict();
+      resolve({ ended: "time" });
+    }, wait);
+  });
+  try {
+    return await Promise.race([work().then((value) => ({ value })), timeUp]);
+  } finally {
+    release();
+    clearTimeout(timer);
+  }
+}
+
+/** Abandoned work may hold timers or sockets that would keep the process alive. */
+export function exitAfterVerdict(): void {
+  setInterval(() => {
+    if (process.exitCode !== undefined && process.stdout.writableLength === 0) process.exit();
+  }, 100).unref();
+}

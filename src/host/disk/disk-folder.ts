@@ -1,0 +1,191 @@
+/**
+ * The folder given to `--disk`. Everything is kept in its subfolder `lockstep-search`: the lock, a manifest of the
+ * checks that the command asked for, and one folder per search. Those are named after a hash of the search's identity,
+ * so a search can only ever continue its own checkpoint.
+ */
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Phase } from "../../base/source/index.ts";
+import type { SearchIdentity, StorageFolder, Supervisor } from "../../checker/driver/index.ts";
+import { Cancelled } from "../../checker/search/index.ts";
+import { syncFolderAndParents } from "../../conformance/cluster/disk/durable-files.ts";
+import { holderText, type LockHolder, lockSearchFolder } from "../../conformance/cluster/disk/folder-lock.ts";
+import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
+import { reasonOf } from "../../conformance/cluster/outside/failure.ts";
+import { byteSize } from "../../output/report/index.ts";
+import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
+import { deleteSearch, FileStorage, hasCheckpoint, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";
+import {
+  differences,
+  folderNameOf,
+  type SavedIdentity,
+  savedIdentityOf,
+  searchFolderName,
+  titleOf,
+} from "./saved-identity.ts";
+
+export interface DiskRequest {
+  readonly path: string;
+  readonly resume: boolean;
+  /** The configurations that the command checks. A family is represented by its first member. */
+  readonly checks: readonly SearchIdentity[];
+  /** The time between checkpoints. By default, the search chooses it. */
+  readonly checkpointSeconds?: number;
+  /** How the caller spells the option that resumes, for messages. */
+  readonly resumeOption: string;
+}
+
+export interface DiskFolder extends StorageFolder {
+  /** Unlocks the folder. If the checks are finished, a later command may replace them. */
+  close(isFinished: boolean): void;
+}
+
+interface Manifest {
+  readonly checks: readonly { readonly identity: SavedIdentity; readonly isFinished: boolean }[];
+}
+
+const ownFolderOf = ({ path }: DiskRequest): string => join(path, "lockstep-search");
+const manifestPathOf = (request: DiskRequest): string => join(ownFolderOf(request), "manifest.json");
+const startAgain = (request: DiskRequest): string =>
+  `to start again, choose another folder or delete \`${ownFolderOf(request)}\``;
+
+/** Locks the folder and prepares it for a new or resumed command. Throws `Cancelled` if `watch` stops it. */
+export async function openDiskFolder(request: DiskRequest, watch: Supervisor): Promise<Phase<DiskFolder>> {
+  let unlock: (() => void) | undefined;
+  try {
+    const root = ownFolderOf(request);
+    if (request.resume && !statSync(root, { throwIfNoEntry: false })) throw nothingToResume(request);
+    makeFolder(root);
+    const lock = await lockSearchFolder(root);
+    if (typeof lock !== "function") throw inUse(request, lock);
+    unlock = lock;
+    const identities = request.checks.map(savedIdentityOf);
+    const verified: VerifiedFiles = new Map();
+    const manifest = request.resume ? await resume(request, identities, verified, watch) : start(request, identities);
+    return { value: opened(request, manifest, identities, verified, lock), diagnostics: [] };
+  } catch (error) {
+    unlock?.();
+    if (error instanceof FolderError) {
+      const { diagnostic } = error;
+      return {
+        diagnostics: [error instanceof DamagedFile ? { ...diagnostic, hint: startAgain(request) } : diagnostic],
+      };
+    }
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    const message = `cannot use the folder \`${request.path}\`: ${reasonOf(error)}`;
+    return { diagnostics: [{ rule: "checkpoint", message }] };
+  }
+}
+
+const nothingToResume = ({ path, resumeOption }: DiskRequest) =>
+  new FolderError(`there is no search to resume in \`${path}\``, `to start one, remove \`${resumeOption}\``);
+
+const inUse = ({ path }: DiskRequest, holder: LockHolder) =>
+  new FolderError(
+    `\`${path}\` is in use by another search (${holderText(holder)})`,
+    `wait for it to end, or choose another folder; if that search is no longer running, delete \`${holder.path}\``,
+  );
+
+const searchFoldersIn = (root: string): readonly string[] =>
+  readdirSync(root, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && searchFolderName.test(entry.name))
+    .map(({ name }) => join(root, name));
+
+/** Replaces the previous command's searches, unless that would lose unfinished work. */
+function start(request: DiskRequest, identities: readonly SavedIdentity[]): Manifest {
+  const root = ownFolderOf(request);
+  const previous = readCheckedJson<Manifest>(manifestPathOf(request));
+  const searches = searchFoldersIn(root);
+  if (searches.some(hasCheckpoint)) {
+    if (!previous) throw new DamagedFile(manifestPathOf(request), "is missing");
+    const unfinished = previous.checks.filter(({ isFinished }) => !isFinished);
+    if (unfinished.length > 0)
+      throw new FolderError(
+        `\`${request.path}\` holds an unfinished search of ${titlesOf(unfinished)}`,
+        `add \`${request.resumeOption}\` to continue it; ${startAgain(request)}`,
+      );
+  }
+  for (const folder of searches) deleteSearch(folder);
+  const manifest = { checks: identities.map((identity) => ({ identity, isFinished: false })) };
+  writeCheckedJson(manifestPathOf(request), manifest);
+  syncFolderAndParents(root);
+  return manifest;
+}
+
+/** Checks that the folder holds the requested searches, and that their files are intact. */
+async function resume(
+  request: DiskRequest,
+  identities: readonly SavedIdentity[],
+  verified: VerifiedFiles,
+  watch: Supervisor,
+): Promise<Manifest> {
+  const searches = searchFoldersIn(ownFolderOf(request));
+  const manifest = readCheckedJson<Manifest>(manifestPathOf(request));
+  if (!manifest)
+    throw searches.some(hasCheckpoint)
+      ? new DamagedFile(manifestPathOf(request), "is missing")
+      : nothingToResume(request);
+  for (const identity of identities) {
+    const mismatch = mismatchOf(identity, manifest);
+    if (mismatch !== undefined)
+      throw new FolderError(
+        `cannot resume the search in \`${request.path}\`: ${mismatch}`,
+        `resume with the same model and options, of which only limits, memory and workers may change; ${startAgain(request)}`,
+      );
+  }
+  watch.enter("verifying");
+  let bytes = 0;
+  for (const folder of searches)
+    for (const read of verifyCheckpoint(folder, verified)) {
+      bytes += read;
+      watch.show(`${byteSize(bytes)} read`);
+      if (await watch.pause()) throw new Cancelled(watch.limit ?? "interrupted");
+    }
+  return manifest;
+}
+
+/** Describes how a requested check differs from the most similar saved one. Undefined if one of them matches. */
+function mismatchOf(identity: SavedIdentity, { checks }: Manifest): string | undefined {
+  const [fewest] = checks
+    .filter((saved) => titleOf(saved.identity) === titleOf(identity))
+    .map((saved) => differences(saved.identity, identity))
+    .sort((one, other) => one.length - other.length);
+  if (!fewest) return `it checks ${titlesOf(checks)}, not ${titleOf(identity)}`;
+  return fewest.length === 0 ? undefined : fewest.join("; ");
+}
+
+const maxTitles = 3;
+
+function titlesOf(checks: Manifest["checks"]): string {
+  const titles = checks.slice(0, maxTitles).map(({ identity }) => titleOf(identity));
+  return titles.join(", ") + (checks.length > maxTitles ? ` and ${checks.length - maxTitles} more` : "");
+}
+
+function opened(
+  request: DiskRequest,
+  manifest: Manifest,
+  identities: readonly SavedIdentity[],
+  verified: VerifiedFiles,
+  unlock: () => void,
+): DiskFolder {
+  const own = new Set(identities.map(folderNameOf));
+  const mark = (isFinished: boolean) => {
+    const checks = manifest.checks.map((one) => (own.has(folderNameOf(one.identity)) ? { ...one, isFinished } : one));
+    writeCheckedJson(manifestPathOf(request), { checks });
+  };
+  // A finished search has work to lose again if it has to restart.
+  if (manifest.checks.some(({ isFinished }) => isFinished)) mark(false);
+  return {
+    open: (identity) =>
+      new FileStorage(join(ownFolderOf(request), folderNameOf(savedIdentityOf(identity))), request, verified),
+    close(isFinished) {
+      for (const step of isFinished ? [() => mark(true), unlock] : [unlock]) {
+        try {
+          step();
+        } catch {
+          // The verdict stands. The next command finds an unfinished search or a stale lock, and handles either.
+        }
+      }
+    },
+  };
+}

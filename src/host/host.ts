@@ -1,0 +1,188 @@
+/**
+ * The `Host` interface to files, terminal, clock and signals, and its implementation for Node. Commands receive a
+ * `Host`, so tests can run the whole program in-process with a fake one.
+ */
+
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { CancellableResult, CheckerEnvironment } from "../checker/driver/index.ts";
+import { makeFolder } from "../conformance/cluster/disk/make-folder.ts";
+import type { Output } from "../output/report/index.ts";
+import { cancellable } from "./cancellable.ts";
+import { commandAsStarted } from "./command-name.ts";
+import { withDeadline } from "./deadline.ts";
+import { addressSpaceLimit, freeMemory } from "./free-memory.ts";
+import { detachHardLink, type InputFiles, noteInput } from "./input-files.ts";
+import type { JobQueue } from "./queue/job-queue.ts";
+import type { Snapshot } from "./spool.ts";
+import { withTermination } from "./termination.ts";
+import { createWorkerStarter } from "./workers.ts";
+
+/** The checker's environment, plus what the command line needs. */
+
+export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
+  /** The command with which the user started this program, for hints: `npx lockstep`, `check`, `node dist/cli.js`. */
+  readonly command: string;
+  readonly version: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly output: Output;
+  readonly errors: Output;
+  /** The root of the package, whose `spec/` holds the bundled theories. */
+  readonly packageFolder: string;
+  /** The type of the entry at `path`, or `undefined` if there is none. */
+  kind(path: string): "file" | "folder" | undefined;
+  /** Returns the bytes of a file, or the reason why it cannot be read. */
+  read(path: string): Uint8Array | { readonly failure: string };
+  /**
+   * Reads a log or history once from a file, a pipe or `-`, and decompresses it. Rejects with `InputError` or
+   * `ReadingStopped`. Absent in hosts whose files are all small and uncompressed.
+   */
+  snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
+  /** Awaits `work`, and abandons it after `milliseconds`, which may be infinite. Absent in hosts with a fake clock. */
+  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
+  /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
+  readonly withTermination?: typeof withTermination;
+  /** The files that the command has read, which its outputs must not replace. */
+  readonly inputs?: InputFiles;
+  /** Replaces the connection to Redis for `--queue`. */
+  connectToQueue?(url: string): Promise<JobQueue>;
+  /** The names in a folder, sorted. */
+  list(path: string): readonly string[];
+  /** Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links. */
+  write(path: string, text: string, options?: { readonly isOutput: boolean }): { readonly failure?: string };
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: "there is no such file",
+  EACCES: "access is denied",
+  EPERM: "access is denied",
+  EISDIR: "it is a folder",
+  ENOTDIR: "a part of the path is not a folder",
+  ENOSPC: "the disk is full",
+  EROFS: "the disk is read-only",
+  ENAMETOOLONG: "the name is too long",
+  ELOOP: "its symbolic links form a cycle",
+  EEXIST: "a part of the path is a file",
+};
+
+function reason(error: unknown): string {
+  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  return reasons[code] ?? (code === "" ? "it cannot be read" : code);
+}
+
+/** Wraps an output stream. If the reader of a pipe has gone, further output is dropped without an error. */
+function output(stream: NodeJS.WriteStream): Output {
+  let open = true;
+  stream.on("error", (error: NodeJS.ErrnoException) => {
+    open = false;
+    if (error.code !== "EPIPE") process.exitCode = 70;
+  });
+  return {
+    write: (text) => {
+      if (open) stream.write(text);
+    },
+    isTerminal: stream.isTTY === true,
+    get columns() {
+      const configured = Number(process.env.COLUMNS);
+      return stream.columns ?? (Number.isInteger(configured) && configured > 0 ? configured : 80);
+    },
+  };
+}
+
+/** The real file system. */
+export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> = {
+  kind(path) {
+    try {
+      return statSync(path).isDirectory() ? "folder" : "file";
+    } catch {
+      return undefined; // Missing or inaccessible; reading it reports the reason.
+    }
+  },
+  read(path) {
+    noteInput(path);
+    try {
+      return readFileSync(path);
+    } catch (error) {
+      return { failure: reason(error) };
+    }
+  },
+  async snapshot(path, stop) {
+    const { takeSnapshot } = await import("./snapshot.ts");
+    try {
+      return await takeSnapshot(path, stop);
+    } catch (error) {
+      if (error instanceof Error && "syscall" in error) return { failure: reason(error) };
+      throw error;
+    }
+  },
+  list(path) {
+    try {
+      return readdirSync(path).sort();
+    } catch {
+      return [];
+    }
+  },
+  write(path, text, options) {
+    try {
+      makeFolder(dirname(path));
+      if (options?.isOutput) detachHardLink(path);
+      writeFileSync(path, text);
+      return {};
+    } catch (error) {
+      return { failure: reason(error).replace("read", "written") };
+    }
+  },
+};
+
+/** Creates the real host. `entry` is the URL of `dist/cli.js`. */
+export function createHost(entry: string): Host {
+  const packageFolder = dirname(dirname(fileURLToPath(entry)));
+  const isClone = existsSync(join(packageFolder, "src/cli.ts"));
+  const script = process.argv[1] ?? fileURLToPath(entry);
+  return {
+    command: commandAsStarted({
+      script,
+      workingFolder: process.cwd(),
+      packageFolder,
+      isClone,
+      environment: process.env,
+    }),
+    version: packageVersion(packageFolder),
+    environment: process.env,
+    output: output(process.stdout),
+    errors: output(process.stderr),
+    packageFolder,
+    ...disk,
+    // Monotonic like `performance.now()`, whose module takes milliseconds to load.
+    now: () => process.uptime() * 1000,
+    onInterrupt(handler) {
+      process.on("SIGINT", handler);
+      return () => process.off("SIGINT", handler);
+    },
+    withTermination,
+    yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
+    cancellable,
+    withDeadline,
+    computer: createComputer(new URL("./worker.js", entry)),
+  };
+}
+
+/** The machine's resources for a search. `worker` is the script that its threads run. */
+export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["computer"]> => ({
+  cores: availableParallelism(),
+  freeMemory,
+  addressSpaceLimit,
+  cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
+  peakMemory: () => process.resourceUsage().maxRSS * 1024,
+  sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+  startWorker: createWorkerStarter(worker),
+});
+
+function packageVersion(folder: string): string {
+  const path = join(folder, "package.json");
+  if (!existsSync(path)) return "unknown";
+  const described = JSON.parse(readFileSync(path, "utf8")) as { version?: string };
+  return described.version ?? "unknown";
+}

@@ -1,0 +1,92 @@
+/**
+ * Loads users' TypeScript or JavaScript modules, ESM or CommonJS, with jiti. Types are stripped without being checked.
+ * `import "lockstep"` resolves to the running program, whether or not it is installed in their project.
+ */
+import { isAbsolute, relative, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
+import { type Cancellable, Cancelled } from "../checker/search/index.ts";
+import { loadingWithHooks } from "../conformance/lockstep/index.ts";
+import { readSource } from "./files.ts";
+import type { Host } from "./host.ts";
+import { isOwn, ownLibrary } from "./own-modules.ts";
+
+export async function createLoader(filename: string, { sourceMaps = false } = {}) {
+  const { createJiti } = await import("jiti");
+  // No disk cache: folders may be read-only, and a shared one could be written by other users.
+  return createJiti(filename, {
+    fsCache: false,
+    interopDefault: false,
+    sourceMaps,
+    virtualModules: { lockstep: await ownLibrary() },
+  });
+}
+
+interface LoadOptions {
+  /** Covers the module's code up to its first `await`. */
+  readonly cancellable?: Cancellable;
+  /** Whether clocks, timers and I/O functions that the module captures are those of the purity check (default: true). */
+  readonly interceptsIo?: boolean;
+}
+
+/** Returns the exports of the module at `path`, or a diagnostic with the failing line. */
+export async function loadModule(
+  host: Host,
+  path: string,
+  rule: Diagnostic["rule"],
+  { cancellable = (work) => work(), interceptsIo = true }: LoadOptions = {},
+): Promise<{ readonly exports: Readonly<Record<string, unknown>> } | { readonly diagnostic: Diagnostic }> {
+  const read = readSource(host, path);
+  if ("diagnostic" in read) return read;
+  const filename = resolve(path);
+  // Coverage needs the source maps.
+  const loader = await createLoader(filename, { sourceMaps: true });
+  try {
+    const load = async () =>
+      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
+    const exports = await (interceptsIo ? loadingWithHooks(load) : load());
+    return { exports: Object(exports) as Readonly<Record<string, unknown>> };
+  } catch (problem) {
+    if (problem instanceof Cancelled) throw problem;
+    const span = errorLocation(host, problem);
+    return {
+      diagnostic: { rule, ...(span ? { span } : {}), message: `cannot load \`${path}\`: ${messageOf(problem)}` },
+    };
+  }
+}
+
+function messageOf(problem: unknown): string {
+  if (!(problem instanceof Error)) return `it throws ${String(problem)}`;
+  const [first = ""] = problem.message.split("\n");
+  return first.replace(/^ParseError: /, "").trim() || problem.name;
+}
+
+/** Whether a file belongs to this program or to the loader. */
+const isInternal = (file: string) => isOwn(file) || file.includes("/node_modules/jiti/");
+
+/** The innermost stack frame that is in a user's file. */
+function errorLocation(host: Host, problem: unknown): Span | undefined {
+  if (!(problem instanceof Error)) return undefined;
+  const missing = /^Cannot find module '(.+)'\nRequire stack:\n- (.+)/.exec(problem.message);
+  if (missing) return spanOf(host, missing[2] ?? "", (text) => text.includes(missing[1] ?? ""));
+  const lines = `${problem.message}\n${problem.stack ?? ""}`.split("\n");
+  const frames = lines.flatMap((line) => {
+    const [, file = "", number] = /^\s*(?:at (?:.*? \()?)?(\S.*?):(\d+):\d+\)?$/.exec(line) ?? [];
+    const path = file.startsWith("file:") ? fileURLToPath(file) : file;
+    return isAbsolute(path) && !isInternal(path) ? [{ path, number: Number(number) }] : [];
+  });
+  const frame = frames.find(({ path }) => !path.includes("/node_modules/")) ?? frames[0];
+  return frame && spanOf(host, frame.path, (_, number) => number === frame.number);
+}
+
+/** The span of the first line that satisfies `matches`, without its indentation. */
+function spanOf(host: Host, file: string, matches: (text: string, number: number) => boolean): Span | undefined {
+  const read = readSource(host, relative(".", file));
+  if ("diagnostic" in read) return undefined;
+  const { source } = read;
+  for (const [at, start] of lineStarts(source).entries()) {
+    const text = lineText(source, at + 1);
+    if (matches(text, at + 1)) return { source, start: start + text.search(/\S|$/), end: start + text.length };
+  }
+  return undefined;
+}

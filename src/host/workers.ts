@@ -1,0 +1,26 @@
+/**
+ * Adapts Node's worker threads to the search's `Worker` interface. Each thread runs `file`, the bundle of `worker.ts`.
+ */
+import { Worker as Thread } from "node:worker_threads";
+import type { StartWorker, Task, Worker } from "../checker/search/index.ts";
+
+export function createWorkerStarter(file: string | URL): StartWorker {
+  return <Order, Report>(task: Task): Worker<Order, Report> => {
+    const thread = new Thread(file, { workerData: task });
+    let isEnding = false;
+    return {
+      send: (order) => thread.postMessage(order),
+      onReport: (handler) => thread.on("message", (report: Report) => handler(report)),
+      onEnd(handler) {
+        thread.on("error", (error) => handler(error.message));
+        thread.on("exit", (code) => {
+          if (!isEnding) handler(`exit code ${code}`);
+        });
+      },
+      async end() {
+        isEnding = true;
+        await thread.terminate();
+      },
+    };
+  };
+}

@@ -1,0 +1,64 @@
+/** Stops the phases that follow a search. The clock counts the interpreter's expansions, so nothing depends on timing. */
+import { expect, it } from "vitest";
+import { checkModel } from "../../../../src/checker/driver/check-model.ts";
+import type { CheckerEnvironment } from "../../../../src/checker/driver/environment.ts";
+import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
+import { createMachine } from "../../../../src/checker/interpreter/index.ts";
+import { modelIn } from "../../../fuzz/soundness/examine.ts";
+import { usualRequest } from "../search/liveness/check.ts";
+
+const dials = "model Dials process Dial as d[1..4] { durable x: 0..9 = 0 action turn { x := (x + 1) mod 10 } }";
+const display = { show() {}, clear() {} };
+const idle: CheckerEnvironment = {
+  now: () => 0,
+  onInterrupt: () => () => {},
+  yieldToEventLoop: async () => {},
+  cancellable: (work) => ({ value: work() }),
+};
+
+it.each(["time", "interrupted"])("shrinking a walk stops, and keeps the violation (%s)", async (limit) => {
+  const machine = createMachine(modelIn(`${dials} invariant P: ∀ p ∈ Dial: p.x < 9`));
+  const handlers: (() => void)[] = [];
+  let isShrinking = false;
+  let expansions = 0;
+  const expand: typeof machine.expand = (state) => {
+    if (isShrinking && ++expansions === 5 && limit === "interrupted") for (const handler of handlers) handler();
+    return machine.expand(state);
+  };
+  const request = { ...usualRequest, walks: 1, maxTime: limit === "time" ? 5 : undefined };
+  const { verdict, simulation } = await simulateModel({ ...machine, expand }, request, {
+    ...idle,
+    now: () => 1000 * expansions,
+    onInterrupt(handler) {
+      handlers.push(handler);
+      return () => {};
+    },
+    showProgress(phase) {
+      isShrinking ||= phase === "shrinking the trace";
+      return display;
+    },
+  });
+  expect([verdict.findings[0]?.kind, simulation.found?.shortest]).toEqual(["violated", false]);
+  // Reordering the trace takes one more swap, of two expansions.
+  expect(expansions).toBe(7);
+});
+
+it.each(["building the state graph", "behaviours"])("cancelling %s keeps the result of the search", async (stopped) => {
+  const machine = createMachine(
+    modelIn(`${dials} invariant P: True property Q: always eventually (∀ p ∈ Dial: p.x = 0)`),
+  );
+  let isStopped = false;
+  const verdict = await checkModel(
+    machine,
+    { ...usualRequest, exact: true },
+    {
+      ...idle,
+      cancellable: (work) => (isStopped ? { ended: "time" } : { value: work() }),
+      showProgress(phase) {
+        isStopped ||= phase === stopped;
+        return display;
+      },
+    },
+  );
+  expect(verdict).toMatchObject({ limit: "time", properties: [{ verdict: "holds" }, { verdict: "unknown" }] });
+});
