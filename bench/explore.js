@@ -8,7 +8,7 @@ const named = (prefix, count, node) =>
 
 /** Shops that pay the same order, with cockatiel's `retry`. */
 async function checkout(shops, loads = false) {
-  const path = "../test/unit/conformance/async/checkout.mjs";
+  const path = "../test/unit/conformance/explore/checkout.mjs";
   const { Bank, Checkout } = await import(path);
   const payWith = (Class, db, bank) => new Class(db, bank, (order) => order).pay("o1").catch(() => {});
   const shop = loads

@@ -22,8 +22,8 @@ export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
-export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/async/adapter/index.ts";
-export type { ExploreOutcome, SavedFailure } from "./conformance/async/index.ts";
+export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/explore/adapter/index.ts";
+export type { ExploreOutcome, SavedFailure } from "./conformance/explore/index.ts";
 export type { ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,

@@ -9,9 +9,9 @@ export const tierFolders = {
 export const nodeVersionTests = [
   "test/smoke/*.test.ts",
   "test/unit/apps/cli/code-cache.test.ts",
-  "test/unit/conformance/async/**/*.test.ts",
-  "test/unit/conformance/lockstep/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
-  "test/integration/conformance/async/real-node.test.ts",
+  "test/unit/conformance/explore/**/*.test.ts",
+  "test/unit/conformance/compare/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
+  "test/integration/conformance/explore/real-node.test.ts",
   "test/e2e/installed/{runners,startup}.test.ts",
   "test/e2e/queue/inputs.test.ts",
 ];

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { closest } from "../base/source/index.ts";
-import { serviceProcess } from "../conformance/async/adapter/index.ts";
+import { serviceProcess } from "../conformance/explore/adapter/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import type { Reading } from "../conformance/protocol/runtime/index.ts";
 import { programOf } from "../host/program.ts";

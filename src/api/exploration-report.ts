@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { ExploreOutcome, SavedFailure } from "../conformance/async/index.ts";
+import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.ts";
 import { readSource } from "../host/files.ts";
 import { detachHardLink, InputFiles, refusalOfSource } from "../host/input-files.ts";
 import { observeReads } from "../host/observe-reads.ts";

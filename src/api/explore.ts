@@ -1,6 +1,6 @@
 /** The `explore` function: runs unchanged async code in every order of calls, answers, timers, failures and crashes. */
 
-import type { ExploreOutcome, SavedFailure } from "../conformance/async/index.ts";
+import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";

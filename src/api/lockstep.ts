@@ -1,7 +1,7 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
 import { memoryFor } from "../checker/driver/index.ts";
-import { validateReplayFormat, withReplacedCode } from "../conformance/lockstep/index.ts";
+import { validateReplayFormat, withReplacedCode } from "../conformance/compare/index.ts";
 import {
   type Model,
   type Options,

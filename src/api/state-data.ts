@@ -6,7 +6,7 @@
 import type { Json, MessageView, Variables } from "../base/log/index.ts";
 import type { Trace } from "../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../checker/interpreter/index.ts";
-import { Values } from "../conformance/lockstep/index.ts";
+import { Values } from "../conformance/compare/index.ts";
 import { ConversionError } from "../conformance/logs/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
 

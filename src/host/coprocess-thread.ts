@@ -6,7 +6,7 @@
 import type { spawn } from "node:child_process";
 import type { Writable } from "node:stream";
 import type { MessagePort } from "node:worker_threads";
-import type { Reply } from "../conformance/lockstep/index.ts";
+import type { Reply } from "../conformance/compare/index.ts";
 
 export interface CoprocessData {
   readonly words: readonly [file: string, ...given: string[]];

@@ -4,7 +4,7 @@
  * however that happens.
  */
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
-import type { ProgramConnection, Reply } from "../conformance/lockstep/index.ts";
+import type { ProgramConnection, Reply } from "../conformance/compare/index.ts";
 import { type CoprocessData, type CoprocessRequest, runCoprocess } from "./coprocess-thread.ts";
 
 export class Coprocess implements ProgramConnection {

@@ -1,7 +1,7 @@
 /** Lends jiti's resolver and TypeScript compiler to the loader that gives each node of `explore` its own modules. */
 import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
-import type { ModuleTools } from "../conformance/async/index.ts";
+import type { ModuleTools } from "../conformance/explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
 
 interface BabelPath {

@@ -1,7 +1,7 @@
 /** Creates a process from an external command: splits the command into arguments, and sets its folder and timeout. */
 
 import { resolve } from "node:path";
-import { programProcess } from "../conformance/lockstep/index.ts";
+import { programProcess } from "../conformance/compare/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
 import { noteInput } from "./input-files.ts";

@@ -36,7 +36,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   ],
   "conformance/histories": ["base", "language", "checker/interpreter", "conformance/input", "conformance/logs"],
   "conformance/protocol": ["base", "language/ir", "conformance/histories", "immutable"],
-  "conformance/lockstep": [
+  "conformance/compare": [
     "base",
     "language/ir",
     "checker/interpreter",
@@ -52,23 +52,23 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/logs",
     "conformance/histories",
     "conformance/protocol",
-    "conformance/lockstep",
+    "conformance/compare",
   ],
-  "conformance/async/runtime": ["base", "conformance/lockstep", "node:"],
-  "conformance/async/adapter": [
+  "conformance/explore/runtime": ["base", "conformance/compare", "node:"],
+  "conformance/explore/adapter": [
     "base",
-    "conformance/async/runtime",
+    "conformance/explore/runtime",
     "conformance/protocol",
-    "conformance/lockstep",
+    "conformance/compare",
     "node:",
   ],
-  "conformance/async": [
+  "conformance/explore": [
     "base",
     "language/ir",
     "checker/interpreter",
     "conformance/logs",
-    "conformance/lockstep",
-    "conformance/async/runtime",
+    "conformance/compare",
+    "conformance/explore/runtime",
     "acorn",
     "acorn-walk",
     "node:",
@@ -78,7 +78,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "language/ir",
     "conformance/input",
     "conformance/protocol",
-    "conformance/lockstep",
+    "conformance/compare",
     "node:",
   ],
   "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
@@ -130,9 +130,9 @@ const folderOf = (file: string): string => (file.includes("/") ? path.dirname(fi
 /** The name of a package or its scope, or `node:` for a built-in module. */
 const packageOf = (specifier: string): string => specifier.replace(/(?<=:).*|\/.*/, "");
 
-/** Whether a file may use files, processes and the clock. `lockstep/purity` intercepts such calls in user code. */
+/** Whether a file may use files, processes and the clock. `compare/purity` intercepts such calls in user code. */
 const mayDoIo = (file: string): boolean =>
-  ["apps/web", "conformance/lockstep/purity"].some((folder) => file.startsWith(`${folder}/`)) ||
+  ["apps/web", "conformance/compare/purity"].some((folder) => file.startsWith(`${folder}/`)) ||
   allowedImports[moduleOf(file)]!.includes("node:");
 
 /** Pairs of files that may import each other, and why. No other cycles are allowed. */
@@ -185,7 +185,7 @@ describe("the modules of src", () => {
           ![moduleOf(to), moduleOf(to).split("/")[0]].some((one) => allowed.includes(one!)) &&
           moduleOf(to) !== moduleOf(from)
         );
-      if (packageOf(to) === "node:" && from.startsWith("conformance/lockstep/purity/")) return false;
+      if (packageOf(to) === "node:" && from.startsWith("conformance/compare/purity/")) return false;
       return !allowed.includes(packageOf(to));
     });
     expect(wrong).toEqual([]);

@@ -10,7 +10,7 @@ import {
   type Stop,
   validateComparison,
   validateMessages,
-} from "../../conformance/lockstep/index.ts";
+} from "../../conformance/compare/index.ts";
 import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../host/files.ts";

@@ -5,7 +5,7 @@ import {
   type RaisedSettings,
   type Runner,
   settingsThatAllow,
-} from "../../conformance/lockstep/index.ts";
+} from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { EmptySearch } from "../../output/report/conform/index.ts";
 

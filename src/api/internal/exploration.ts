@@ -11,7 +11,7 @@ import {
   type ScenarioSource,
   type Settings,
   settingsOf,
-} from "../../conformance/async/index.ts";
+} from "../../conformance/explore/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
 import { jobsOf } from "./jobs.ts";

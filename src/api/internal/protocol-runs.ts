@@ -8,7 +8,7 @@ import {
   validateByzantineImplementations,
   validateComparison,
   validateMessages,
-} from "../../conformance/lockstep/index.ts";
+} from "../../conformance/compare/index.ts";
 import { boundingParameters } from "../../conformance/logs/index.ts";
 import {
   type ClusterSize,

@@ -7,7 +7,7 @@ import {
   type RunResult,
   restoreGlobals,
   type SliceHost,
-} from "../../conformance/lockstep/index.ts";
+} from "../../conformance/compare/index.ts";
 import type { Host } from "../../host/host.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";

@@ -2,7 +2,7 @@
 
 import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
-import type { DivergenceExplanation } from "../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { historyVerdict } from "../../output/report/conform/history-outcome.ts";
 import {

@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import { compareFile } from "../../api/internal/comparison.ts";
 import type { CodeResultEvent } from "../../api/internal/listener.ts";
 import { spanText, wordsOfText } from "../../base/source/index.ts";
-import { type DivergenceContext, pollingRunner } from "../../conformance/lockstep/index.ts";
+import { type DivergenceContext, pollingRunner } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../host/host.ts";

@@ -4,7 +4,7 @@
  * sample of all runs. The budgets count steps rather than time, so the same arguments give the same campaign.
  */
 
-import { type Pausable, type Runner, type Stop, sumOfMergedStates } from "../lockstep/index.ts";
+import { type Pausable, type Runner, type Stop, sumOfMergedStates } from "../compare/index.ts";
 import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";

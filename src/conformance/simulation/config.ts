@@ -3,7 +3,6 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model, ProcessKind } from "../../language/ir/index.ts";
-import type { Specification } from "../histories/index.ts";
 import {
   actionInputs,
   byzantineSetsOf,
@@ -19,7 +18,8 @@ import {
   sendersOf,
   traceHeaderOf,
   Values,
-} from "../lockstep/index.ts";
+} from "../compare/index.ts";
+import type { Specification } from "../histories/index.ts";
 import {
   allowOmittingAddedKeys,
   isSizedBy,

@@ -6,8 +6,8 @@
 
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
+import { type Pausable, processesOf, runToEnd, withByzantineImplementation } from "../compare/index.ts";
 import type { Specification } from "../histories/index.ts";
-import { type Pausable, processesOf, runToEnd, withByzantineImplementation } from "../lockstep/index.ts";
 import {
   clientMessageOf,
   clientObjectOf,

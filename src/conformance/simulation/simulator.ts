@@ -12,7 +12,7 @@ import {
   processesOf,
   runToEnd,
   uncomparedNames,
-} from "../lockstep/index.ts";
+} from "../compare/index.ts";
 import type { Conformance } from "../logs/index.ts";
 import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";

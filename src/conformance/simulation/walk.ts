@@ -20,7 +20,7 @@ import {
   type Sides,
   type Successor,
   Successors,
-} from "../lockstep/index.ts";
+} from "../compare/index.ts";
 import { fixedLimitText, outgrownLimit, valuesIn } from "../logs/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";

@@ -4,7 +4,7 @@
  */
 import { resolve } from "node:path";
 import { setFlagsFromString } from "node:v8";
-import type { ExploredCalls } from "../../conformance/lockstep/index.ts";
+import type { ExploredCalls } from "../../conformance/compare/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import type { CoveredFile } from "../../output/report/conform/index.ts";
 import { createLoader } from "../user-module.ts";

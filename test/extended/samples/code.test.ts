@@ -1,15 +1,15 @@
 /** The extended samples of the tests of `compare` and `explore`. */
 import { describe } from "vitest";
-import { lockstepEngineTests } from "../../fuzz/lockstep/engines.suite.ts";
-import { limitTests } from "../../fuzz/lockstep/limits.suite.ts";
-import { replicatedServiceTests } from "../../integration/conformance/async/adapter/timed-services.suite.ts";
-import { realNodeTests } from "../../integration/conformance/async/real-node.suite.ts";
-import { reductionTests } from "../../integration/conformance/async/reductions.suite.ts";
-import { exploreReferenceTests } from "../../integration/conformance/async/reference.suite.ts";
+import { lockstepEngineTests } from "../../fuzz/compare/engines.suite.ts";
+import { limitTests } from "../../fuzz/compare/limits.suite.ts";
 import { handshakeConformanceTests } from "../../integration/conformance/cluster/handshake-model.suite.ts";
-import { nodeViewTests } from "../../integration/conformance/lockstep/view.suite.ts";
+import { nodeViewTests } from "../../integration/conformance/compare/view.suite.ts";
+import { replicatedServiceTests } from "../../integration/conformance/explore/adapter/timed-services.suite.ts";
+import { realNodeTests } from "../../integration/conformance/explore/real-node.suite.ts";
+import { reductionTests } from "../../integration/conformance/explore/reductions.suite.ts";
+import { exploreReferenceTests } from "../../integration/conformance/explore/reference.suite.ts";
 import { extendedSample } from "../../sample.ts";
-import { stepMatchingTests } from "../../unit/conformance/lockstep/matching-reference.suite.ts";
+import { stepMatchingTests } from "../../unit/conformance/compare/matching-reference.suite.ts";
 
 describe("lockstep/engines", () => lockstepEngineTests(extendedSample));
 describe("lockstep/limits", () => limitTests(extendedSample));

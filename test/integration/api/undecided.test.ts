@@ -2,7 +2,7 @@
  * Checks that `lockstep` and `simulate` reject unless every requested check is decided, and list each one in `checks`.
  */
 import { describe, expect, it } from "vitest";
-import { programProcess } from "../../../src/conformance/lockstep/index.ts";
+import { programProcess } from "../../../src/conformance/compare/index.ts";
 import {
   type CheckItem,
   lockstep,

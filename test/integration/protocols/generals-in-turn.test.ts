@@ -7,7 +7,7 @@
 import { effectsOf, type Process } from "lockstep";
 import { expect, it } from "vitest";
 import type { Machine, State, Step } from "../../../src/checker/interpreter/index.ts";
-import { nodesOf } from "../../../src/conformance/lockstep/index.ts";
+import { nodesOf } from "../../../src/conformance/compare/index.ts";
 import { createRandom } from "../../../src/conformance/simulation/random.ts";
 import generals from "../../../src/protocols/byzantine-generals/index.ts";
 import { machineOf } from "../../e2e/models/model.ts";

@@ -3,7 +3,7 @@ import path from "node:path";
 import { Range } from "immutable";
 import { lockstep, type Options, type Protocol, type Report, simulate } from "lockstep";
 import { expect } from "vitest";
-import { withoutTime } from "../../fuzz/lockstep/outcome.ts";
+import { withoutTime } from "../../fuzz/compare/outcome.ts";
 import { loadEdited } from "../../fuzz/mutation/load.ts";
 import { simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
 import { type TestSearch, testSearchesOf } from "../../unit/protocols/searches.ts";

@@ -19,7 +19,7 @@ import {
   startNode,
   systemOf,
 } from "../../../conformance/cluster/index.ts";
-import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/lockstep/index.ts";
+import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/compare/index.ts";
 import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../../host/host.ts";

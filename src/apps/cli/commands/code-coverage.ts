@@ -1,7 +1,7 @@
 /** `--coverage` of `compare` and `explore`: measures the coverage of the code, prints it, and saves it as lcov. */
 import type { Definition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { isProgram } from "../../../conformance/lockstep/index.ts";
+import { isProgram } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import {
@@ -11,7 +11,7 @@ import {
   type SearchesResult,
 } from "../../../output/report/conform/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import type { LockstepRequest } from "./lockstep-request.ts";
+import type { LockstepRequest } from "./compare-request.ts";
 
 /** Call this before loading the code. */
 export async function startCoverage(): Promise<CoverageRecorder | { readonly diagnostic: Diagnostic }> {

@@ -6,7 +6,7 @@
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import type { ExploreOutcome, ScenarioSource } from "../../../conformance/async/index.ts";
+import type { ExploreOutcome, ScenarioSource } from "../../../conformance/explore/index.ts";
 import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { loadModule } from "../../../host/user-module.ts";

@@ -7,7 +7,7 @@ import { runExploration } from "../../../api/internal/exploration.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
-import type { Counterexample, ExploreOutcome } from "../../../conformance/async/index.ts";
+import type { Counterexample, ExploreOutcome } from "../../../conformance/explore/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import { shellQuote } from "../../../host/shell-quote.ts";

@@ -5,7 +5,7 @@
 
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { kindTypes } from "../../../conformance/lockstep/index.ts";
+import { kindTypes } from "../../../conformance/compare/index.ts";
 import { mappingTypes } from "../../../conformance/logs/index.ts";
 import { createLibrary, saveText } from "../../../host/files.ts";
 import { configurations, defaultConfiguration, link, lower } from "../../../language/ir/index.ts";

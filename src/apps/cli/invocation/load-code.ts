@@ -3,7 +3,7 @@
 import { Option } from "commander";
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type Stop, withReplacedCode } from "../../../conformance/lockstep/index.ts";
+import { type Stop, withReplacedCode } from "../../../conformance/compare/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";

@@ -9,7 +9,7 @@ import * as z from "zod/v4";
 import { type Definition, importProtocol, protocolName } from "../../../api/internal/definition.ts";
 import { pathOfObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { isProgram, shortPath } from "../../../conformance/lockstep/index.ts";
+import { isProgram, shortPath } from "../../../conformance/compare/index.ts";
 import type { CodeWarning, Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { digestOf, digestOfModule } from "../../../host/code-inputs/file-inputs.ts";
 import { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";

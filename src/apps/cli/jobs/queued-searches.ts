@@ -9,7 +9,7 @@ import {
 } from "../../../api/internal/comparison.ts";
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
-import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import { sumOfCoverage } from "../../../host/coverage/sum.ts";
 import type { Host } from "../../../host/host.ts";
 import type { ComparisonResult, CoveredFile } from "../../../output/report/conform/index.ts";

@@ -3,7 +3,7 @@ import { type ComparedFile, prepareComparison } from "../../../api/internal/comp
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, questionsOf } from "../../../api/internal/searches.ts";
 import { type CheckerEnvironment, memoryFor } from "../../../checker/driver/index.ts";
-import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { collectGarbage } from "../../../host/memory-guard.ts";
 import { encodeGraph } from "./object-graph.ts";

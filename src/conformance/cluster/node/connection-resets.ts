@@ -3,7 +3,7 @@
  * have been lost, both nodes get the input `disconnect` before the peer gets a later message.
  */
 import { type Model, noticeName, notifiedOfResets, resettableConnections } from "../../../language/ir/index.ts";
-import { processesOf } from "../../lockstep/index.ts";
+import { processesOf } from "../../compare/index.ts";
 import type { NodeContext } from "../../protocol/definition/index.ts";
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { Link } from "../network/link.ts";

@@ -11,7 +11,7 @@ import {
   sendersOf,
   traceHeaderOf,
   withByzantineImplementation,
-} from "../../lockstep/index.ts";
+} from "../../compare/index.ts";
 import { clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
 import type { DataParameters } from "../disk/parameters-file.ts";

@@ -1,5 +1,5 @@
 /** Builds the list of checks for a lock-step run: conformance to the model, the contract, the goal and the output. */
-import type { ComparisonOutcome, DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { ComparisonOutcome, DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { count, plural } from "../text/numbers.ts";
 import { assumptionChecks } from "./assumptions.ts";

@@ -3,7 +3,7 @@
  * compared, the bounds, and what was not compared.
  */
 
-import type { DivergenceExplanation, Stop } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation, Stop } from "../../../conformance/compare/index.ts";
 import type { Report } from "../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../language/ir/index.ts";

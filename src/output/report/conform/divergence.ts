@@ -2,7 +2,7 @@
  * Formats a divergence between code and model as a counterexample: the steps that lead to it, the reason, how the two
  * states differ, and what to change on either side.
  */
-import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";

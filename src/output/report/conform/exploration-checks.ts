@@ -1,5 +1,5 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
-import type { ExploreOutcome, SourceLine, ViolationKind } from "../../../conformance/async/index.ts";
+import type { ExploreOutcome, SourceLine, ViolationKind } from "../../../conformance/explore/index.ts";
 import type { Checked, CheckOutcome, CheckRule } from "../checks/checked.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";

@@ -10,7 +10,7 @@ import type {
   TraceEvent,
   TraceStep,
   Violation,
-} from "../../../conformance/async/index.ts";
+} from "../../../conformance/explore/index.ts";
 import { count } from "../text/numbers.ts";
 import { crop } from "../text/width.ts";
 import type { PrintedTrace } from "./divergence.ts";

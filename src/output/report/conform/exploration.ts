@@ -1,5 +1,5 @@
 /** Formats the result of exploring async code as text and JSON. */
-import type { ExploreBounds, ExploreOutcome } from "../../../conformance/async/index.ts";
+import type { ExploreBounds, ExploreOutcome } from "../../../conformance/explore/index.ts";
 import { verdictMark } from "../checks/conclusion.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";

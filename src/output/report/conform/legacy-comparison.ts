@@ -1,6 +1,6 @@
 /** Parts of the lock-step report that exist only for compatibility with release 0f38c42. */
 
-import type { ComparisonOutcome } from "../../../conformance/lockstep/index.ts";
+import type { ComparisonOutcome } from "../../../conformance/compare/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { count } from "../text/numbers.ts";
 

@@ -2,7 +2,7 @@
  * Reports how far a lock-step search got within its bounds: which bound cut how many steps, which `reachable` claims the
  * code reached, and which bound to raise if the search is too shallow to mean anything.
  */
-import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../conformance/lockstep/index.ts";
+import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../conformance/compare/index.ts";
 import { count } from "../text/numbers.ts";
 
 /** How far a lock-step search got within its bounds. */

@@ -1,6 +1,6 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
-import { type Stop, sumOfMergedStates } from "../../../conformance/lockstep/index.ts";
+import { type Stop, sumOfMergedStates } from "../../../conformance/compare/index.ts";
 import type { Report } from "../../../conformance/protocol/definition/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../checks/conclusion.ts";

@@ -11,7 +11,7 @@ import {
   type DivergenceExplanation,
   formatFaultFreeRun,
   type ProductEvent,
-} from "../../../conformance/lockstep/index.ts";
+} from "../../../conformance/compare/index.ts";
 import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
 import {

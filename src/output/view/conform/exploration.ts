@@ -2,7 +2,7 @@
  * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
  * messages, and the source listing shows the user's files.
  */
-import type { SourceLine, TraceCall, TraceStep } from "../../../conformance/async/index.ts";
+import type { SourceLine, TraceCall, TraceStep } from "../../../conformance/explore/index.ts";
 import {
   answerText,
   divergenceExtent,

@@ -3,7 +3,7 @@
  * influenced the violation, labelled with virtual milliseconds. A message is drawn if one of those events receives it,
  * or if the network lost it.
  */
-import { processesOf } from "../../../conformance/lockstep/index.ts";
+import { processesOf } from "../../../conformance/compare/index.ts";
 import {
   type CampaignResult,
   type EventLog,

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { compareFile } from "../../../../src/api/internal/comparison.ts";
 import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
-import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
+import { pollingRunner } from "../../../../src/conformance/compare/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";

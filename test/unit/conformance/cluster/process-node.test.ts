@@ -8,7 +8,7 @@ import { DurableData, writtenShape } from "../../../../src/conformance/cluster/n
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
 import { InputValidator } from "../../../../src/conformance/cluster/node/input-validator.ts";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { server } from "../lockstep/lock.ts";
+import { server } from "../compare/lock.ts";
 import { Memory } from "./memory.ts";
 import { RunningSystem, systemWith } from "./running-system.ts";
 
@@ -19,7 +19,7 @@ async function lock(changes: Partial<Process>, more: Partial<Protocol> = {}): Pr
   const code = { ...server, ...changes } as Process;
   running = await RunningSystem.start(
     { model: "lock.spec", processes: { Server: code }, ...more },
-    "test/unit/conformance/lockstep/lock.spec",
+    "test/unit/conformance/compare/lock.spec",
   );
   return running;
 }
@@ -52,7 +52,7 @@ describe("an invalid request", () => {
   it("is rejected by the node, regardless of the sender", () => {
     const system = systemWith(
       { model: "lock.spec", processes: { Server: server } },
-      "test/unit/conformance/lockstep/lock.spec",
+      "test/unit/conformance/compare/lock.spec",
     );
     const gate = new InputValidator(system, system.nodes[0]!);
     const problemOf = (client: string, message: object) =>

@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { server, workload } from "../lockstep/lock.ts";
+import { server, workload } from "../compare/lock.ts";
 import { registerWith } from "../simulation/register.ts";
 import { RunningSystem } from "./running-system.ts";
 
@@ -29,7 +29,7 @@ afterEach(() => running?.remove());
  * Returns the trace's verdict.
  */
 async function killed(code: Process, dieAfter: number): Promise<string> {
-  running = await RunningSystem.start(lock(code), "test/unit/conformance/lockstep/lock.spec");
+  running = await RunningSystem.start(lock(code), "test/unit/conformance/compare/lock.spec");
   await running.kill("server");
   await running.begin("server", dieAfter);
   await running.ask("c1: Request server");
@@ -65,7 +65,7 @@ it("workload clients run as the model's client processes, and are limited to the
     object: "lock",
     workload,
   };
-  running = await RunningSystem.start(protocol, "test/unit/conformance/lockstep/lock.spec");
+  running = await RunningSystem.start(protocol, "test/unit/conformance/compare/lock.spec");
   expect(await running.ask("acquire")).toBe("true");
   // In the model, a client that holds the lock does not request it. This one keeps it until the user types `release`.
   expect(await running.ask("acquire")).toBe("false");

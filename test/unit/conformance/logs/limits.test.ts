@@ -1,4 +1,4 @@
-/** Checks the verdict on logs that exceed a type which no parameter sizes. `test/fuzz/lockstep` varies the type. */
+/** Checks the verdict on logs that exceed a type which no parameter sizes. `test/fuzz/compare` varies the type. */
 import { expect, it } from "vitest";
 import { logOf, runConform } from "./command-run.ts";
 

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { RunningSystem } from "../cluster/running-system.ts";
-import { reader, server } from "../lockstep/rumour.ts";
+import { reader, server } from "../compare/rumour.ts";
 import { checkLog, verdictOf } from "../logs/logs.ts";
 import { firstViolationOf, runs, simulatorOf } from "./simulators.ts";
 
@@ -18,10 +18,10 @@ const byzantineServer: Process = {
   },
 };
 
-const file = "test/unit/conformance/lockstep/rumour.spec";
+const file = "test/unit/conformance/compare/rumour.spec";
 const model = readFileSync(file, "utf8");
 const rumour = (enough: number): Protocol => ({
-  model: "../lockstep/rumour.spec",
+  model: "../compare/rumour.spec",
   processes: { Server: server, Reader: reader(enough) },
   liars: { Server: byzantineServer },
   contract: { "servers know the truth": ({ after }) => (after.value === 0 ? "it does not" : undefined) },

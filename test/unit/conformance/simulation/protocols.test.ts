@@ -1,7 +1,7 @@
 /** Tests that correct protocols pass all simulated runs, and that a few seeds are enough to find a planted bug. */
 import { describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { server as lockServer } from "../lockstep/lock.ts";
+import { server as lockServer } from "../compare/lock.ts";
 import { lease, server as leaseServer } from "./lease.ts";
 import { register, replica } from "./register.ts";
 import { firstViolationOf, runs } from "./simulators.ts";
@@ -16,7 +16,7 @@ const changed = (code: Process, change: (step: object, input: { readonly type: s
 });
 
 describe("a lock server whose clients come from the model", () => {
-  const lock: Protocol = { model: "../lockstep/lock.spec", processes: { Server: lockServer } };
+  const lock: Protocol = { model: "../compare/lock.spec", processes: { Server: lockServer } };
 
   it("conforms to the model", async () => {
     const { failure, steps } = await runs(lock, 5);

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
-import { server, workload } from "../lockstep/lock.ts";
+import { server, workload } from "../compare/lock.ts";
 import { checkLog, verdictOf } from "../logs/logs.ts";
 import { register, replica } from "./register.ts";
 import { modelPathOf, simulatorOf } from "./simulators.ts";
@@ -35,7 +35,7 @@ it("the trace of a replica that does not store its updates is rejected", () => {
 
 it("workload clients become processes of the model, however many there are", () => {
   const lock = (code: Process): Protocol => ({
-    ...{ model: "../lockstep/lock.spec", processes: { Server: code } },
+    ...{ model: "../compare/lock.spec", processes: { Server: code } },
     ...{ workload, object: "lock" },
   });
   expect(verdicts(lock(server), [1, 3])).toEqual(["accepted", "accepted"]);

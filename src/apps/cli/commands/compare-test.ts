@@ -1,0 +1,69 @@
+/**
+ * `--test-out FILE`: saves the trace to a violation as a test. The test calls `lockstep` with the command's settings
+ * and replays only that trace.
+ */
+import { dirname, relative } from "node:path";
+import type { Definition } from "../../../api/internal/definition.ts";
+import { savedTestText } from "../../../conformance/compare/index.ts";
+import type { Host } from "../../../host/host.ts";
+import { pathOfProtocolModel } from "../../../host/model-path.ts";
+import { ownProtocols } from "../../../host/own-modules.ts";
+import { type ComparisonResult, comparisonText } from "../../../output/report/conform/index.ts";
+import { createPaint } from "../../../output/report/index.ts";
+import type { LockstepRequest } from "./compare-request.ts";
+
+interface Saved {
+  readonly wanted: string;
+  readonly definition: Definition;
+  readonly result: ComparisonResult;
+  readonly replaySteps: readonly string[];
+}
+
+/** Generates the test for vitest if it is installed or the file is TypeScript, and for `node:test` otherwise. */
+export function testText(
+  path: string,
+  { wanted, definition, result, replaySteps }: Saved,
+  { run, uncompared, set, fault, model, config }: LockstepRequest,
+  host: Host,
+): string {
+  const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
+  const relativeToTest = (file: string) =>
+    relative(dirname(path), file)
+      .replaceAll("\\", "/")
+      .replace(/^(?!\.)/, "./");
+  const isBundled = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
+  // A test in another folder would not find a model that the definition resolves relative to itself.
+  const isFound = isBundled || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
+  const other = model === undefined && isFound ? {} : { model: relativeToTest(model ?? definition.model) };
+  const settings = [...set, ...fault].map(splitSetting);
+  return savedTestText({
+    runner: hasVitest ? "vitest" : "node:test",
+    title: result.explanation?.title ?? "the code conforms to the model",
+    report: comparisonText(result, createPaint(false), 100),
+    code: wanted.endsWith(".spec")
+      ? { model: relativeToTest(definition.model) }
+      : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },
+    programs: Object.fromEntries(run.map(splitSetting)),
+    uncompared: Object.fromEntries(
+      Object.entries(uncompared ? definition.protocol.processes : {}).flatMap(([kind, process]) =>
+        process.uncompared ? [[kind, process.uncompared]] : [],
+      ),
+    ),
+    options: {
+      search: result.search?.name,
+      config,
+      // Without `search`, the library's `set` replaces the definition's, whereas `--set` adds to it.
+      set:
+        settings.length === 0
+          ? undefined
+          : { ...(!result.search && definition.protocol.set), ...Object.fromEntries(settings) },
+    },
+    replaySteps,
+  });
+}
+
+/** Splits a setting such as `Clients=3`, `crash.total: 2` or `Server=python3 server.py` into name and value. */
+function splitSetting(text: string): readonly [name: string, value: string] {
+  const at = text.search(/[=:]/);
+  return [text.slice(0, at).trim(), text.slice(at + 1).trim()];
+}

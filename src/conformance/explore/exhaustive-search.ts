@@ -1,0 +1,129 @@
+/**
+ * Explores every schedule, with the breadth-first search over rows that lock-step uses. A row is checked when it is
+ * expanded, and a step that throws leads to a row that records it, so the first violation has a shortest path.
+ */
+import { BreadthFirstSearch, type Pausable, VisitedRows } from "../compare/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import {
+  Counts,
+  defaultMaxDepth,
+  depthLimit,
+  type Finding,
+  formatCount,
+  type Inconclusive,
+  loopAdvice,
+  type Search,
+} from "./findings.ts";
+import type { NodeMove } from "./node-column.ts";
+import type { Settings } from "./options.ts";
+import type { Row } from "./rows.ts";
+import { Run } from "./run.ts";
+import type { Failure } from "./violations.ts";
+
+/**
+ * These apply unless the user limits states or time. Rows are cheap, but each state of a node runs its code, often
+ * after a replay of its history, so code that never ends is stopped by the last two.
+ */
+const defaultLimits = { states: 20_000_000, nodeStates: 100_000, nodeSteps: 2_000_000 };
+
+export class ExhaustiveSearch implements Search {
+  readonly counts = new Counts();
+  readonly #checked: CheckedSystem;
+  readonly #settings: Settings;
+  readonly #rows: VisitedRows;
+  readonly #search: BreadthFirstSearch<Failure>;
+  readonly #row: Row;
+  readonly #target: Row;
+  readonly #maxStates: number;
+  readonly #maxDepth: number;
+  readonly #hasDefaultLimits: boolean;
+
+  constructor(checked: CheckedSystem, settings: Settings) {
+    const { system } = checked;
+    this.#checked = checked;
+    this.#settings = settings;
+    this.#row = checked.initialRow();
+    this.#target = system.newRow();
+    this.#rows = new VisitedRows(system.width);
+    this.#rows.add(this.#row, -1);
+    this.#search = new BreadthFirstSearch(this);
+    this.#hasDefaultLimits = settings.maxStates === undefined && settings.maxTime === undefined;
+    this.#maxStates = settings.maxStates ?? (this.#hasDefaultLimits ? defaultLimits.states : Number.POSITIVE_INFINITY);
+    this.#maxDepth = settings.maxDepth ?? defaultMaxDepth;
+  }
+
+  get size(): number {
+    return this.#rows.size;
+  }
+
+  *run(): Pausable<Finding | undefined> {
+    const failure = yield* this.#search.run(() => this.#limit() !== undefined);
+    if (failure) return { failure, run: yield* this.current(), isShortest: true };
+    return this.#search.isComplete ? undefined : this.#limit();
+  }
+
+  expand(index: number): Failure | undefined {
+    const checked = this.#checked;
+    const { counts } = this;
+    const rows = this.#rows;
+    const row = this.#row;
+    const target = this.#target;
+    rows.read(index, row);
+    counts.states++;
+    counts.depth = this.#search.depth;
+    const failure = checked.examine(row);
+    if (failure) return failure;
+    counts.addProgress(checked);
+    const { system } = checked;
+    const { moves, moveCount } = system;
+    counts.transitions += moveCount;
+    for (let at = 0; at < moveCount; at++)
+      if (system.takeShortcut(row, moves[at]!, target)) rows.add(target, index);
+      else this.#apply(moves[at]!, index);
+    return undefined;
+  }
+
+  #apply(move: NodeMove, index: number): void {
+    const checked = this.#checked;
+    const branches = checked.apply(this.#row, move, 0, this.#target);
+    // A model follows the whole row, so its steps have no shortcuts.
+    if (branches === 1 && !this.#settings.as) checked.system.addShortcut(this.#row, move, this.#target);
+    this.#rows.add(this.#target, index);
+    for (let branch = 1; branch < branches; branch++) {
+      checked.apply(this.#row, move, branch, this.#target);
+      this.#rows.add(this.#target, index);
+      this.counts.transitions++;
+    }
+  }
+
+  *current(): Pausable<Run> {
+    const run = new Run(this.#checked);
+    const wanted = this.#checked.system.newRow();
+    for (const index of this.#rows.pathTo(this.#search.index).slice(1)) {
+      this.#rows.read(index, wanted);
+      run.examine();
+      run.takeTo(wanted);
+      yield;
+    }
+    return run;
+  }
+
+  #limit(): Inconclusive | undefined {
+    const { index, depth } = this.#search;
+    if (depth > this.#maxDepth) return depthLimit(this.#settings, this.#maxDepth);
+    if (index >= this.#maxStates) return this.#stateLimit(`there are more than ${formatCount(this.#maxStates)} states`);
+    if (!this.#hasDefaultLimits || index % 64 !== 0) return undefined;
+    let [states, steps] = [0, 0];
+    for (const { table } of this.#checked.system.nodes) {
+      states += table.statistics.states;
+      steps += table.statistics.steps + table.statistics.replayedSteps;
+    }
+    if (states < defaultLimits.nodeStates && steps < defaultLimits.nodeSteps) return undefined;
+    return this.#stateLimit(`the nodes have ${formatCount(states)} states of their own, and more remain`);
+  }
+
+  #stateLimit(reason: string): Inconclusive {
+    const advice = `raise \`maxStates\`, use fewer nodes or \`faults\`, or sample runs with \`seeds\`; ${loopAdvice(this.#settings)}`;
+    return { cause: "maxStates", reason, advice };
+  }
+}

@@ -1,0 +1,187 @@
+/** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
+import type { Machine } from "../../checker/interpreter/index.ts";
+import type { Runner } from "../compare/index.ts";
+import { conditionWarnings } from "./conditions.ts";
+import { Counts } from "./findings.ts";
+import { invariantsOf } from "./model-follower.ts";
+import type { Settings } from "./options.ts";
+import type { ExploreOutcome, SavedFailure, ViolationKind } from "./outcome.ts";
+import {
+  epoch,
+  NodeError,
+  Restart,
+  type Runtime,
+  setStartTime,
+  testNodeInternals,
+  withRuntime,
+} from "./runtime/index.ts";
+import { isUnexplorable, SearchAttempt, type Verdict } from "./search-attempt.ts";
+import { SearchPlan } from "./search-plan.ts";
+import { sharedWithCheck } from "./sharing/shared-state.ts";
+import { type StartTime, startTimesOf } from "./start-time.ts";
+import { type CodeSource, UserCode } from "./user-code.ts";
+import { sourceOf } from "./violations.ts";
+
+export interface ExplorationInput {
+  readonly settings: Settings;
+  readonly source: CodeSource;
+  /** The loaded `model` and `replay` options. */
+  readonly machine: Machine | undefined;
+  readonly saved: SavedFailure | undefined;
+  /** What `Date.now()` returned just after the options were built. */
+  readonly realTime: number;
+  /** Called when the search begins, which may be after other searches in this thread have ended. */
+  createRunner(): Runner;
+}
+
+export interface Explored {
+  readonly outcome: ExploreOutcome;
+  /** What the user's code threw, if that is the violation. */
+  readonly thrown?: unknown;
+}
+
+export const exploreAsyncCode = (input: ExplorationInput): Promise<Explored> =>
+  withRuntime((runtime) => new Exploration(input, runtime).run());
+
+const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(", ");
+
+class Exploration {
+  readonly #input: ExplorationInput;
+  readonly #runtime: Runtime;
+  readonly #mode: ExploreOutcome["mode"];
+  readonly #code: UserCode;
+  readonly #plan: SearchPlan;
+  readonly #began: number;
+  #start: StartTime = {};
+  #attempt: SearchAttempt | undefined;
+
+  constructor(input: ExplorationInput, runtime: Runtime) {
+    const { settings, saved, source } = input;
+    this.#input = input;
+    this.#runtime = runtime;
+    this.#mode = saved ? "replay" : settings.seeds === undefined ? "exhaustive" : "random";
+    this.#code = new UserCode(runtime, settings, source);
+    this.#plan = new SearchPlan(settings.reduce);
+    for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
+    this.#began = runtime.realNow();
+  }
+
+  async run(): Promise<Explored> {
+    const verdict = await this.#decide(this.#input.createRunner())
+      .catch((problem: unknown): Verdict => {
+        if (!isUnexplorable(problem)) throw problem;
+        return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps: [] };
+      })
+      .finally(() => this.#code.close());
+    const { settings, machine } = this.#input;
+    const { stores, nodes, faults, stalls, until, ordered, always, atEnd, as, strict } = settings;
+    const { search, activity, thrown } = this.#attempt ?? {};
+    const { runs, ...counts } = search?.counts ?? new Counts();
+    const { now, holder } = this.#start;
+    const invariant = machine && invariantsOf(machine).length > 0;
+    const requested = Object.entries({ always, atEnd, model: as, invariant }).flatMap(([kind, given]) =>
+      given ? [kind] : [],
+    );
+    const outcome: ExploreOutcome = {
+      ...verdict,
+      mode: this.#mode,
+      stores: [...stores.keys()],
+      nodes: [...nodes.keys()],
+      checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
+      bounds: {
+        faults,
+        stalls,
+        ...(Number.isFinite(until) ? { until } : {}),
+        ordered,
+        ...(now === undefined ? {} : { now }),
+      },
+      assumptions: verdict.verdict === "violated" ? [] : (activity?.assumptions(this.#code) ?? []),
+      warnings: [
+        ...(activity?.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive") ?? []),
+        ...(strict ? [] : conditionWarnings(this.#plan)),
+        ...this.#code.warnings,
+        ...(holder === undefined
+          ? []
+          : [
+              `the clock starts at the real time, ${new Date(now!).toISOString()}, because \`${holder}\` holds a time near it; set \`now\` to choose the start`,
+            ]),
+      ],
+      statistics: {
+        ...counts,
+        nodeStates: activity?.nodeStates ?? 0,
+        ...(this.#mode === "random" ? { runs } : {}),
+        ...(search?.priorityRuns ? { priorityRuns: search.priorityRuns } : {}),
+      },
+      seconds: this.#seconds(),
+    };
+    return { outcome, thrown: verdict.verdict === "violated" ? thrown : undefined };
+  }
+
+  readonly #seconds = (): number => (this.#runtime.realNow() - this.#began) / 1000;
+
+  async #decide(runner: Runner): Promise<Verdict> {
+    const { settings, saved, realTime } = this.#input;
+    await testNodeInternals(this.#runtime);
+    await this.#code.prepare();
+    const [first, second] = await this.#retrying(() =>
+      this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
+    );
+    const verdict = await this.#searchFrom(first!, runner);
+    const isReproduced = verdict.verdict === "violated" && verdict.counterexample.steps.length === saved?.steps.length;
+    return this.#checkSharedState(second && !isReproduced ? await this.#searchFrom(second, runner) : verdict);
+  }
+
+  #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
+    const [mode, code, plan] = [this.#mode, this.#code, this.#plan];
+    this.#start = start;
+    plan.startTime = start.now ?? epoch;
+    setStartTime(plan.startTime);
+    return this.#retrying(() => {
+      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, start, seconds: this.#seconds });
+      return this.#attempt.decide(runner);
+    });
+  }
+
+  async #retrying<Result>(work: () => Promise<Result>): Promise<Result> {
+    for (;;) {
+      await this.#code.prepareAttempt();
+      try {
+        return await work();
+      } catch (problem) {
+        if (!(problem instanceof Restart)) throw problem;
+        await problem.prepare();
+      }
+    }
+  }
+
+  /** State that the nodes share can hide a failure, invent one, or make a replay differ. */
+  async #checkSharedState(verdict: Verdict): Promise<Verdict> {
+    const { problem } = this.#attempt!;
+    const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
+    if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
+    const { sharedState } = this.#code;
+    const { always, atEnd, as } = this.#input.settings;
+    sharedState.look("inherited");
+    sharedState.look("find");
+    const { read, written, packages } = await sharedState.variables();
+    for (const [name, check] of written.length > 0 ? Object.entries({ always, atEnd, as }) : []) {
+      const variable = check && (await sharedState.variables(check)).read.find((one) => written.includes(one));
+      if (variable) return { verdict: "error", message: sharedWithCheck(name, variable), steps: [] };
+    }
+    const unexpected = packages.filter((name) => !this.#input.settings.share?.includes(name));
+    if (unexpected.length > 0)
+      this.#code.warnings.push(
+        `the nodes share state in ${unexpected.join(", ")}, which has changed and which a crash does not reset; get the code with \`load\` to give each node its own`,
+      );
+    const names = read.length === 0 && isNondeterministic && packages.length === 0 ? written : read;
+    if (names.length === 0) return verdict;
+    sharedState.remember();
+    return {
+      verdict: "inconclusive",
+      cause: "sharedState",
+      reason: `the nodes write and read ${quoted(names.slice(0, 5))}, which all of them share and a crash does not reset`,
+      advice:
+        'let each node get its own copy of the module with `load`, as in `({ load, db }) => load("./app.js").run(db)`; or create the state inside the node, or keep it in a store',
+    };
+  }
+}

@@ -1,0 +1,66 @@
+/** What the three kinds of search have in common: how they end, what they count, and their limits. */
+import type { Pausable } from "../compare/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import type { Settings } from "./options.ts";
+import type { InconclusiveCause } from "./outcome.ts";
+import type { Run } from "./run.ts";
+import type { Failure } from "./violations.ts";
+
+export interface Violated {
+  readonly failure: Failure;
+  readonly run: Run;
+  /** The seed of the random run that failed. */
+  readonly seed?: number;
+  /** Whether no failure has fewer steps. */
+  readonly isShortest?: boolean;
+}
+
+export interface Inconclusive {
+  readonly cause: InconclusiveCause;
+  readonly reason: string;
+  readonly advice: string;
+}
+
+export type Finding = Violated | Inconclusive;
+
+export class Counts {
+  states = 0;
+  transitions = 0;
+  depth = 0;
+  ends = 0;
+  cut = 0;
+  runs = 0;
+
+  /** Counts the row that a system has just examined, if nothing is left to do in it. */
+  addProgress({ progress }: CheckedSystem): void {
+    if (progress === "end") this.ends++;
+    else if (progress === "cut") this.cut++;
+  }
+}
+
+export interface Search {
+  readonly counts: Counts;
+  /** A violation that is known although `run` has not ended. */
+  readonly found?: Violated | undefined;
+  /** The number of random runs that an exhaustive search has added. */
+  readonly priorityRuns?: number | undefined;
+  /** Returns nothing if every check holds. */
+  run(): Pausable<Finding | undefined>;
+  /** The steps to the state that was being expanded, for an error in the user's code. */
+  current(): Pausable<Run | undefined>;
+}
+
+export const defaultMaxDepth = 10_000;
+
+export const formatCount = (count: number): string => count.toLocaleString("en");
+
+/** Code that polls or sends heartbeats is the usual reason for a search without an end. */
+export const loopAdvice = ({ until, mergeIdle, nodes }: Settings): string =>
+  `if the code polls or retries without end, ${until === Number.POSITIVE_INFINITY ? "stop the clock with" : "lower"} \`until\`` +
+  (mergeIdle || nodes.size < 2 ? "" : "; if a node serves calls in a loop, set `mergeIdle`");
+
+export const depthLimit = (settings: Settings, maxDepth: number): Inconclusive => ({
+  cause: "maxDepth",
+  reason: `a run has more than ${formatCount(maxDepth)} steps`,
+  advice: `raise \`maxDepth\`; ${loopAdvice(settings)}`,
+});

@@ -1,0 +1,244 @@
+/** Resolves, compiles and links the modules of one search. All copies of a module share its record. */
+import { readFileSync, realpathSync, statSync } from "node:fs";
+import { createRequire, isBuiltin } from "node:module";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import { cached } from "../../../base/source/index.ts";
+import { packageOf, shortPath } from "../../compare/index.ts";
+import { attempt, isOwn } from "../runtime/index.ts";
+import { CompiledFile, type Factory } from "./compiled-file.ts";
+import type { Import } from "./module-syntax.ts";
+
+/** What the graph needs from the loader of users' modules. */
+export interface ModuleTools {
+  /** Compiles TypeScript to JavaScript with the same lines, imports and exports. */
+  stripTypes(text: string, file: string): string;
+  /** Returns the path or URL of an import, by the rules of Node and of TypeScript. */
+  resolve(specifier: string, from: string): string | undefined;
+  /** The exports of `lockstep`. */
+  readonly library: object;
+}
+
+export interface ModuleRecord {
+  /** A path, the name of a built-in module, or `lockstep`. */
+  readonly file: string;
+  /** Undefined for the user's own files. */
+  readonly package: string | undefined;
+  /** Node itself loads an `external` module, once for all nodes. */
+  readonly kind: "code" | "json" | "external";
+  /** The modules that it has asked for, by `import` or `require` and their specifier. */
+  readonly resolved: Map<string, ModuleRecord>;
+  compiled?: CompiledFile;
+  link?: Link;
+  exports?: ReadonlyMap<string, Export>;
+}
+
+/** Where an import's value is: in a variable of an ES module, or else under a name in a module's namespace. */
+export interface Export {
+  readonly owner: ModuleRecord;
+  /** The name `*` stands for the namespace itself. */
+  readonly name: string;
+  readonly variable?: number;
+}
+
+export interface Link {
+  /** The modules to evaluate first, in order. */
+  readonly dependencies: readonly ModuleRecord[];
+  readonly copied: readonly Export[];
+  /** The imports whose value may change after the module has started, by local name. */
+  readonly live: readonly (readonly [string, Export])[];
+  readonly factory: Factory;
+}
+
+/** The packages of test runners hold the runner's state, so a copy would not work. */
+const testTools = /^(?:vitest|chai|expect|@(?:vitest|jest)\/.*)$/;
+
+/** Searches in one process compile a file again only if it has changed. */
+const compiledFiles = new Map<string, { readonly source: string; readonly compiled: CompiledFile }>();
+
+export class ModuleGraph {
+  readonly tools: ModuleTools;
+  readonly #ownPackage: string | undefined;
+  readonly #external: readonly string[];
+  readonly #beforeCompile: () => void;
+  readonly #records = new Map<string, ModuleRecord>();
+  readonly #found = new Map<string, string>();
+  readonly #stars = new Map<ModuleRecord, readonly ModuleRecord[]>();
+  readonly #texts = new Map<string, string>();
+  readonly #manifests = new Map<string, { readonly type?: unknown; readonly sideEffects?: unknown }>();
+  readonly #dependencies = new Map<ModuleRecord, readonly ModuleRecord[]>();
+
+  /** `external` names further packages that Node loads. The package that contains `baseFile` counts as the user's. */
+  constructor(tools: ModuleTools, baseFile: string, external: readonly string[], beforeCompile: () => void) {
+    this.#ownPackage = packageOf(baseFile);
+    this.tools = tools;
+    this.#external = external;
+    this.#beforeCompile = beforeCompile;
+  }
+
+  recordOf(file: string): ModuleRecord {
+    return cached(this.#records, file, () => {
+      const name = packageOf(file) === this.#ownPackage ? undefined : packageOf(file);
+      const isExternal =
+        !path.isAbsolute(file) ||
+        file.endsWith(".node") ||
+        isOwn(file) ||
+        (name !== undefined && (testTools.test(name) || this.#external.includes(name)));
+      return {
+        file,
+        package: name,
+        kind: isExternal ? "external" : file.endsWith(".json") ? "json" : "code",
+        resolved: new Map(),
+      };
+    });
+  }
+
+  /** Throws an error with Node's `code` if there is no such module. */
+  resolve(from: ModuleRecord, specifier: string, how: "import" | "require" = "import"): ModuleRecord {
+    return cached(from.resolved, `${how} ${specifier}`, () => {
+      if (specifier === "lockstep") return this.recordOf(specifier);
+      if (isBuiltin(specifier)) return this.recordOf(specifier.replace(/^(?:node:)?/, "node:"));
+      const found = cached(this.#found, `${how} ${path.dirname(from.file)} ${specifier}`, () =>
+        this.#find(from.file, specifier, how),
+      );
+      if (found) return this.recordOf(found);
+      const code = how === "import" ? "ERR_MODULE_NOT_FOUND" : "MODULE_NOT_FOUND";
+      throw Object.assign(new Error(`Cannot find module '${specifier}' from ${shortPath(from.file)}`), { code });
+    });
+  }
+
+  /** Returns the empty string if there is no such module. */
+  #find(from: string, specifier: string, how: "import" | "require"): string {
+    const near = path.resolve(path.dirname(from), specifier);
+    if (/^\.\.?\//.test(specifier) && statSync(near, { throwIfNoEntry: false })?.isFile())
+      return realpathSync.native(near);
+    const required = how === "require" ? attempt(() => createRequire(from).resolve(specifier)) : undefined;
+    const found = required?.ok ? required.value : this.tools.resolve(specifier, from);
+    const real = attempt(() => realpathSync.native(found?.startsWith("file:") ? fileURLToPath(found) : found!));
+    return real.ok ? real.value : "";
+  }
+
+  textOf({ file }: ModuleRecord): string {
+    return cached(this.#texts, file, () => readFileSync(file, "utf8"));
+  }
+
+  /** Undefined unless the module is code. */
+  compile(record: ModuleRecord): CompiledFile | undefined {
+    if (record.compiled || record.kind !== "code") return record.compiled;
+    const { file } = record;
+    const source = this.textOf(record);
+    if (compiledFiles.get(file)?.source !== source) {
+      this.#beforeCompile();
+      const isModule = file.endsWith(".mjs") || (file.endsWith(".js") && this.#manifestOf(file).type === "module");
+      try {
+        const text = /\.[cm]?tsx?$/.test(file) ? this.tools.stripTypes(source, file) : source;
+        compiledFiles.set(file, { source, compiled: new CompiledFile(file, text, isModule) });
+      } catch (problem) {
+        throw new SyntaxError(`${shortPath(file)}: ${(problem as Error).message}`);
+      }
+    }
+    record.compiled = compiledFiles.get(file)!.compiled;
+    return record.compiled;
+  }
+
+  /** The record must be that of an ES module. */
+  link(record: ModuleRecord): Link {
+    if (record.link) return record.link;
+    const compiled = this.compile(record)!;
+    const imports = Array.from(
+      compiled.syntax!.imports,
+      ([local, wanted]) => [local, this.#import(record, wanted)] as const,
+    );
+    const cycles = new Map<ModuleRecord, boolean>();
+    const isLive = ({ owner, name, variable }: Export) =>
+      variable !== undefined &&
+      (owner.compiled!.syntax!.reassigned.has(name) || cached(cycles, owner, () => this.#dependsOn(owner, record)));
+    const copied = imports.filter(([, source]) => !isLive(source));
+    record.link = {
+      dependencies: this.#dependenciesOf(record),
+      copied: copied.map(([, source]) => source),
+      live: imports.filter(([, source]) => isLive(source)),
+      factory: compiled.moduleFactory(copied.map(([local]) => local)),
+    };
+    return record.link;
+  }
+
+  /** The exports of an ES module, sorted by name, except for those that `export *` takes from CommonJS. */
+  exportsOf(record: ModuleRecord): ReadonlyMap<string, Export> {
+    record.exports ??= new Map(
+      this.starsOf(record)
+        .flatMap((one) => [...(one.compiled?.syntax?.exports.keys() ?? [])])
+        .sort()
+        .flatMap((name) => {
+          const found = this.#export(record, name);
+          return found ? [[name, found] as const] : [];
+        }),
+    );
+    return record.exports;
+  }
+
+  /** A module, followed by all that it re-exports with `export *`. */
+  starsOf(record: ModuleRecord): readonly ModuleRecord[] {
+    return cached(this.#stars, record, () => {
+      const all = new Set([record]);
+      for (const one of all)
+        for (const specifier of this.compile(one)?.syntax?.stars ?? []) all.add(this.resolve(one, specifier));
+      return [...all];
+    });
+  }
+
+  #import(record: ModuleRecord, { specifier, name }: Import): Export {
+    const owner = this.resolve(record, specifier);
+    const found = this.#export(owner, name);
+    if (found) return found;
+    if (!record.compiled!.isNativeModule || this.starsOf(owner).some(({ compiled }) => !compiled?.syntax))
+      return { owner, name };
+    throw new SyntaxError(`${shortPath(record.file)}: the module '${specifier}' has no export named '${name}'`);
+  }
+
+  #export(record: ModuleRecord, name: string): Export | undefined {
+    const syntax = name === "*" ? undefined : this.compile(record)?.syntax;
+    if (!syntax) return { owner: record, name };
+    for (const owner of name === "default" || syntax.exports.has(name) ? [record] : this.starsOf(record)) {
+      const source = owner.compiled?.syntax?.exports.get(name);
+      if (typeof source === "string") return { owner, name: source, variable: owner.compiled!.variables.get(source)! };
+      if (source) return this.#import(owner, source);
+    }
+    return undefined;
+  }
+
+  /** Like a bundler, this skips what a package re-exports but is not imported, if it declares `sideEffects: false`. */
+  #dependenciesOf(record: ModuleRecord): readonly ModuleRecord[] {
+    return cached(this.#dependencies, record, () => {
+      const syntax = this.compile(record)?.syntax;
+      return [...(syntax?.specifiers ?? [])].flatMap((specifier) => {
+        const target = this.resolve(record, specifier);
+        const isPure =
+          target.package !== undefined &&
+          target.package !== record.package &&
+          this.#manifestOf(target.file).sideEffects === false;
+        if (!isPure || !this.compile(target)?.syntax?.isBarrel || syntax!.stars.includes(specifier)) return target;
+        return [...syntax!.imports.values(), ...syntax!.exports.values()].flatMap((one) =>
+          typeof one !== "string" && one.specifier === specifier ? this.#import(record, one).owner : [],
+        );
+      });
+    });
+  }
+
+  #dependsOn(record: ModuleRecord, other: ModuleRecord): boolean {
+    const all = new Set([record]);
+    for (const one of all) for (const dependency of this.#dependenciesOf(one)) all.add(dependency);
+    return all.has(other);
+  }
+
+  /** The nearest `package.json` above a file or folder. */
+  #manifestOf(file: string): { readonly type?: unknown; readonly sideEffects?: unknown } {
+    const folder = path.dirname(file);
+    return cached(this.#manifests, folder, () => {
+      const read = attempt(() => JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8")));
+      if (!read.ok) return folder === file ? {} : this.#manifestOf(folder);
+      const { type, sideEffects } = Object(read.value);
+      return { type, sideEffects: Array.isArray(sideEffects) ? sideEffects.length > 0 : sideEffects };
+    });
+  }
+}

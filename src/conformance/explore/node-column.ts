@@ -1,0 +1,383 @@
+/**
+ * The column of one node in a row: its own state, the calls that it has in flight, and its event loop. A value of the column
+ * lists the moves that it enables, and remembers where each of them leads.
+ */
+import { cached } from "../../base/source/index.ts";
+import { Interner } from "../compare/index.ts";
+import {
+  dueOf,
+  type EventLoop,
+  emptyLoop,
+  firstTimerAt,
+  isThrottled,
+  keyOfLoop,
+  loopAfter,
+  type Phase,
+  shiftedLoop,
+} from "./event-loop.ts";
+import { type CallerEdit, Move, type NodeStep, StepCache } from "./moves.ts";
+import {
+  abandon,
+  abandoned,
+  answer,
+  arriving,
+  inCanonicalOrder,
+  isNext,
+  keyOfCall,
+  type NumberedAnswer,
+  type PendingCall,
+  type PendingCalls,
+} from "./pending-calls.ts";
+import type { NodeInput, NodeState, NodeTable, Transition } from "./runtime/index.ts";
+import { type Answer, type Request, UnexplorableError } from "./stores/index.ts";
+import { assertionIn, type Failure, thrownBy } from "./violations.ts";
+
+export type NodeMove = Move<NodeColumn>;
+
+const isTimed = ({ loop }: ColumnValue, { readsClock, effects }: Transition): boolean =>
+  readsClock || loop.timers.length + loop.immediates.length > 1 || effects.some(({ kind }) => kind === "setTimer");
+
+const newStepCache = (): StepCache => new StepCache();
+
+const phases: Partial<Record<NodeMove["kind"], Phase>> = { start: "start", timer: "timers", immediate: "check" };
+
+interface Contents {
+  /** The state in the node's table. */
+  readonly local: number;
+  /** The number of times that the node has crashed. */
+  readonly incarnation: number;
+  readonly calls: PendingCalls;
+  readonly loop: EventLoop;
+  /** Like the `delay` of a call, for the node's start and its tasks. */
+  readonly delay: number;
+}
+
+interface Moves {
+  /** Starts, arrivals, answers, losses and tasks. */
+  readonly regular: readonly NodeMove[];
+  readonly failures: readonly NodeMove[];
+  /** Fires the first timer. */
+  readonly timer: readonly NodeMove[];
+  readonly immediate: readonly NodeMove[];
+  readonly crash: readonly NodeMove[];
+  /** Whether a call goes to a node, which may not be ready for it. */
+  readonly callsNodes: boolean;
+}
+
+const noMoves: readonly NodeMove[] = [];
+
+export interface ColumnValue extends Contents {
+  readonly state: NodeState;
+  /** The results of `dueOf` and `firstTimerAt` for its loop. */
+  readonly due: number;
+  readonly timerAt: number;
+  /** The id of what checks see of the node, or -1 until one reads it. */
+  view: number;
+  moves: Moves | undefined;
+  /** The node's steps for incoming requests, by their ids. */
+  requests: Map<number, StepCache> | undefined;
+  /** The values after edits, by their ids. */
+  edited: Map<number, number> | undefined;
+}
+
+/** What the columns of one system share. */
+export interface ColumnSetting {
+  readonly isOrdered: boolean;
+  readonly storeCount: number;
+  /** The milliseconds that a timeout of 0 takes. */
+  readonly minDelay: number;
+  readonly random: readonly number[] | undefined;
+  /** The index of each store and node. */
+  readonly indexes: ReadonlyMap<string, number>;
+  readonly edits: Interner<CallerEdit>;
+  /** What a caller gets when a call fails, or when the node that serves it crashes. */
+  readonly failure: NumberedAnswer;
+  requestOf(method: string, args: string): Request;
+  answerOf(answer: Answer): NumberedAnswer;
+}
+
+/** Each combination of `random` values in a step runs the code again. */
+const maxRandomBranches = 4096;
+
+export class NodeColumn {
+  readonly name: string;
+  /** The index of the node among the stores and nodes. */
+  readonly index: number;
+  readonly table: NodeTable;
+  readonly values: readonly ColumnValue[];
+  /** Whether a step has called `Math.random`, used any random source, or read the clock. */
+  hasDrawn = false;
+  hasUsedRandom = false;
+  hasReadClock = false;
+  /** Whether the node has been slowed down for yielding in a loop. */
+  hasSpun = false;
+  readonly #values = new Interner<ColumnValue>();
+  readonly #setting: ColumnSetting;
+
+  /** The initial value is number 0. */
+  constructor(name: string, table: NodeTable, setting: ColumnSetting) {
+    this.name = name;
+    this.index = setting.indexes.get(name)!;
+    this.table = table;
+    this.values = this.#values.values;
+    this.#setting = setting;
+    this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], loop: emptyLoop, delay: 0 });
+  }
+
+  movesOf(value: ColumnValue): Moves {
+    value.moves ??= this.#listMoves(value);
+    return value.moves;
+  }
+
+  /** The value after a move in which this node does not run. `given` is the answer of the store that a call reaches. */
+  after(value: ColumnValue, move: NodeMove, given?: NumberedAnswer): number {
+    move.next ??= new Map();
+    const key = given ? given.id : -1;
+    let next = move.next.get(key);
+    if (next === undefined) {
+      next = this.#idOf(this.#contentsAfter(value, move, given));
+      move.next.set(key, next);
+    }
+    return next;
+  }
+
+  edited(id: number, edit: CallerEdit): number {
+    const value = this.values[id]!;
+    if (value.calls.length === 0) return id;
+    value.edited ??= new Map();
+    let next = value.edited.get(edit.id);
+    if (next === undefined) {
+      const calls = edit.apply(value.calls);
+      next = calls === value.calls ? id : this.#idOf({ ...value, calls });
+      value.edited.set(edit.id, next);
+    }
+    return next;
+  }
+
+  /** The value in which the node's pending work has this delay. Unless `isNew`, only work that is already delayed gets it. */
+  delayed(value: ColumnValue, delay: number, isNew: boolean): number {
+    const delayOf = (old: number, isPending: boolean) => (old > 0 || (isNew && isPending) ? delay : 0);
+    const calls = value.calls.map((call) => ({ ...call, delay: delayOf(call.delay, call.phase !== "accepted") }));
+    return this.#idOf({
+      ...value,
+      calls,
+      delay: delayOf(value.delay, value.state.status === "new" || value.loop.tasks.length > 0),
+    });
+  }
+
+  shifted(value: ColumnValue, by: number): number {
+    return this.#idOf({ ...value, loop: shiftedLoop(value.loop, by) });
+  }
+
+  /** The node's part in a call with a callback, which the store has answered with `given`. */
+  callbackStep(value: ColumnValue, move: NodeMove, now: number, input: NodeInput, given: NumberedAnswer): NodeStep {
+    const transition = this.#compute(value, input, now);
+    if (this.#setting.random && transition.draws > 0)
+      throw new UnexplorableError(
+        `node ${this.name} calls Math.random in a function that it passes to a store, where \`random\` cannot choose. Draw the value before the call`,
+      );
+    return this.#stepOf(this.values[this.after(value, move, given)]!, move, now, transition, []);
+  }
+
+  /** The calls that this node was serving fail. */
+  get crashEdit(): CallerEdit {
+    const isServed = ({ target, phase }: PendingCall) => target === this.index && phase === "accepted";
+    return this.#edit("crash", (calls) => answer(calls, isServed, this.#setting.failure));
+  }
+
+  /** The outcomes of one of this node's own moves, or of the arrival of a call. */
+  stepsOf(value: ColumnValue, move: NodeMove, now: number): readonly NodeStep[] {
+    let cache: StepCache;
+    if (move.kind === "arrive") {
+      value.requests ??= new Map();
+      cache = cached(value.requests, move.call!.request.id, newStepCache);
+    } else {
+      move.steps ??= new StepCache();
+      cache = move.steps;
+    }
+    return cache.get(now) ?? this.#learn(value, move, now, cache);
+  }
+
+  /** Tries every sequence of `random` values that the step asks for. */
+  #learn(value: ColumnValue, move: NodeMove, now: number, cache: StepCache): readonly NodeStep[] {
+    const input = this.#inputOf(move);
+    const choices = this.#setting.random;
+    const steps: NodeStep[] = [];
+    const prefixes: (readonly number[])[] = [[]];
+    let dependsOnTime = false;
+    for (const random of prefixes) {
+      const transition = this.#compute(value, random.length > 0 ? { ...input, random } : input, now);
+      dependsOnTime ||= isTimed(value, transition);
+      if (choices && transition.draws > random.length) prefixes.push(...choices.map((choice) => [...random, choice]));
+      else steps.push(this.#stepOf(value, move, now, transition, random));
+      if (prefixes.length > maxRandomBranches)
+        throw new UnexplorableError(
+          `one step of node ${this.name} calls Math.random too often to try every combination of the values in \`random\`. Remove that option`,
+        );
+    }
+    cache.set(dependsOnTime ? now : undefined, steps);
+    return steps;
+  }
+
+  #compute({ local }: ColumnValue, input: NodeInput, now: number): Transition {
+    const transition = this.table.computeSync(local, this.table.inputId(input), now);
+    this.hasReadClock ||= transition.readsClock;
+    this.hasDrawn ||= transition.draws > 0;
+    this.hasUsedRandom ||= transition.usesRandom;
+    return transition;
+  }
+
+  #inputOf({ kind, call, argument }: NodeMove): NodeInput {
+    if (kind === "start") return { kind };
+    if (!call) return { kind: "timer", timer: argument };
+    if (kind === "arrive") return { kind: "request", method: call!.request.method, args: call!.request.args };
+    const { ok, value } = kind === "fail" ? this.#setting.failure : call!.answer!;
+    return { kind: "answer", call: call!.call, ok, value };
+  }
+
+  #stepOf(
+    value: ColumnValue,
+    move: NodeMove,
+    now: number,
+    transition: Transition,
+    random: readonly number[],
+  ): NodeStep {
+    const setting = this.#setting;
+    const { effects } = transition;
+    const { isAlive, calls: awaited } = this.table.state(transition.state);
+    const phase = phases[move.kind] ?? "poll";
+    const fired = move.call || move.kind === "start" ? undefined : move.argument;
+    const loop = loopAfter(value.loop, {
+      phase,
+      fired,
+      effects,
+      now,
+      minDelay: setting.minDelay,
+      isAlive,
+      hasCalls: awaited.length > 0,
+    });
+    this.hasSpun ||= isThrottled(loop);
+    let { calls } = value;
+    if (move.kind === "answer" || move.kind === "fail")
+      calls = abandon(calls, (call) => call === move.call, setting.isOrdered);
+    if (value.loop.isPolling && !loop.isPolling) calls = calls.map((call) => ({ ...call, isDeferred: false }));
+    const edits = loop.isPolling && !value.loop.isPolling ? [this.#pollEdit()] : [];
+    let failure: Failure | undefined;
+    for (const effect of effects)
+      if (effect.kind === "call") {
+        const target = setting.indexes.get(effect.target)!;
+        const request = setting.requestOf(effect.method, effect.args);
+        calls = [
+          ...calls,
+          {
+            call: effect.call,
+            target,
+            request,
+            phase: "sent",
+            slot: 0,
+            answer: undefined,
+            delay: 0,
+            isDeferred: loop.isPolling,
+            isPolled: false,
+          },
+        ];
+      } else if (effect.kind === "accept") edits.push(this.#acceptEdit(effect.request));
+      else if (effect.kind === "reply") {
+        edits.push(this.#replyEdit(effect.request, setting.answerOf(effect)));
+        failure ??= assertionIn(this.name, effect.error);
+      } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
+    const isDelayed =
+      loop.tasks.length > 0 && loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
+    const next = this.#idOf({ ...value, local: transition.state, calls, loop, delay: isDelayed ? value.delay : 0 });
+    return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
+  }
+
+  #isAccepted(slot: number): (call: PendingCall) => boolean {
+    return (call) => call.target === this.index && call.phase === "accepted" && call.slot === slot;
+  }
+
+  #pollEdit(): CallerEdit {
+    const isOnItsWay = ({ target, phase }: PendingCall) => target === this.index && phase === "sent";
+    return this.#edit("poll", (calls) => calls.map((call) => (isOnItsWay(call) ? { ...call, isPolled: true } : call)));
+  }
+
+  #acceptEdit(slot: number): CallerEdit {
+    const isArriving = this.#isAccepted(arriving);
+    return this.#edit(`accept ${slot}`, (calls) =>
+      calls.some(isArriving) ? calls.map((call) => (isArriving(call) ? { ...call, slot } : call)) : calls,
+    );
+  }
+
+  #replyEdit(slot: number, given: NumberedAnswer): CallerEdit {
+    return this.#edit(`reply ${slot} ${given.id}`, (calls) => answer(calls, this.#isAccepted(slot), given));
+  }
+
+  #edit(key: string, apply: CallerEdit["apply"]): CallerEdit {
+    return this.#setting.edits.intern(`${this.index} ${key}`, (id) => ({ id, apply }));
+  }
+
+  #contentsAfter(value: ColumnValue, move: NodeMove, given: NumberedAnswer | undefined): Contents {
+    const { calls } = value;
+    if (move.kind === "crash") {
+      const incarnation = value.incarnation + 1;
+      const left = abandon(calls, () => true, this.#setting.isOrdered);
+      return { local: this.table.initial(incarnation), incarnation, calls: left, loop: emptyLoop, delay: 0 };
+    }
+    const call = move.call!;
+    if (call.call === abandoned) return { ...value, calls: calls.toSpliced(calls.indexOf(call), 1) };
+    if (given) return { ...value, calls: answer(calls, (other) => other === call, given) };
+    return {
+      ...value,
+      calls: calls.with(calls.indexOf(call), { ...call, phase: "accepted", slot: arriving, isPolled: false }),
+    };
+  }
+
+  #listMoves({ state, calls, loop }: ColumnValue): Moves {
+    const regular: NodeMove[] = state.status === "new" ? [new Move("start", this)] : [];
+    const failures: NodeMove[] = [];
+    for (const [at, call] of calls.entries()) {
+      const isHeard = loop.checking === 0 && !call.isDeferred;
+      if (call.call !== abandoned && isHeard) failures.push(new Move("fail", this, call));
+      if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
+      // A call with a callback needs its caller.
+      const isFree = call.phase === "sent" && !call.request.hasCallback;
+      if (isFree || (isHeard && call.call !== abandoned))
+        regular.push(new Move(call.phase === "sent" ? "arrive" : "answer", this, call));
+      if (call.call === abandoned) regular.push(new Move("lose", this, call));
+    }
+    const firing = (kind: NodeMove["kind"], id: number | undefined) =>
+      id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
+    if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
+    // A node that has finished its work and serves no calls is not started again.
+    const mayCrash = state.status !== "new" && (state.status !== "returned" || state.isAlive);
+    return {
+      regular,
+      failures,
+      timer: firing("timer", loop.timers[0]?.timer),
+      immediate: firing("immediate", loop.immediates[0]),
+      crash: mayCrash ? [new Move("crash", this)] : noMoves,
+      callsNodes: calls.some(({ target }) => target >= this.#setting.storeCount),
+    };
+  }
+
+  #idOf({ local, incarnation, calls: unsorted, loop, delay }: Contents): number {
+    const calls = inCanonicalOrder(unsorted, this.#setting.isOrdered);
+    let key = `${local} ${incarnation} ${delay}`;
+    for (const call of calls) key += `,${keyOfCall(call)}`;
+    key += keyOfLoop(loop);
+    return this.#values.idOf(key, () => ({
+      local,
+      incarnation,
+      calls,
+      loop,
+      delay,
+      state: this.table.state(local),
+      due: dueOf(loop),
+      timerAt: firstTimerAt(loop),
+      view: -1,
+      moves: undefined,
+      requests: undefined,
+      edited: undefined,
+    }));
+  }
+}

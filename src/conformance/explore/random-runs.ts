@@ -1,0 +1,138 @@
+/** Samples schedules: each seed selects one run. A run that fails is shortened before it is reported. */
+import type { Pausable } from "../compare/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import {
+  Counts,
+  defaultMaxDepth,
+  depthLimit,
+  type Finding,
+  formatCount,
+  type Search,
+  type Violated,
+} from "./findings.ts";
+import type { Settings } from "./options.ts";
+import { Run } from "./run.ts";
+import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
+
+/** Runs share their tables until the nodes have this many states. */
+const maxSharedStates = 20_000;
+/** The number of steps that shortening a run may take. */
+const shrinkBudget = 50_000;
+
+const isShareable = ({ system }: CheckedSystem): boolean =>
+  system.nodes.reduce((sum, { table }) => sum + table.statistics.states, 0) < maxSharedStates;
+
+export class RandomRuns implements Search {
+  readonly counts = new Counts();
+  found: Violated | undefined;
+  readonly #settings: Settings;
+  readonly #newSystem: (seed: number) => CheckedSystem;
+  #run: Run | undefined;
+
+  constructor(newSystem: (seed: number) => CheckedSystem, settings: Settings) {
+    this.#newSystem = newSystem;
+    this.#settings = settings;
+  }
+
+  *run(): Pausable<Finding | undefined> {
+    const seeds = this.#settings.seeds!;
+    const count = typeof seeds === "number" ? seeds : seeds.length;
+    let unfinished: Finding | undefined;
+    for (let at = 0; at < count; at++) {
+      const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
+      this.counts.runs++;
+      const finding = yield* this.#runSeed(seed);
+      if (finding && "failure" in finding) {
+        this.found = { ...finding, seed };
+        return { ...(yield* shrink(finding)), seed };
+      }
+      // A later run may still fail, unless the runs are too long to try them all.
+      if (finding && (finding.cause !== "maxDepth" || this.#settings.maxDepth === undefined)) return finding;
+      unfinished ??= finding;
+    }
+    return unfinished;
+  }
+
+  /** Makes runs with priority scheduling, until one fails or `maxStates` is reached. All have the random values of seed 0. */
+  *runByPriority(): Pausable<Violated | undefined> {
+    const { crash, fail, late } = this.#settings.faults;
+    for (;;) {
+      const last = this.#run;
+      const scheduler = new PriorityScheduler(this.counts.runs++, last?.steps.length ?? 1, crash + fail + late);
+      const finding = yield* this.#walk(
+        last && isShareable(last.checked) ? last.checked : this.#newSystem(0),
+        scheduler,
+      );
+      if (finding && "failure" in finding) {
+        this.found = finding;
+        return yield* shrink(finding);
+      }
+      if (finding?.cause === "maxStates") return undefined;
+    }
+  }
+
+  *current(): Pausable<Run | undefined> {
+    yield;
+    return this.#run;
+  }
+
+  /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
+  *#runSeed(seed: number): Pausable<Finding | undefined> {
+    const last = this.#run?.checked;
+    const usesRandom = () => this.#run!.checked.system.nodes.some(({ hasUsedRandom }) => hasUsedRandom);
+    if (last && isShareable(last) && !usesRandom()) {
+      const before = { ...this.counts };
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed));
+      if (!usesRandom()) return finding;
+      Object.assign(this.counts, before);
+    }
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed));
+  }
+
+  *#walk(checked: CheckedSystem, scheduler: Scheduler): Pausable<Finding | undefined> {
+    const { counts } = this;
+    const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
+    const run = new Run(checked);
+    this.#run = run;
+    for (;;) {
+      if (counts.states >= maxStates)
+        return {
+          cause: "maxStates",
+          reason: `the runs pass more than ${formatCount(maxStates)} states`,
+          advice: "raise `maxStates`, or use fewer `seeds`",
+        };
+      counts.states++;
+      counts.depth = Math.max(counts.depth, run.steps.length);
+      const failure = run.examine();
+      if (failure) return { failure, run };
+      counts.addProgress(checked);
+      const move = scheduler.choose(run);
+      if (!move) return undefined;
+      if (run.steps.length >= maxDepth) return depthLimit(this.#settings, maxDepth);
+      run.take(move, scheduler.below);
+      counts.transitions++;
+      yield;
+    }
+  }
+}
+
+/** Leaves out one step after the other, together with the steps that need it, as long as the run fails in the same way. */
+function* shrink(violated: Violated): Pausable<Violated> {
+  let best = violated;
+  let budget = shrinkBudget;
+  const { kind, node, source } = violated.failure;
+  for (let omitted = best.run.steps.length - 1; omitted >= 0 && budget > 0; omitted--) {
+    const run = new Run(best.run.checked);
+    let failure = run.examine();
+    for (const [at, label] of best.run.labels.entries()) {
+      budget--;
+      if (failure) break;
+      if (at !== omitted && run.takeLabelled(label)) failure = run.examine();
+      yield;
+    }
+    if (failure?.kind !== kind || failure.node !== node || failure.source?.line !== source?.line) continue;
+    best = { failure, run };
+    omitted = Math.min(omitted, run.steps.length);
+  }
+  return best;
+}

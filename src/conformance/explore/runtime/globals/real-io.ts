@@ -1,0 +1,76 @@
+/** Refuses real I/O before it happens. Printing is allowed, and so is reading files while a module loads. */
+import { constants } from "node:fs";
+import { hasFrame, ioFunctions, isSourceRead, isStandardOutput, usesFiles } from "../../../compare/index.ts";
+import type { NodeError } from "../errors/node-error.ts";
+import { callerSite, currentFrames } from "../errors/source-lines.ts";
+import { type Activity, outsideActivity } from "../step/activity.ts";
+import { printBytes } from "./output.ts";
+import type { Patches, Substitute } from "./patches.ts";
+
+const asynchronousLoader =
+  /^node:internal\/modules\/esm\/|[\\/]vite(?:st|-node)?[\\/]dist[\\/].*(?:module|client|execute)/;
+const importAdvice =
+  "Node's own loader does real I/O. Get this code with the node's `load`, in which `import()` works, or import the module at the top of the file.";
+const storeAdvice = "Put it behind a store, and pass the store's handle to the code in its place.";
+
+/** Advice for particular callers, by a file in the stack. */
+const callerAdvice: readonly (readonly [RegExp, string])[] = [
+  [/[\\/]axios[\\/]/, 'Give axios the option `adapter: "fetch"`, and answer its requests in a store named `http`.'],
+  [/^node:_http_client/, "Use `fetch`, and answer its requests in a store named `http`."],
+  [/[\\/](?:thread-stream|sonic-boom)[\\/]/, "Log to the standard output, without a transport or a file."],
+];
+
+function adviceFor({ node }: Activity, what: string, frames: readonly NodeJS.CallSite[]): string {
+  if (!node || node.targets.length === 0)
+    return "Stores and conditions must keep their state in memory: write an object with the methods that the code calls.";
+  if (what === usesFiles && node.process.modules?.isLoading)
+    return "A module that is loading may only read files, and only synchronously, as with `readFileSync`.";
+  if (what === "listens on a port")
+    return "Return an object with methods from the node instead; other nodes can call them.";
+  return callerAdvice.find(([file]) => hasFrame(frames, file))?.[1] ?? storeAdvice;
+}
+
+export function refuseIo(activity: Activity, what: string): NodeError {
+  const frames = currentFrames();
+  return hasFrame(frames, asynchronousLoader)
+    ? activity.refuse("io", "loads a module with `import()`", importAdvice, activity.importSite)
+    : activity.refuse("io", what, `The search cannot control real I/O. ${adviceFor(activity, what, frames)}`);
+}
+
+/** Called for each new promise. A loader creates its first one while the line that imports is still running. */
+export function noteImport(activity: Activity): void {
+  const frames = currentFrames();
+  if (hasFrame(frames, asynchronousLoader)) activity.importSite = outsideActivity(() => callerSite(frames));
+}
+
+const refusing =
+  (what: string): Substitute =>
+  ({ activity }) => {
+    throw refuseIo(activity, what);
+  };
+
+const writeFlags = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC;
+
+/** An asynchronous call passes a request object, or a symbol that asks for a promise. */
+function isSynchronousRead(name: string, given: readonly unknown[]): boolean {
+  if (given.some((one) => typeof one === "symbol" || "oncomplete" in Object(one))) return false;
+  if (name === "open" || name === "readFileUtf8") return (Number(given[1]) & writeFlags) === 0;
+  return /^(?:access|close|existsSync|[fl]?stat|read|readdir|readlink|realpath)$/.test(name);
+}
+
+const fileAccess =
+  (name: string): Substitute =>
+  ({ activity, original }, ...given: unknown[]) => {
+    if (activity.node?.process.modules?.isLoading && isSynchronousRead(name, given)) return outsideActivity(original);
+    const frames = currentFrames();
+    const [descriptor, data, offset, length] = given;
+    if (isStandardOutput(descriptor) && frames.some((frame) => frame.getFunctionName() === "writeSync"))
+      return printBytes(activity, descriptor, data, offset, length);
+    if (isSourceRead(frames)) return outsideActivity(original);
+    throw refuseIo(activity, usesFiles);
+  };
+
+export function hookRealIo(patches: Patches): void {
+  for (const { owner, key, what } of ioFunctions())
+    patches.hook(owner, key, what === usesFiles ? fileAccess(key) : refusing(what));
+}

@@ -1,0 +1,36 @@
+/** Runs one unchanged async node deterministically: as an instance that takes inputs, and as a table of its transitions. */
+
+export type { CallSite } from "../../compare/index.ts";
+export { atSite, NodeError, Restart } from "./errors/node-error.ts";
+export { errorSite, isOwn } from "./errors/source-lines.ts";
+export { type AnyFunction, hookOf } from "./globals/patches.ts";
+export { epoch, setStartTime } from "./globals/readings.ts";
+export { refusingUnknownNames } from "./handles.ts";
+export { capturesThis, type EntryOrder, heapReader } from "./heap-contents.ts";
+export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
+export { classifyMember, memberAt } from "./members.ts";
+export { NodeInstance } from "./node-instance.ts";
+export { NodeTable, type NodeView, type Transition } from "./node-table.ts";
+export { OuterScope } from "./outer-scope.ts";
+export { type Runtime, withRuntime } from "./runtime.ts";
+export type { Change } from "./scope-changes.ts";
+export { testNodeInternals } from "./self-test.ts";
+export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
+export type { NodeModules, NodeProcess } from "./step/node-process.ts";
+export {
+  type Directory,
+  immediate,
+  type Member,
+  type NodeCode,
+  type NodeEffect,
+  type NodeInput,
+  type NodeOptions,
+  type NodeState,
+  type PendingCall,
+  type StepResult,
+} from "./step/steps.ts";
+export { classNameOf, keyOfClass, prototypeOf } from "./values/classes.ts";
+export { decode } from "./values/decode.ts";
+export { describeArguments, describeValue } from "./values/describe.ts";
+export { type Encoded, encode, encodeData, encodeThrown, hasCallback, heldValues } from "./values/encode.ts";
+export { userRealm } from "./values/realm.ts";

@@ -1,0 +1,383 @@
+/** One run of a node's function, from its start to a crash. It takes one input at a time, and runs until it waits. */
+
+import { AsyncResource } from "node:async_hooks";
+import { inspect } from "node:util";
+import { cached } from "../../../base/source/index.ts";
+import type { CallSite } from "../../compare/index.ts";
+import { NodeError } from "./errors/node-error.ts";
+import { callerSite, errorSite } from "./errors/source-lines.ts";
+import { handlesOf } from "./handles.ts";
+import { hasMethods, hasNestedMethods, memberAt } from "./members.ts";
+import type { Runtime } from "./runtime.ts";
+import {
+  Activity,
+  type Attempt,
+  attempt,
+  currentActivity,
+  type NodeServices,
+  outsideActivity,
+  setActivity,
+} from "./step/activity.ts";
+import { NodeProcess } from "./step/node-process.ts";
+import { laneOf, Numbered } from "./step/numbered.ts";
+import { RandomStream } from "./step/random-stream.ts";
+import { inputText } from "./step/step-text.ts";
+import type {
+  NodeCode,
+  NodeEffect,
+  NodeInput,
+  NodeOptions,
+  NodeState,
+  PendingCall,
+  StepResult,
+  ThrowOrigin,
+} from "./step/steps.ts";
+import { VirtualTimers } from "./step/virtual-timers.ts";
+import { drainMicrotasks } from "./turn.ts";
+import { decode } from "./values/decode.ts";
+import { callbackMarker, type Encoded, encode, encodeThrown } from "./values/encode.ts";
+import { userRealm } from "./values/realm.ts";
+
+interface OpenCall {
+  readonly effect: PendingCall;
+  /** The original arguments, if some of them are functions. */
+  readonly callbacks: readonly unknown[] | undefined;
+  readonly resolve: (value: unknown) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** More calls and timers than this in one step come from a loop that never waits. */
+const maxEffects = 10_000;
+const copyAdvice = "Values are copied between nodes and stores, so pass plain data.";
+const keptCallbackAdvice =
+  "A store cannot keep a node's function. To send notifications, use a node that calls the subscriber's methods.";
+
+/** The lanes in which a call, a timer or a request is open. */
+export const openLanesOf = ({ calls, timers, requests }: NodeState): ReadonlySet<number> =>
+  new Set([...calls.map(({ call }) => call), ...timers.map(({ timer }) => timer), ...requests].map(laneOf));
+
+export class NodeInstance {
+  readonly process: NodeProcess;
+  /** The lane of the latest step. */
+  lane = 0;
+  /** How the store's method ended in the latest `callback` step. Undefined if it is still waiting. */
+  callbackResult: Attempt<unknown> | undefined;
+  readonly #runtime: Runtime;
+  readonly #options: NodeOptions;
+  readonly #who: string;
+  readonly #stream: RandomStream;
+  readonly #services: NodeServices;
+  readonly #calls = new Numbered<OpenCall>();
+  readonly #requests = new Numbered<string>();
+  /** The call with which each error arrived. A copied error has no stack of its own. */
+  readonly #failedCalls = new WeakMap<object, CallSite>();
+  #status: NodeState["status"] = "new";
+  #code: NodeCode;
+  #result: unknown;
+  #hasServed = false;
+  #shown: Encoded | undefined;
+  #effects: NodeEffect[] = [];
+  #recorded: readonly NodeEffect[] | undefined;
+
+  /** Each incarnation of a node draws different random values. */
+  constructor(runtime: Runtime, options: NodeOptions, incarnation: number) {
+    const { name, main, show, targets, seed = 0 } = options;
+    if (!options.loadCode) runtime.prepare({ [name]: main, [`show.${name}`]: show });
+    // Node loads its implementation of `fetch` on first use, which must not happen in a step.
+    if (targets.includes("http")) void Response;
+    this.#runtime = runtime;
+    this.#options = options;
+    this.#who = options.who ?? `node ${name}`;
+    this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
+    this.#code = { main, show };
+    this.process = new NodeProcess(options);
+    this.#services = {
+      process: this.process,
+      targets,
+      timers: new VirtualTimers({
+        checkRunning: () => this.#running(),
+        emit: (effect) => this.#effects.push(effect),
+        site: () => this.#site(),
+        lane: () => this.lane,
+      }),
+      call: (target, method, args) => this.#call(target, method, args),
+      threw: (origin, error) => this.#threw(origin, error),
+    };
+  }
+
+  get runtime(): Runtime {
+    return this.#runtime;
+  }
+
+  /** What the node's function has returned. */
+  get result(): unknown {
+    return this.#result;
+  }
+
+  /** How much of its random stream the node has used. */
+  get randomPosition(): number {
+    return this.#stream.position;
+  }
+
+  /** The data that every request of the node can reach. */
+  get roots(): readonly unknown[] {
+    return [this.#result, this.#code.show, ...this.process.roots()];
+  }
+
+  get runningTimers(): readonly object[] {
+    return this.#services.timers.running;
+  }
+
+  describe(): NodeState {
+    const status = this.#status;
+    const calls = Array.from(this.#calls.values(), ({ effect }) => effect);
+    const timers = this.#services.timers.describe();
+    const requests = [...this.#requests.keys()];
+    const isIdle = status === "returned" && calls.length + timers.length + requests.length === 0;
+    const isService = this.#hasServed || hasMethods(this.#result);
+    const isAlive =
+      isService ||
+      calls.length > 0 ||
+      timers.some(({ hasRef }) => hasRef) ||
+      (timers.length > 0 && hasNestedMethods(this.#result));
+    return { status, hasMethods: isService, isAlive, calls, timers, requests, isIdle, shown: this.#shown };
+  }
+
+  /** Takes one step at the virtual time `now`. Rejects with a `NodeError` if the code cannot be explored. */
+  run(input: NodeInput, now: number): Promise<StepResult> {
+    return this.#runtime.turn(() => this.runSync(input, now));
+  }
+
+  /** Like `run`, inside a turn. A replay passes the `recorded` effects, which saves looking up their source lines again. */
+  runSync(input: NodeInput, now: number, recorded?: readonly NodeEffect[]): StepResult {
+    this.#validate(input);
+    const answered = "call" in input ? [this.#calls.get(input.call)!.effect] : [];
+    const activity = new Activity(this.#who, now, this.#stream, this.#services);
+    activity.chosenRandom = input.random;
+    activity.isReplay = recorded !== undefined;
+    activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ importers }) => importers.length > 0);
+    activity.cause = () => inputText(input, answered);
+    const { position } = this.#stream;
+    const effects: NodeEffect[] = [];
+    this.#effects = effects;
+    this.#recorded = recorded;
+    this.lane = this.#laneOf(input);
+    const method = input.kind === "callback" ? input.prepare() : undefined;
+    this.process.enter();
+    setActivity(activity);
+    const taken = attempt(() => this.#take(input, method));
+    if (!taken.ok) this.#threw("callback", taken.error);
+    const drained = attempt(drainMicrotasks);
+    activity.end();
+    if (activity.refusal) throw activity.refusal;
+    if (!drained.ok) throw drained.error;
+    const showReadsClock = this.#show(now);
+    // What the step has deferred, such as printing, must not be taken for the next step's work.
+    drainMicrotasks();
+    if (!recorded) this.#code.afterStep?.();
+    const { readsClock, draws } = activity;
+    const usesRandom = draws > 0 || this.#stream.position > position;
+    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom };
+  }
+
+  #validate(input: NodeInput): void {
+    const isEnabled =
+      "call" in input
+        ? this.#calls.has(input.call)
+        : input.kind === "timer"
+          ? this.#services.timers.has(input.timer)
+          : this.#status === (input.kind === "start" ? "new" : "returned");
+    if (!isEnabled) throw new NodeError("usage", `${this.#who} is not waiting for ${inputText(input, [])}`);
+  }
+
+  #take(input: NodeInput, method: ((args: unknown[]) => unknown) | undefined): void {
+    if (input.kind === "start") inNewContext(() => this.#start());
+    else if (input.kind === "request") inNewContext(() => this.#serve(input.method, input.args));
+    else if (input.kind === "callback") {
+      const call = this.#calls.get(input.call)!;
+      inNewContext(() => this.#runCallback(call, method!));
+    } else if (input.kind === "timer") this.#services.timers.fire(input.timer);
+    else {
+      const { effect, resolve, reject } = this.#calls.get(input.call)!;
+      this.#calls.delete(input.call);
+      const value = this.#decode(input.value);
+      if (!input.ok && Object(value) === value) this.#failedCalls.set(value as object, effect.site);
+      (input.ok ? resolve : reject)(value);
+    }
+  }
+
+  async #start(): Promise<void> {
+    const { name, directory, createModules, loadCode } = this.#options;
+    this.#status = "running";
+    const handles = handlesOf(this.#services, directory, createModules !== undefined);
+    try {
+      const code = loadCode?.(this.process) ?? this.#code;
+      this.#code = "main" in code ? code : await code;
+      const { main } = this.#code;
+      this.#result = await main(handles as never, name);
+      this.#status = "returned";
+      this.#emit({ kind: "return" });
+    } catch (error) {
+      this.#status = "failed";
+      this.#threw("main", error);
+    }
+  }
+
+  async #serve(method: string, args: Encoded): Promise<void> {
+    const request = this.#requests.firstFree(this.lane);
+    this.#hasServed = true;
+    this.#requests.set(request, method);
+    this.#emit({ kind: "accept", request });
+    let reply: { readonly ok: boolean; readonly value: Encoded; readonly error?: unknown };
+    try {
+      const { owner, value: serve } = memberAt(this.#result, method);
+      if (typeof serve !== "function") throw this.#missingMethod(method);
+      const value: unknown = await serve.apply(owner, this.#decode(args));
+      reply = { ok: true, value: this.#copy(value === owner ? undefined : value, `returns from ${method}`) };
+    } catch (error) {
+      reply = { ok: false, value: encodeThrown(error), error };
+    }
+    this.#requests.delete(request);
+    this.#emit({ kind: "reply", request, ...reply });
+  }
+
+  #missingMethod(method: string): NodeError {
+    const advice = "Other nodes can call the methods of the object that its function returns.";
+    const activity = this.#running();
+    activity.refusal ??= new NodeError("usage", `${this.#who} has no method \`${method}\`. ${advice}`);
+    return activity.refusal;
+  }
+
+  /** Runs a store's method with the functions that the node has passed to it. */
+  async #runCallback({ effect, callbacks }: OpenCall, method: (args: unknown[]) => unknown): Promise<void> {
+    const activity = this.#running();
+    const guarded = (callback: unknown) =>
+      function (this: unknown, ...given: unknown[]) {
+        const running = currentActivity();
+        if (running === activity) return Reflect.apply(callback as () => unknown, this, given);
+        throw running?.refuse("value", "calls a function from an earlier call", keptCallbackAdvice, effect.site);
+      };
+    const args = (decode(effect.args) as unknown[]).map((one, at) =>
+      one === callbackMarker ? guarded(callbacks![at]) : one,
+    );
+    this.callbackResult = undefined;
+    try {
+      this.callbackResult = { ok: true, value: await method(args) };
+    } catch (error) {
+      this.callbackResult = { ok: false, error };
+    }
+  }
+
+  /** A request gets the first lane for its method and arguments in which nothing is open. */
+  #laneOf(input: NodeInput): number {
+    const { lanes } = this.#options;
+    if (!lanes || input.kind === "start") return 0;
+    if (input.kind !== "request") return laneOf(input.kind === "timer" ? input.timer : input.call);
+    const open = openLanesOf(this.describe());
+    for (let count = 0; ; count++) {
+      const lane = cached(lanes, `${count} ${input.args}${input.method}`, () => lanes.size + 1);
+      if (!open.has(lane)) return lane;
+    }
+  }
+
+  #decode(text: Encoded): unknown {
+    const { modules } = this.process;
+    return decode(text, modules && ((key) => modules.prototypeOf(key)));
+  }
+
+  #call(target: string, method: string, given: readonly unknown[]): Promise<unknown> {
+    this.#running();
+    const isFunction = (value: unknown) => typeof value === "function";
+    const isCallback = given.some(isFunction) && this.#options.directory?.memberOf(target, method) !== undefined;
+    // A function runs in the async context of its call.
+    const callbacks = isCallback
+      ? given.map((one) => (isFunction(one) ? AsyncResource.bind(one as () => void) : one))
+      : undefined;
+    const data = callbacks ? given.map((one) => (isFunction(one) ? callbackMarker : one)) : given;
+    const args = this.#copy(data, `passes to ${target}.${method}`);
+    const effect = {
+      kind: "call",
+      call: this.#calls.firstFree(this.lane),
+      target,
+      method,
+      args,
+      site: this.#site(),
+    } as const;
+    this.#effects.push(effect);
+    return new (userRealm().Promise)((resolve, reject) =>
+      this.#calls.set(effect.call, { effect, callbacks, resolve, reject }),
+    );
+  }
+
+  #copy(value: unknown, verb: string): Encoded {
+    try {
+      return encode(value);
+    } catch (error) {
+      if (!(error instanceof NodeError)) throw error;
+      const what = `${verb} ${error.message.replace(/ cannot be copied$/, "")}, which cannot be copied`;
+      throw this.#running().refuse("value", what, copyAdvice);
+    }
+  }
+
+  /** Returns the activity of this instance's step. Throws if something else is running, which has got hold of its objects. */
+  #running(): Activity {
+    const activity = currentActivity();
+    if (activity?.node === this.#services) {
+      if (this.#effects.length < maxEffects) return activity;
+      const advice = "A loop must await its calls, since nothing else happens until the code does.";
+      throw activity.refuse("endless", `makes over ${maxEffects} calls and timers without waiting`, advice);
+    }
+    if (!activity) throw new NodeError("usage", `a handle or timer of ${this.#who} is used outside the search`);
+    activity.requireNode(`uses a handle or timer of ${this.#who}`);
+    throw activity.refuse("nondeterminism", `continues the work of another instance of ${this.#who}`, sharingAdvice);
+  }
+
+  #emit(effect: NodeEffect): void {
+    if (attempt(() => this.#running()).ok) this.#effects.push(effect);
+  }
+
+  #site(): CallSite {
+    const recorded = this.#recorded?.[this.#effects.length];
+    return recorded && "site" in recorded ? recorded.site : outsideActivity(callerSite);
+  }
+
+  #threw(origin: ThrowOrigin, error: unknown): void {
+    const { message, site } = outsideActivity(() => ({ message: messageOf(error), site: this.#siteOf(error) }));
+    this.#emit({ kind: "throw", origin, error, message, site });
+  }
+
+  #siteOf(error: unknown): CallSite {
+    if (Object(error) !== error) return {};
+    const site = this.#failedCalls.get(error as object) ?? errorSite(error);
+    return site.file === undefined ? (this.#failedCalls.get((error as Error).cause as object) ?? site) : site;
+  }
+
+  /** Returns whether `show` has read the clock. */
+  #show(now: number): boolean {
+    const { show } = this.#code;
+    if (!show || this.#status !== "returned") return false;
+    const who = `\`show\` of node ${this.#options.name}`;
+    const shown = this.#runtime.atTime(now, () => encode(show(this.#result as never)), { who });
+    if (!shown.ok) {
+      const { error } = shown;
+      if (error instanceof NodeError) throw new NodeError("value", `${who} must return data: ${error.message}`);
+      throw new NodeError("usage", `${who} throws ${messageOf(error)}`, errorSite(error));
+    }
+    this.#shown = shown.value;
+    return shown.readsClock;
+  }
+}
+
+/** Keeps what `AsyncLocalStorage.enterWith` sets from other nodes and requests. */
+const inNewContext = (start: () => Promise<void>): void => void new AsyncResource("VirtualNode").runInAsyncScope(start);
+
+export const sharingAdvice =
+  "The search runs a node's function many times, so everything that the node changes must be created inside that function, " +
+  "or in a module that it gets from `load`. Keep what nodes share in a store.";
+
+function messageOf(error: unknown): string {
+  const { name, message } = Object(error) as Partial<Error>;
+  return typeof name === "string" && typeof message === "string"
+    ? `${name}: ${message}`
+    : inspect(error, { breakLength: Infinity });
+}

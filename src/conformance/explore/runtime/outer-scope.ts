@@ -1,0 +1,157 @@
+/**
+ * What the user's functions can reach outside themselves: modules, and the variables around them. All instances of a node share
+ * it. It may hold a clock that was read at load time (`const now = Date.now`), or state that makes a replay differ.
+ */
+import { types } from "node:util";
+import { cached } from "../../../base/source/index.ts";
+import {
+  type Capture,
+  hookPrivateFields,
+  hookVariables,
+  type Inspector,
+  type Internals,
+  isModule,
+  packageOf,
+  Reachable,
+  type Source,
+  variablesIn,
+} from "../../compare/index.ts";
+import { NodeError } from "./errors/node-error.ts";
+import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
+import { platformFilter } from "./platform-code.ts";
+import { type Change, ScopeChanges } from "./scope-changes.ts";
+import { handleNames, heldValues } from "./values/encode.ts";
+
+const maxFunctions = 5000;
+const maxNames = 5;
+/** The traversal is breadth first, so the functions beyond this number are mostly those of large libraries. */
+const nearFunctions = 200;
+
+/** HTTP clients often keep `fetch`. Like a clock, it can only be replaced where it is kept. */
+const fetchSource = { name: "fetch", kind: "clock", owner: globalThis, key: "fetch", substitute: () => {} } as const;
+
+type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
+
+/** The scopes of distant functions whose variables hold only code. Later searches need not ask the inspector again. */
+const knownInternals = new WeakMap<object, Internals>();
+
+const textOf = (fn: object): string => Function.prototype.toString.call(fn);
+
+export class OuterScope {
+  readonly reachable: Reachable;
+  readonly changes: ScopeChanges;
+  /** Compilers keep private fields in such collections. */
+  readonly weakCollections = new Set<WeakCollection>();
+  /** The functions that contain `import()`, or what a compiler has made of it. */
+  readonly importers: readonly AnyFunction[];
+  readonly #inspector: Inspector;
+  readonly #hookedVariables = new Set<Capture>();
+
+  /**
+   * Captured sources are recognized by identity, so they are only found while the real globals are in place. The traversal
+   * leaves out what `isExcluded` selects.
+   */
+  constructor(inspector: Inspector, roots: object, isExcluded: (value: object) => boolean = () => false) {
+    this.#inspector = inspector;
+    const platform = platformFilter();
+    const internals = new Map<AnyFunction, Internals>();
+    const limits = {
+      ...platform,
+      skips: (value: object) =>
+        platform.skips(value) || heldValues.has(value) || handleNames.has(value) || isExcluded(value),
+      internalsOf: (fn: AnyFunction) =>
+        cached(internals, fn, () => knownInternals.get(fn) ?? inspector.internalsOf(fn)),
+      maxFunctions,
+      followsProxies: true,
+      sources: [fetchSource],
+    };
+    const isCovered = methodFilter();
+    let reachable = new Reachable(inspector, roots, {
+      ...limits,
+      skips: (value) => limits.skips(value) || isCovered(value),
+    });
+    const importersIn = ({ variables }: Reachable) =>
+      [...variables.keys()].filter((fn) => /(?:\bimport|_dynamic_import__|\bjitiImport)\(/.test(textOf(fn)));
+    // A captured source is replaced when a function that sees it is entered, so then every such function is needed.
+    const hasCaptures = [...reachable.captures, ...reachable.capturingFields].some(
+      ({ source }) => source.kind !== "timer",
+    );
+    if (hasCaptures || importersIn(reachable).length > 0) reachable = new Reachable(inspector, roots, limits);
+    if (!hasCaptures)
+      for (const [fn, variables] of [...reachable.variables].slice(nearFunctions))
+        if (variables.every(({ value }) => typeof value === "function" || isModule(value)))
+          knownInternals.set(fn, internals.get(fn)!);
+    for (const { object } of reachable.objects.keys())
+      if (types.isWeakMap(object) || types.isWeakSet(object)) this.weakCollections.add(object as WeakCollection);
+    this.reachable = reachable;
+    this.changes = new ScopeChanges(inspector, reachable);
+    this.importers = importersIn(reachable);
+    inspector.releaseObjects();
+    // While the hooks are installed, the sources that the traversal recognizes are those hooks.
+    for (const [holder, { name }] of isHook(Math.random) ? [] : reachable.unreplaceable)
+      throw new NodeError(
+        "nondeterminism",
+        `\`${holder}\` holds the real \`${name}\` where it cannot be made virtual. Wrap it in a function: \`() => ${name}()\`.`,
+      );
+  }
+
+  reaches(value: unknown): boolean {
+    return this.reachable.references.has(value);
+  }
+
+  /** The name of a variable through which a function refers to this object. */
+  variableHolding(object: object): string | undefined {
+    return [...this.reachable.variables.values()].flat().find(({ value }) => value === object)?.name;
+  }
+
+  /** Hooks the captured clocks and random sources. Call it after the globals and named imports have been hooked. */
+  hookCaptured(patches: Patches, substitutes: Readonly<Record<string, Substitute>>): void {
+    const hookFor = ({ name }: Source, original: AnyFunction) =>
+      substitutes[name] ? hookOf(original, substitutes[name]) : original;
+    const variables: Capture[] = [];
+    for (const capture of this.reachable.captures) {
+      const { source, holder, name, value, isVariable } = capture;
+      const substitute = substitutes[source.name];
+      if (!substitute) continue;
+      if (name === "__proto__") patches.replace(holder, name, hookFor(source, value));
+      else if (!isVariable) patches.hook(holder, name, substitute);
+      else if (!this.#hookedVariables.has(capture) && this.#valueOf(holder as AnyFunction, name) === value) {
+        this.#hookedVariables.add(capture);
+        variables.push(capture);
+      }
+    }
+    hookVariables(variables, this.#inspector, hookFor);
+    hookPrivateFields(this.reachable, this.#inspector, hookFor);
+  }
+
+  #valueOf(holder: AnyFunction, name: string): unknown {
+    return variablesIn(this.#inspector.internalsOf(holder).scopes, [name])[0]?.value;
+  }
+
+  /** The package that declares the nearest variable through which a change is reached. Undefined if the user does. */
+  packageDeclaring({ references }: Change): string | undefined {
+    let [reference] = references;
+    while (reference && reference.variable === undefined)
+      [reference] = this.reachable.references.get(reference.holder) ?? [];
+    return reference && packageOf(this.#inspector.fileOf(reference.holder as AnyFunction) ?? "");
+  }
+
+  /** The names of the first few variables and objects that have changed since the scope was read. */
+  changedNames(): readonly string[] {
+    return [...new Set(this.changes.find().map(({ name }) => name))].slice(0, maxNames);
+  }
+}
+
+/** Returns a test for the methods of classes that it has been asked about. The text of a class includes theirs. */
+function methodFilter(): (value: object) => boolean {
+  const methods = new Set<unknown>();
+  return (value) => {
+    if (typeof value !== "function") return false;
+    const text = textOf(value);
+    if (/^class\b/.test(text) && value.prototype)
+      for (const { value: method, get, set } of Object.values(Object.getOwnPropertyDescriptors(value.prototype)))
+        for (const fn of [method, get, set])
+          if (typeof fn === "function" && fn !== value && text.includes(textOf(fn))) methods.add(fn);
+    return methods.has(value);
+  };
+}

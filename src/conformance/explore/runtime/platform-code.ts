@@ -1,0 +1,33 @@
+/** Recognizes the code of Node and of test runners, which is large and holds nothing of the user's, so it is not inspected. */
+
+import { AsyncLocalStorage } from "node:async_hooks";
+import { builtinModules } from "node:module";
+import { isNodeScope } from "../../compare/index.ts";
+
+type Scopes = readonly { readonly object: object }[];
+
+/** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
+const toolMarkers = [
+  "addSnapshotSerializer",
+  "useFakeTimers",
+  "_isMockFunction",
+  "isSinonProxy",
+  "onTestFailed",
+  "isNotOk",
+];
+
+const isNodeTestContext = (value: object): boolean => "diagnostic" in value && "runOnly" in value;
+
+export function platformFilter(): { skips(value: object): boolean; skipsScopes(scopes: Scopes): boolean } {
+  const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] };
+  const loaded = builtinModules.filter((name) => moduleLoadList.includes(`NativeModule ${name}`));
+  const modules = new Set<unknown>([process, ...loaded.map((name) => process.getBuiltinModule(name))]);
+  return {
+    skips: (value) =>
+      modules.has(value) ||
+      value instanceof AsyncLocalStorage ||
+      isNodeTestContext(value) ||
+      toolMarkers.some((marker) => Object.hasOwn(value, marker)),
+    skipsScopes: isNodeScope,
+  };
+}

@@ -1,0 +1,186 @@
+/** Finds the variables, objects and private fields that have changed since a traversal has read them. */
+import { types } from "node:util";
+import { cached } from "../../../base/source/index.ts";
+import {
+  type Inspector,
+  isModule,
+  type Reachable,
+  type Reference,
+  type Snapshot,
+  type Variable,
+  variablesIn,
+} from "../../compare/index.ts";
+import { type AnyFunction, isHook } from "./globals/patches.ts";
+
+export interface Change {
+  /** A path to what has changed, such as `pool.idle`. */
+  readonly name: string;
+  /** For a variable, its use by a function. For an object, the references to it. */
+  readonly references: readonly Reference[];
+  /** The object, unless a variable has changed. */
+  readonly object?: object;
+  /** The changed properties, if all of them are numbers and nothing else in the object has changed. */
+  readonly numbers?: readonly string[] | undefined;
+  /** The old and new values. Undefined if the entries of a collection have changed. */
+  readonly assignments: readonly (readonly [before: unknown, now: unknown])[] | undefined;
+}
+
+/** A request to the inspector takes about as long as comparing this many properties. */
+const inspectorCost = 300;
+/** What `sample` may spend, in compared properties: at first, and for each further call. */
+const sampleBudget = { initial: 20_000, perCall: 30 };
+
+/** Hooks are no change of state. */
+const isSame = (before: unknown, now: unknown): boolean =>
+  Object.is(before, now) ||
+  (typeof before === "function" && (isHook(now as AnyFunction) || isHook(before as AnyFunction)));
+
+const assignment =
+  /(?<![\w$.]|\b(?:const|let|var) )([\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|<<|>>>?|&&|\|\||\?\?)?=(?![=>]))|(?:\+\+|--)([\w$]+)/g;
+
+type Snapshots = Iterable<readonly [Snapshot, name: string]>;
+
+/** Whether an object is a function, a prototype or an export without data. A sample skips those. */
+const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
+  (typeof object === "function" || properties.has("constructor") || (only !== undefined && properties.size > 0)) &&
+  [...properties].every(
+    ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
+  );
+
+/** What earlier searches have left in objects, and in the variables of functions. */
+const leftObjects = new WeakMap<object, Snapshot>();
+const leftVariables = new WeakMap<object, Map<string, unknown>>();
+
+export class ScopeChanges {
+  readonly #inspector: Inspector;
+  readonly #reachable: Reachable;
+  /** The functions that assign to a variable of an enclosing scope. */
+  #writers: ReadonlyMap<AnyFunction, readonly Variable[]> | undefined;
+  #dataObjects: Snapshots | undefined;
+  #cost = 0;
+  #budget = sampleBudget.initial;
+  #calls = 0;
+
+  constructor(inspector: Inspector, reachable: Reachable) {
+    this.#inspector = inspector;
+    this.#reachable = reachable;
+  }
+
+  /** Looks for changes as often as a budget allows, which catches those that are undone before a search ends. */
+  sample(): readonly Change[] {
+    this.#budget += sampleBudget.perCall;
+    if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
+    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
+    const changes = this.#changesOf(this.#findWriters(), this.#dataObjects);
+    this.#budget = Math.max(this.#budget, 0) - this.#cost;
+    return changes;
+  }
+
+  find(): readonly Change[] {
+    const writers = this.#findWriters();
+    const isData = ({ value }: Variable) => typeof value !== "function" && !isModule(value);
+    return this.#changesOf([...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData)));
+  }
+
+  /** Notes the current changes for `inherited`. */
+  remember(): void {
+    const changes = this.find();
+    const objects = new Set(changes.map(({ object }) => object));
+    for (const snapshot of this.#reachable.objects.keys())
+      if (objects.has(snapshot.object)) leftObjects.set(snapshot.object, snapshot.retake());
+    for (const { name, object, references, assignments } of changes)
+      if (!object) cached(leftVariables, references[0]!.holder, () => new Map()).set(name, assignments![0]![1]);
+  }
+
+  /** The changes of earlier searches that were still in place at the start. Making them again would change nothing. */
+  *inherited(): Generator<Change> {
+    for (const [snapshot, name] of this.#reachable.objects) {
+      const { object } = snapshot;
+      if (leftObjects.get(object)?.equals(snapshot))
+        yield { name, object, references: this.#referencesTo(object), assignments: undefined };
+    }
+    for (const [holder, variables] of this.#reachable.variables)
+      for (const { name, value, isTopLevel } of variables) {
+        const left = leftVariables.get(holder);
+        if (left?.has(name) && Object.is(left.get(name), value))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: undefined };
+      }
+  }
+
+  #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {
+    this.#writers ??= new Map(
+      [...this.#reachable.variables].filter(([fn, variables]) => {
+        if (variables.length === 0) return false;
+        const matches = Function.prototype.toString.call(fn).matchAll(assignment);
+        const assigned = new Set(Array.from(matches, ([, before, after]) => before ?? after));
+        return variables.some(({ name }) => assigned.has(name));
+      }),
+    );
+    return this.#writers;
+  }
+
+  #changesOf(
+    functions: Iterable<readonly [AnyFunction, readonly Variable[]]>,
+    objects: Snapshots = this.#reachable.objects,
+  ): readonly Change[] {
+    this.#cost = 0;
+    const changes = [...this.#changedVariables(functions), ...this.#changedObjects(objects), ...this.#changedFields()];
+    this.#inspector.releaseObjects();
+    return changes;
+  }
+
+  *#changedVariables(functions: Iterable<readonly [AnyFunction, readonly Variable[]]>): Generator<Change> {
+    for (const [holder, before] of functions) {
+      const { scopes } = this.#inspector.internalsOf(holder);
+      this.#cost += inspectorCost;
+      for (const { name, value, isTopLevel } of before) {
+        const now = variablesIn(scopes, [name])[0]?.value;
+        if (!isSame(value, now))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: [[value, now]] };
+      }
+    }
+  }
+
+  *#changedObjects(objects: Snapshots): Generator<Change> {
+    for (const [before, name] of objects) {
+      const { object, only, properties } = before;
+      // A search with a global pattern moves its `lastIndex`.
+      if (before.isWeak || types.isRegExp(object)) continue;
+      this.#cost += 5 + before.size;
+      if (before.isCurrent()) continue;
+      const now = before.retake();
+      const keys: (string | symbol)[] = [];
+      for (const [key, value] of now.properties) if (!isSame(properties.get(key), value)) keys.push(key);
+      for (const key of properties.keys()) if (!now.properties.has(key)) keys.push(key);
+      // Async hooks and Lockstep attach their own properties under symbols.
+      const changed = keys.filter(
+        (key) => key !== Symbol.hasInstance && !(types.isPromise(object) && typeof key === "symbol"),
+      );
+      const hasSameContents = before.hasContentsOf(now);
+      if (changed.length === 0 && hasSameContents) continue;
+      const isNumber = (key: string | symbol) => typeof key === "string" && typeof properties.get(key) === "number";
+      yield {
+        name,
+        object,
+        references: this.#referencesTo(object).filter(({ variable }) => !only || only.includes(variable!)),
+        numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
+        assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
+      };
+    }
+  }
+
+  *#changedFields(): Generator<Change> {
+    const current = new Map<object, ReadonlyMap<string, unknown>>();
+    for (const { owner: object, key, name, value } of this.#reachable.privateFields) {
+      const fields = cached(current, object, () => new Map(this.#inspector.privateFieldsOf(object)));
+      if (isSame(value, fields.get(key))) continue;
+      const numbers = typeof value === "number" ? [key] : undefined;
+      yield { name, object, references: this.#referencesTo(object), numbers, assignments: [[value, fields.get(key)]] };
+    }
+    this.#cost += current.size * inspectorCost;
+  }
+
+  #referencesTo(object: object): readonly Reference[] {
+    return this.#reachable.references.get(object) ?? [];
+  }
+}

@@ -1,0 +1,240 @@
+/** One attempt at the search that the options select, with tables of its own. It ends with a verdict or with `Restart`. */
+import type { Machine } from "../../checker/interpreter/index.ts";
+import type { Pausable, Runner, Stop } from "../compare/index.ts";
+import { ActivitySummary } from "./activity-summary.ts";
+import { BudgetedSearch } from "./budgeted-search.ts";
+import { CheckedSystem } from "./checked-system.ts";
+import { ExhaustiveSearch } from "./exhaustive-search.ts";
+import { type Finding, type Inconclusive, loopAdvice, type Search, type Violated } from "./findings.ts";
+import { ModelBudgetError, ModelFollower } from "./model-follower.ts";
+import type { Settings } from "./options.ts";
+import type { ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
+import { RandomRuns } from "./random-runs.ts";
+import { repetitionIn } from "./repetition.ts";
+import { Replay } from "./replay.ts";
+import { NodeError, Restart, type Runtime } from "./runtime/index.ts";
+import { isFirstFormat, savedFailureOf } from "./saved-failure.ts";
+import type { SearchPlan } from "./search-plan.ts";
+import type { StartTime } from "./start-time.ts";
+import { UnexplorableError } from "./stores/index.ts";
+import { finalStateOf, traceOf } from "./trace.ts";
+import type { UserCode } from "./user-code.ts";
+import { sourceOf } from "./violations.ts";
+
+export interface AttemptInput {
+  readonly settings: Settings;
+  readonly machine: Machine | undefined;
+  readonly saved: SavedFailure | undefined;
+  readonly mode: ExploreOutcome["mode"];
+  readonly code: UserCode;
+  readonly plan: SearchPlan;
+  readonly start: StartTime;
+  /** The time that all attempts have used. */
+  seconds(): number;
+}
+
+type OwnFields<Outcome> = Outcome extends unknown ? Omit<Outcome, Exclude<keyof ExploreOutcome, "verdict">> : never;
+
+/** The part of an outcome that depends on its verdict. */
+export type Verdict = OwnFields<ExploreOutcome>;
+
+export const isUnexplorable = (problem: unknown): problem is NodeError | UnexplorableError =>
+  (problem instanceof NodeError && !(problem instanceof Restart)) || problem instanceof UnexplorableError;
+
+/** The number of steps that are shown of an endless run without a cycle. */
+const lastSteps = 12;
+
+export class SearchAttempt {
+  readonly activity: ActivitySummary;
+  search: Search | undefined;
+  /** What the user's code threw, if that is the violation. */
+  thrown: unknown;
+  /** The error that has ended the attempt. */
+  problem: NodeError | UnexplorableError | undefined;
+  readonly #input: AttemptInput;
+  readonly #runtime: Runtime;
+  readonly #follower: ModelFollower | undefined;
+  /** The systems in use, which are not yet part of `activity`: that of the exhaustive search, and that of single runs. */
+  #reduced: CheckedSystem | undefined;
+  #exact: CheckedSystem | undefined;
+  #hasSearchEnded = false;
+
+  constructor(input: AttemptInput) {
+    this.#input = input;
+    this.#runtime = input.code.runtime;
+    this.#follower = input.machine && new ModelFollower(input.machine, input.plan);
+    this.activity = new ActivitySummary(input.settings);
+  }
+
+  async decide(runner: Runner): Promise<Verdict> {
+    const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem));
+    this.#input.code.modules?.packages.check("find");
+    for (const system of [this.#reduced, this.#exact]) if (system) this.activity.add(system);
+    const vacuity = verdict.verdict === "holds" && this.activity.vacuity(this.search!.counts);
+    return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
+  }
+
+  async #search(runner: Runner): Promise<Verdict> {
+    const progress = () => ({ states: this.search?.counts.states ?? 0 });
+    const result = await runner.run(this.#find(), progress, (slice) => this.#runtime.turn(slice));
+    this.#hasSearchEnded = true;
+    for (const checked of [this.#reduced, this.#exact]) checked?.system.verify();
+    this.#input.code.verify();
+    const finding = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
+    // A slow call must last longer if the code may have a deadline that no timer shows.
+    if (!finding && Number.isFinite(this.#reduced?.system.clock.cutDelay))
+      this.#reduced!.system.reductions.requireUnreadClock();
+    if (!finding) return { verdict: "holds" };
+    return this.#finish("cause" in finding ? this.#inconclusive(finding) : this.#violated(finding));
+  }
+
+  async #verdictOf(problem: unknown): Promise<Verdict> {
+    if (problem instanceof ModelBudgetError) {
+      const advice = "let `as` return more of the model's variables, or make the model smaller with `config` or `set`";
+      return { verdict: "inconclusive", cause: "modelBudget", reason: problem.message, advice };
+    }
+    if (!isUnexplorable(problem)) throw problem;
+    this.#input.code.recoverFrom(problem);
+    this.#reduced?.system.reductions.verify();
+    if (problem instanceof NodeError && problem.reason === "merge")
+      return { verdict: "inconclusive", ...this.#unsoundMerge(problem.message) };
+    this.problem = problem;
+    const steps = await this.#finish(this.#stepsBeforeError()).catch((other: unknown) => {
+      if (isUnexplorable(other)) return [];
+      throw other;
+    });
+    return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps };
+  }
+
+  *#find(): Pausable<Finding | undefined> {
+    const { settings, saved, mode, seconds } = this.#input;
+    const nextSystem = (seed: number) => {
+      this.#exact?.system.verify();
+      if (this.#exact) this.activity.add(this.#exact);
+      this.#exact = this.#newSystem(seed, false);
+      return this.#exact;
+    };
+    if (saved) this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved));
+    else if (mode === "random") this.search = new RandomRuns(nextSystem, settings);
+    else {
+      this.#reduced = this.#newSystem(0, true);
+      this.search = new BudgetedSearch(new ExhaustiveSearch(this.#reduced, settings), settings, nextSystem, seconds);
+    }
+    const finding = yield* this.search.run();
+    this.#reduced?.system.reductions.verify();
+    return finding && "failure" in finding && finding.run.checked.system.reductions.hasMerged
+      ? yield* this.#confirm(finding)
+      : finding;
+  }
+
+  #newSystem(seed: number, isReduced: boolean): CheckedSystem {
+    const { settings, code, plan, saved } = this.#input;
+    const options = {
+      code,
+      plan,
+      seed,
+      isReduced,
+      isTested: this.activity.nodeStates > 0,
+      minDelay: isFirstFormat(saved) ? 0 : 1,
+    };
+    return new CheckedSystem(settings, options, this.#follower);
+  }
+
+  /** Takes the steps of a counterexample again without merging. */
+  *#confirm({ run }: Violated): Pausable<Finding> {
+    const finding = yield* new Replay(this.#newSystem(0, false), run.labels).run();
+    if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length)
+      return { ...finding, isShortest: true };
+    return this.#unsoundMerge("a failure that was found with merged states does not happen without merging");
+  }
+
+  /** A reduction that the user has not asked for is dropped instead. */
+  #unsoundMerge(reason: string): Inconclusive {
+    const { plan, settings } = this.#input;
+    if (plan.mergesRequests === "now" || this.#reduced?.system.reductions.orders.hasMerged) {
+      this.#input.code.warnings.push(
+        "states that looked equivalent were not, so the search was repeated without merging orders",
+      );
+      plan.mergesRequests = "never";
+      for (const store of settings.stores.keys()) plan.orderedStores.add(store);
+      throw new Restart();
+    }
+    const advice = "explore without `mergeIdle`, or keep all of a node's state in the object that it returns";
+    return { cause: "unsoundMerge", reason, advice };
+  }
+
+  *#violated({ failure: { thrown, ...violation }, run, seed, isShortest = false }: Violated): Pausable<Verdict> {
+    const { inspector } = this.#runtime;
+    const {
+      saved,
+      start: { now, dataTime },
+    } = this.#input;
+    const { settings, plan } = this.#input;
+    const predicates = settings.strict
+      ? (["always", "atEnd"] as const).filter((kind) => plan.results[kind].has(true))
+      : undefined;
+    this.thrown = thrown;
+    const counterexample = {
+      violation,
+      steps: yield* traceOf(run, inspector),
+      isShortest,
+      ...(seed === undefined ? {} : { seed }),
+      finalState: finalStateOf(run, inspector),
+      replay: isFirstFormat(saved)
+        ? saved!
+        : savedFailureOf(run.labels, run.checked.seed, { now, dataTime, predicates }),
+    };
+    return { verdict: "violated", counterexample };
+  }
+
+  *#inconclusive(limit: Inconclusive): Pausable<Verdict> {
+    const costly = this.#input.code.modules?.packages.costly ?? [];
+    const sharing = `each run of a node evaluates ${costly.join(", ")} again, which the option \`share\` avoids`;
+    const finding = costly.length > 0 ? { ...limit, advice: `${limit.advice}; ${sharing}` } : limit;
+    const run = finding.cause.startsWith("max") && this.search && (yield* this.search.current());
+    const isEndless = run && finding.cause === "maxDepth" && this.#input.settings.maxDepth === undefined;
+    const range =
+      run &&
+      (repetitionIn(run.labels) ?? (isEndless && { start: run.steps.length - lastSteps, end: run.steps.length }));
+    if (!range) return { verdict: "inconclusive", ...finding };
+    const steps = yield* traceOf(
+      { checked: run.checked, steps: run.steps.slice(range.start, range.end) },
+      this.#runtime.inspector,
+    );
+    return { verdict: "inconclusive", ...finding, repeating: { first: range.start + 1, steps } };
+  }
+
+  *#stepsBeforeError(): Pausable<readonly TraceStep[]> {
+    const run = this.search && !this.#hasSearchEnded && (yield* this.search.current());
+    return run ? yield* traceOf(run, this.#runtime.inspector) : [];
+  }
+
+  /** Describes a finding. No limit applies, so that one that was found in time is always reported. */
+  async #finish<Result>(work: Pausable<Result>): Promise<Result> {
+    const runtime = this.#runtime;
+    for (;;) {
+      const next = await runtime.turn(() => {
+        const end = runtime.realNow() + 100;
+        let step = work.next();
+        while (!step.done && runtime.realNow() < end) step = work.next();
+        return step;
+      });
+      if (next.done) return next.value;
+    }
+  }
+
+  #stopped({ limit, isHeapFull }: Stop): Inconclusive {
+    const { settings, mode } = this.#input;
+    const smaller = `${mode === "exhaustive" ? "use fewer nodes or `faults`, or sample runs with `seeds`" : "or use fewer `seeds`"}; ${loopAdvice(settings)}`;
+    if (limit === "interrupted")
+      return { cause: "interrupted", reason: "the search was interrupted", advice: "run it again" };
+    if (limit === "time")
+      return {
+        cause: "maxTime",
+        reason: `the time limit of ${settings.statedMaxTime ?? settings.maxTime} s was reached`,
+        advice: `raise \`maxTime\`, ${smaller}`,
+      };
+    const raise = isHeapFull ? "give Node a larger heap (--max-old-space-size)" : "raise `maxMemory`";
+    return { cause: "maxMemory", reason: "the memory limit was reached", advice: `${raise}, ${smaller}` };
+  }
+}

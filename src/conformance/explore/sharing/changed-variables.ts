@@ -1,0 +1,111 @@
+/** Traces changes outside the nodes back to variables of the user's that some code reads, or else to packages. */
+import { types } from "node:util";
+import { cached } from "../../../base/source/index.ts";
+import { type Inspector, isModule, packageOf, type Reachable, type Reference } from "../../compare/index.ts";
+import { type AnyFunction, type Change, isOwn } from "../runtime/index.ts";
+import { type Matcher, propertyNamed, type Use, usesIn, variableNamed } from "./variable-uses.ts";
+
+export class ChangedVariables {
+  /** The user's variables that have changed, and those of them that the code reads. */
+  readonly written = new Set<string>();
+  readonly read = new Set<string>();
+  /** The packages whose own state has changed. */
+  readonly packages = new Set<string>();
+  readonly #inspector: Inspector;
+  readonly #reachable: Reachable;
+  readonly #files = new Map<unknown, string>();
+  /** What the roots reach. */
+  readonly #reached: Set<unknown>;
+
+  /** Only the code that `roots` reach counts. */
+  constructor(inspector: Inspector, reachable: Reachable, roots: readonly unknown[], changes: Iterable<Change>) {
+    this.#inspector = inspector;
+    this.#reachable = reachable;
+    const targets = new Map<unknown, unknown[]>();
+    for (const [target, references] of reachable.references)
+      for (const { holder } of references) cached(targets, holder, () => []).push(target);
+    this.#reached = new Set(roots.filter((root) => root !== undefined));
+    for (const holder of this.#reached) for (const target of targets.get(holder) ?? []) this.#reached.add(target);
+    for (const change of changes) this.#trace(change);
+  }
+
+  /** Follows references backwards to the nearest variables. Those inside a package's closures belong to their object. */
+  #trace({ name, references, object, numbers, assignments }: Change): void {
+    const isLazy = assignments?.every(isInitialization);
+    const isCounter = numbers?.every((key) => this.#isCounter(key)) ?? false;
+    const seen = new Set<unknown>([object]);
+    const ownersOf = (list: readonly Reference[]) => list.filter(({ holder }) => this.#reached.has(holder));
+    let level = ownersOf(references);
+    let inside =
+      level.length > 0 ? this.#packageOf(typeof object === "function" ? object : object?.constructor) : undefined;
+    let isFound = false;
+    while (level.length > 0) {
+      const variables = level.filter(({ variable }) => variable !== undefined);
+      // Code that a package has generated has no file.
+      const ofPackages = variables.filter(
+        ({ holder }) => this.#packageOf(holder) !== undefined || (inside !== undefined && !this.#files.get(holder)),
+      );
+      inside ??= this.#packageOf(ofPackages[0]?.holder);
+      // A package that fills in a value on first use has no state that the user could move.
+      if (!isFound && inside !== undefined && (isLazy || ofPackages.some(({ isTopLevel }) => isTopLevel))) {
+        if (inside !== "lockstep" && !isCounter) this.packages.add(inside);
+        return;
+      }
+      for (const { variable } of variables.filter((one) => !ofPackages.includes(one))) {
+        isFound = true;
+        const uses = this.#usesOfVariable(variable!);
+        if (uses.length > 0) this.written.add(variable!);
+        if (!isCounter && uses.includes("read")) this.read.add(variable!);
+      }
+      level = level
+        .filter((one) => one.variable === undefined || (ofPackages.includes(one) && !one.isTopLevel))
+        .filter(({ holder }) => seen.size < seen.add(holder).size)
+        .flatMap(({ holder }) => ownersOf(this.#reachable.references.get(holder) ?? []));
+    }
+    // No variable holds the object of a bound function, or an export of a module that a node has imported.
+    if (!isFound && !isCounter && (this.#reached.has(object) || ownersOf(references).length > 0))
+      for (const set of [this.written, this.read]) set.add(name);
+  }
+
+  #packageOf(fn: unknown): string | undefined {
+    const file =
+      typeof fn === "function" ? cached(this.#files, fn, () => this.#inspector.fileOf(fn as AnyFunction) ?? "") : "";
+    return file && isOwn(file) ? "lockstep" : packageOf(file);
+  }
+
+  #usesOfVariable(name: string): readonly Use[] {
+    return this.#uses(name, (fn) => {
+      const variables = this.#reachable.variables.get(fn)!;
+      const namespaces = variables.flatMap((one) => (isModule(one.value) || types.isProxy(one.value) ? one.name : []));
+      const isVisible = variables.some((one) => one.name === name);
+      return this.#packageOf(fn) === undefined
+        ? variableNamed(name, isVisible, [...namespaces, "globalThis", "global"])
+        : () => false;
+    });
+  }
+
+  #isCounter(property: string): boolean {
+    const uses = this.#uses(property, () => propertyNamed(property));
+    return uses.includes("increment") && !uses.includes("read");
+  }
+
+  #uses(word: string, matcherFor: (fn: AnyFunction) => Matcher): readonly Use[] {
+    return [...this.#reachable.variables.keys()].flatMap((fn) => {
+      const text = Function.prototype.toString.call(fn);
+      return this.#reached.has(fn) && text.includes(word) ? usesIn(text, matcherFor(fn)) : [];
+    });
+  }
+}
+
+/** Whether an assignment fills in a value, replaces or drops code, or replaces an object with a copy of it. */
+function isInitialization([before, now]: readonly [unknown, unknown]): boolean {
+  if (before === undefined || before === null) return true;
+  if (typeof before === "function") return now === undefined || typeof now === "function";
+  if (typeof before !== "object" || typeof now !== "object" || now === null) return false;
+  const keys = Object.keys(now);
+  return (
+    keys.length > 0 &&
+    keys.length === Object.keys(before).length &&
+    keys.every((key) => Reflect.get(before, key) === Reflect.get(now, key))
+  );
+}

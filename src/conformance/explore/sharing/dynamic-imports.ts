@@ -1,0 +1,104 @@
+/**
+ * Makes `import()` work in code that Node or a test runner has loaded. Their loaders do real I/O, so the module is
+ * imported between two attempts of the search, and the node then gets it without waiting. All nodes share it.
+ */
+import { isBuiltin } from "node:module";
+import { cached } from "../../../base/source/index.ts";
+import { packageOf, shortPath } from "../../compare/index.ts";
+import {
+  type AnyFunction,
+  type Attempt,
+  attempt,
+  hookOf,
+  type OuterScope,
+  type Runtime,
+  restart,
+  userRealm,
+} from "../runtime/index.ts";
+
+type OnImport = (specifier: string, exports: unknown) => void;
+
+/** Vitest and jiti compile `import()` to a call of a variable, which can be replaced. */
+export function hookCompiledImports(
+  { inspector }: Runtime,
+  { importers, reachable }: OuterScope,
+  onImport: OnImport,
+): void {
+  for (const fn of importers)
+    for (const { name, value } of reachable.variables.get(fn)!) {
+      if (!/_dynamic_import__$|^jitiImport$/.test(name)) continue;
+      const importer = cached(
+        compiledImporters,
+        value as AnyFunction,
+        () => new CompiledImporter(value as AnyFunction),
+      );
+      compiledImporters.set(importer.hook, importer);
+      importer.reset(onImport);
+      if (value !== importer.hook) inspector!.onEntry(fn, (entry) => entry.replace(name, value, importer.hook));
+    }
+}
+
+/** By the original function and by its hook, which stays in the variable after the search. */
+const compiledImporters = new WeakMap<AnyFunction, CompiledImporter>();
+
+class CompiledImporter {
+  readonly hook: AnyFunction;
+  readonly #results = new Map<string, Attempt<unknown>>();
+  #onImport: OnImport | undefined;
+
+  constructor(real: AnyFunction) {
+    this.hook = hookOf(real, ({ original }, given) => {
+      const specifier = String(given);
+      const result = this.#results.get(specifier);
+      if (result)
+        return result.ok ? userRealm().Promise.resolve(result.value) : userRealm().Promise.reject(result.error);
+      throw restart(() =>
+        Promise.resolve(original()).then(
+          (value) => {
+            this.#results.set(specifier, { ok: true, value });
+            this.#onImport!(specifier, value);
+          },
+          (error) => this.#results.set(specifier, { ok: false, error }),
+        ),
+      );
+    });
+  }
+
+  /** Each search must watch the modules that it imports. */
+  reset(onImport: OnImport): void {
+    if (onImport !== this.#onImport) this.#results.clear();
+    this.#onImport = onImport;
+  }
+}
+
+/** Node's own `import()` cannot be replaced, but needs no I/O for a module that is already loaded. */
+export async function preloadNativeImports(
+  { inspector }: Runtime,
+  { importers }: OuterScope,
+  resolve: (specifier: string, from: string) => Promise<string | undefined>,
+  onImport: OnImport,
+): Promise<void> {
+  for (const fn of importers)
+    for (const [, , specifier] of Function.prototype.toString
+      .call(fn)
+      .matchAll(/(?<![\w$.])import\(\s*(["'`])([^"'`$]+)\1/g)) {
+      const file = inspector!.fileOf(fn);
+      const url = isBuiltin(specifier!) ? specifier : file && (await resolve(specifier!, shortPath(file)));
+      // If the import fails, the node gets the same error when it reaches that line.
+      const exports = url && (await import(url).catch(() => undefined));
+      if (exports && !isBuiltin(specifier!)) onImport(specifier!, exports);
+    }
+}
+
+/** `require` works in a step, but a file of the user's that it loads there would not be watched for shared state. */
+export function preloadRequiredFiles({ inspector }: Runtime, { reachable }: OuterScope, onImport: OnImport): void {
+  for (const [fn, variables] of reachable.variables) {
+    const require = variables.find(({ name }) => name === "require")?.value;
+    if (typeof require !== "function") continue;
+    for (const [, , specifier] of Function.prototype.toString.call(fn).matchAll(/\brequire\((["'])(\.[^"']+)\1\)/g)) {
+      const loaded =
+        packageOf(inspector!.fileOf(fn) ?? "") === undefined ? attempt(() => require(specifier)) : undefined;
+      if (loaded?.ok) onImport(specifier!, loaded.value);
+    }
+  }
+}

@@ -1,0 +1,407 @@
+/**
+ * The stores and nodes as a transition system over rows of integers. It defines which moves a row enables and where they
+ * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
+ */
+import { Interner } from "../compare/index.ts";
+import { Clock } from "./clock.ts";
+import { MemberDirectory } from "./directory.ts";
+import { emptyLoop } from "./event-loop.ts";
+import { type CallerEdit, Move, type NodeStep } from "./moves.ts";
+import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
+import type { Settings } from "./options.ts";
+import type { NumberedAnswer } from "./pending-calls.ts";
+import { Reductions } from "./reductions.ts";
+import { columns, type Row } from "./rows.ts";
+import { encode, hasCallback, NodeTable } from "./runtime/index.ts";
+import type { SearchPlan } from "./search-plan.ts";
+import { type Answer, type Request, type StoreStep, StoreTable } from "./stores/index.ts";
+import type { UserCode } from "./user-code.ts";
+import { assertionIn, type Failure, Violations } from "./violations.ts";
+
+/** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
+export type Progress = "running" | "end" | "cut";
+
+/** A store's step, with what the search derives from it. */
+interface StoreEntry extends StoreStep {
+  readonly answer: NumberedAnswer;
+  readonly violation: number;
+}
+
+/** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
+const maxDeadline = 3_600_000;
+
+const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
+  kind === "timer" && loop.timers[0]!.isPrompt;
+
+const connectionReset = (): Error => Object.assign(new Error("connection reset"), { code: "ECONNRESET" });
+
+export interface SystemOptions {
+  readonly code: UserCode;
+  readonly plan: SearchPlan;
+  /** Whether equivalent states are merged. A single run gains nothing from that. */
+  readonly isReduced: boolean;
+  /** The milliseconds that a timeout of 0 takes. */
+  readonly minDelay: number;
+  /** Whether an earlier system has already tested the nodes for nondeterminism. Their steps are then only sampled. */
+  readonly isTested: boolean;
+  /** Selects the random values of the nodes. */
+  readonly seed: number;
+}
+
+export class System {
+  /** The stores, followed by the nodes. */
+  readonly names: readonly string[];
+  readonly stores: readonly StoreTable[];
+  readonly nodes: readonly NodeColumn[];
+  readonly clock: Clock;
+  readonly reductions: Reductions;
+  readonly width: number;
+  readonly violations = new Violations();
+  readonly failure: NumberedAnswer;
+  /** The moves that `listMoves` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
+  readonly moves: NodeMove[] = [];
+  moveCount = 0;
+  regularCount = 0;
+  /** The node's step in the last move that `apply` made, if a node ran. */
+  lastStep: NodeStep | undefined;
+  /** The store's step in the last move that `apply` made, if a call reached a store. */
+  lastStoreStep: StoreStep | undefined;
+  /** The kinds of moves that were made, and the errors of stores that look like bugs. */
+  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false };
+  readonly suspectErrors = new Map<string, unknown>();
+  readonly #settings: Settings;
+  readonly #answers = new Interner<NumberedAnswer>();
+  readonly #storeEntries = new Map<StoreStep, StoreEntry>();
+  readonly #stalls: readonly NodeMove[];
+  readonly #directory: MemberDirectory;
+  readonly #requests = new Interner<Request>();
+
+  constructor(settings: Settings, options: SystemOptions) {
+    const { stores, nodes, ordered, random, stalls } = settings;
+    const { code, plan, minDelay, seed } = options;
+    const repeatedSteps = options.isTested ? 0 : undefined;
+    this.#settings = settings;
+    this.names = [...stores.keys(), ...nodes.keys()];
+    this.width = columns.actors + this.names.length;
+    this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
+    const reductions = new Reductions(settings, plan, options.isReduced);
+    this.reductions = reductions;
+    const context = {
+      atomic: code.atomic,
+      orders: reductions.orders,
+      prototypeOf: (key: string) => code.classes?.prototypeOf(key),
+    };
+    this.stores = [...stores].map(([name, store]) => new StoreTable(name, store, code.storeScopes.get(name)!, context));
+    this.#directory = new MemberDirectory(this.stores);
+    for (const [at, store] of this.stores.entries())
+      for (const other of this.stores.slice(0, at)) store.checkDisjointFrom(other);
+    const setting: ColumnSetting = {
+      isOrdered: ordered,
+      storeCount: stores.size,
+      minDelay,
+      random,
+      indexes: new Map(this.names.map((name, index) => [name, index])),
+      edits: new Interner<CallerEdit>(),
+      failure: this.failure,
+      requestOf: (method, args) =>
+        this.#requests.intern(`${args}${method}`, (id) => ({ id, method, args, hasCallback: hasCallback(args) })),
+      answerOf: (answer) => this.#answerOf(answer),
+    };
+    const afterStep = () => {
+      code.sharedState.look("sample");
+      if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
+      reductions.afterStep(this.nodes);
+    };
+    const common = { targets: this.names, directory: this.#directory, seed, repeatedSteps, afterStep };
+    this.nodes = [...nodes.keys()].map((name) => {
+      const table = new NodeTable(code.runtime, {
+        name,
+        ...common,
+        ...code.optionsOf(name),
+        ...reductions.nodeOptions(),
+      });
+      return new NodeColumn(name, table, setting);
+    });
+    this.clock = new Clock(this.nodes, {
+      until: settings.until,
+      limitsDelays: options.isReduced && !Number.isFinite(settings.until),
+      isRead: plan.isClockRead,
+      shiftsTime: () => reductions.shiftsTime(),
+      deadlineIn: (row, now) =>
+        this.stores
+          .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
+          .map((time) => time - plan.startTime)
+          .reduce((last, time) => (time > last && time < now + maxDeadline ? time : last), now),
+    });
+    this.#stalls = stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
+  }
+
+  /** Call it when the search has ended. Throws if the result cannot be trusted. */
+  verify(): void {
+    this.reductions.verify();
+    for (const { name } of this.stores) this.#directory.verify(name);
+    for (const { name, table } of this.nodes) if (table.sample) this.#directory.verify(name, table.sample.result);
+  }
+
+  /** The initial row. */
+  newRow(): Row {
+    return new Int32Array(this.width);
+  }
+
+  timeOf(row: Row): number {
+    return this.clock.timeOf(row);
+  }
+
+  valueOf(row: Row, node: NodeColumn): ColumnValue {
+    return node.values[row[columns.actors + node.index]!]!;
+  }
+
+  /** Undefined for a store. */
+  nodeAt(index: number): NodeColumn | undefined {
+    return index < this.stores.length ? undefined : this.nodes[index - this.stores.length];
+  }
+
+  /** A store, or what a node's function has returned. */
+  viewOf(row: Row, index: number): unknown {
+    const node = this.nodeAt(index);
+    if (node) return node.table.viewSync(this.valueOf(row, node).local).value;
+    return this.stores[index]!.view(row[columns.actors + index]!);
+  }
+
+  /** Equal for two rows only if their views are. */
+  viewIdOf(row: Row, index: number): number {
+    const node = this.nodeAt(index);
+    if (!node) return row[columns.actors + index]!;
+    const value = this.valueOf(row, node);
+    if (value.view < 0) value.view = node.table.viewSync(value.local).id;
+    return value.view;
+  }
+
+  /** The failure of the step that led to a row. */
+  failureOf(row: Row): Failure | undefined {
+    return this.violations.at(row[columns.violation]!);
+  }
+
+  /** Fills `moves`. */
+  listMoves(row: Row): Progress {
+    const { nodes } = this;
+    const { faults } = this.#settings;
+    const now = this.timeOf(row);
+    let due = Number.POSITIVE_INFINITY;
+    let promptDue = Number.POSITIVE_INFINITY;
+    let promptCount = 0;
+    this.moveCount = 0;
+    for (let at = 0; at < nodes.length; at++) {
+      const value = this.valueOf(row, nodes[at]!);
+      const { regular, timer, immediate, callsNodes } = nodes[at]!.movesOf(value);
+      this.#enable(callsNodes ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
+      if (value.loop === emptyLoop) continue;
+      if (value.timerAt <= now) this.#enable(timer);
+      if (value.loop.resumesAt <= now) this.#enable(immediate);
+      due = Math.min(due, value.due);
+      if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
+      promptCount++;
+      promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
+    }
+    const isBusy = this.moveCount > 0;
+    const hasWork = this.moveCount > promptCount;
+    const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
+    const progress = isBusy ? "running" : this.#wait(row, due);
+    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.clock.advance;
+    this.regularCount = this.moveCount;
+    const mayFail = row[columns.fail]! < faults.fail;
+    const mayCrash = row[columns.crash]! < faults.crash;
+    for (let at = 0; mayFail && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.failures);
+    if (isBusy && faults.late > 0) this.#enableLateness(row, mayAdvance && hasWork);
+    for (let at = 0; mayCrash && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.crash);
+    return progress;
+  }
+
+  #enable(moves: readonly NodeMove[]): void {
+    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
+  }
+
+  /** With nothing else to do, time moves to the next timer. */
+  #wait(row: Row, due: number): Progress {
+    if (due === Number.POSITIVE_INFINITY || !this.#isKeptAlive(row)) return "end";
+    return due > this.#settings.until ? "cut" : "running";
+  }
+
+  #enableLateness(row: Row, mayAdvance: boolean): void {
+    const { clock } = this;
+    const { until, faults } = this.#settings;
+    const hasBudget = row[columns.late]! < faults.late;
+    // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
+    const isDelayed = ({ kind, call, owner }: NodeMove) =>
+      kind === "timer" || (call ?? this.valueOf(row, owner!)).delay > 0;
+    if (mayAdvance && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row))
+      this.#enable([clock.furtherAdvance]);
+    else if (mayAdvance && hasBudget) this.#enable([clock.lateAdvance]);
+    if (hasBudget) this.#enable(this.#stalls.filter(({ argument }) => this.timeOf(row) + argument <= until));
+  }
+
+  /**
+   * Writes the row after a move to `target`. A move has several outcomes if it chooses `random` values: `branch`
+   * selects one, and the result is their number.
+   */
+  apply(row: Row, move: NodeMove, branch: number, target: Row): number {
+    target.set(row);
+    this.lastStep = undefined;
+    this.lastStoreStep = undefined;
+    const { owner, kind } = move;
+    if (!owner) {
+      this.made.late ||= move !== this.clock.advance;
+      this.clock.pass(target, move);
+      return 1;
+    }
+    const column = columns.actors + owner.index;
+    const value = owner.values[row[column]!]!;
+    switch (kind) {
+      case "arrive": {
+        this.made.arrive = true;
+        const receiver = this.nodeAt(move.call!.target);
+        const { request } = move.call!;
+        if (request.hasCallback) return this.#callStoreWithCallback(value, move, target);
+        target[column] = owner.after(value, move, receiver ? undefined : this.#callStore(request, move, target).answer);
+        return receiver ? this.#run(receiver, move, branch, target) : 1;
+      }
+      case "lose":
+        target[column] = owner.after(value, move);
+        return 1;
+      case "crash":
+        this.made.crash = true;
+        target[columns.crash]!++;
+        target[column] = owner.after(value, move);
+        if (value.state.requests.length > 0) this.#editCallers(target, owner.crashEdit);
+        return 1;
+      case "fail":
+        this.made.fail = true;
+        target[columns.fail]!++;
+        break;
+      case "timer":
+      case "immediate":
+      case "task":
+        this.made.timer = true;
+        if (isPromptTimer(move, value)) this.clock.reachPromptTimer(target, value.loop.timers[0]!.due);
+        break;
+    }
+    return this.#run(owner, move, branch, target);
+  }
+
+  /** Makes a move with one look-up, if `addShortcut` has seen it in an equivalent row. Returns whether it has. */
+  takeShortcut(row: Row, move: NodeMove, target: Row): boolean {
+    const shortcut = move.shortcuts?.get(row[move.keyColumn]!);
+    const time = row[columns.time]!;
+    if (shortcut === undefined || (shortcut.time !== time && shortcut.time >= 0)) return false;
+    target.set(row);
+    target[move.keyColumn] = shortcut.keyValue;
+    target[shortcut.ownerColumn] = shortcut.ownerValue;
+    return true;
+  }
+
+  /** Remembers the only outcome of the move that `apply` has just made, unless it involves other nodes. */
+  addShortcut(row: Row, move: NodeMove, target: Row): void {
+    const { owner, kind, call } = move;
+    if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
+    if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
+    if (kind === "crash" && this.valueOf(row, owner).state.requests.length > 0) return;
+    const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
+    const ownerColumn = columns.actors + owner.index;
+    if (kind === "arrive") move.keyColumn = columns.actors + call!.target;
+    else if (kind === "crash" || kind === "fail") move.keyColumn = columns[kind];
+    else move.keyColumn = dependsOnTime ? columns.time : columns.violation;
+    move.shortcuts ??= new Map();
+    move.shortcuts.set(row[move.keyColumn]!, {
+      ownerColumn,
+      ownerValue: target[ownerColumn]!,
+      keyValue: target[move.keyColumn]!,
+      time: dependsOnTime ? row[columns.time]! : -1,
+    });
+  }
+
+  /** A node takes calls once its function has returned, and in the poll phase of its event loop. */
+  #isDeliverable(row: Row, { kind, call }: NodeMove): boolean {
+    const node = kind === "arrive" ? this.nodeAt(call!.target) : undefined;
+    if (!node) return true;
+    const { state, loop } = this.valueOf(row, node);
+    return state.status === "returned" && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
+  }
+
+  /** The `unref`ed timers of a service fire only while some node has work left. */
+  #isKeptAlive(row: Row): boolean {
+    return this.nodes.some((node) => {
+      const { calls, timers } = this.valueOf(row, node).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
+    });
+  }
+
+  /** The store and the node each run the method once, with a throwaway copy of the other. */
+  #callStoreWithCallback(value: ColumnValue, move: NodeMove, target: Row): number {
+    const { owner } = move as NodeMove & { readonly owner: NodeColumn };
+    const { target: index, call, request: given } = move.call!;
+    const store = this.stores[index]!;
+    const state = target[columns.actors + index]!;
+    const now = this.timeOf(target);
+    const input = {
+      kind: "callback",
+      call,
+      key: `${index} ${state} ${given.method}`,
+      prepare: () => store.methodIn(state, given.method),
+    } as const;
+    const request = this.#requests.intern(`${owner.index} ${value.local} ${call}`, (id) => ({
+      ...given,
+      id,
+      runInCaller: (method, time) => owner.table.tryCallback(value.local, { ...input, prepare: () => method }, time),
+    }));
+    const { answer } = this.#callStore(request, move, target);
+    this.#takeStep(owner, owner.callbackStep(value, move, now, input, answer), target);
+    return 1;
+  }
+
+  #callStore(request: Request, move: NodeMove, target: Row): StoreEntry {
+    const { target: index } = move.call!;
+    const store = this.stores[index]!;
+    const state = target[columns.actors + index]!;
+    const now = this.timeOf(target);
+    const step = store.step(state, request, now);
+    const entry = this.#storeEntries.get(step) ?? this.#entryOf(store, request, step);
+    target[columns.actors + index] = entry.state;
+    target[columns.violation] = entry.violation;
+    this.lastStoreStep = step;
+    return entry;
+  }
+
+  #entryOf(store: StoreTable, { method }: Request, step: StoreStep): StoreEntry {
+    const assertion = assertionIn(store.name, step.error);
+    const violation = assertion ? this.violations.idOf(assertion) : 0;
+    const entry = { ...step, answer: this.#answerOf(step.answer), violation };
+    this.#storeEntries.set(step, entry);
+    if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
+      this.suspectErrors.set(`${store.name}.${method}`, step.error);
+    return entry;
+  }
+
+  #run(node: NodeColumn, move: NodeMove, branch: number, target: Row): number {
+    const steps = node.stepsOf(this.valueOf(target, node), move, this.timeOf(target));
+    this.#takeStep(node, steps[branch]!, target);
+    return steps.length;
+  }
+
+  #takeStep(node: NodeColumn, step: NodeStep, target: Row): void {
+    target[columns.actors + node.index] = step.value;
+    for (let at = 0; at < step.edits.length; at++) this.#editCallers(target, step.edits[at]!);
+    if (step.failure) target[columns.violation] = this.violations.idOf(step.failure);
+    this.lastStep = step;
+  }
+
+  #editCallers(row: Row, edit: CallerEdit): void {
+    for (const node of this.nodes) {
+      const column = columns.actors + node.index;
+      row[column] = node.edited(row[column]!, edit);
+    }
+  }
+
+  #answerOf({ ok, value }: Answer): NumberedAnswer {
+    return this.#answers.intern(`${Number(ok)}${value}`, (id) => ({ id, ok, value }));
+  }
+}

@@ -1,0 +1,71 @@
+/**
+ * Tests the minimal use of the library, from `docs/your-code.md`, in a project that has only the installed package:
+ * with Vitest and TypeScript, and with `node --test` and CommonJS.
+ */
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { promisify } from "node:util";
+import { beforeAll, expect, it } from "vitest";
+import { installedProject } from "./package.ts";
+
+let folder: string;
+beforeAll(async () => {
+  folder = mkdtempSync(path.join(await installedProject(), "lock "));
+  mkdirSync(path.join(folder, "node_modules"));
+  // The user provides the test runner.
+  symlinkSync(path.resolve("node_modules/vitest"), path.join(folder, "node_modules/vitest"));
+  cpSync("test/unit/conformance/compare/lock.spec", path.join(folder, "lock.spec"));
+  const server = readFileSync("test/unit/conformance/compare/lock.ts", "utf8").replace(
+    "../../../../src/index.ts",
+    "lockstep",
+  );
+  writeFileSync(path.join(folder, "lock.ts"), server);
+});
+
+const run = async (file: string, ...args: readonly string[]): Promise<string> => {
+  // Do not inherit the environment of the outer test runner.
+  const env = { PATH: process.env.PATH, HOME: process.env.HOME, NO_COLOR: "1" };
+  const ran = promisify(execFile)(process.execPath, [...args, file], { cwd: folder, env });
+  return ran.then(
+    ({ stdout, stderr }) => stdout + stderr,
+    ({ stdout, stderr }: { readonly stdout: string; readonly stderr: string }) => stdout + stderr,
+  );
+};
+
+const testOf = (imports: string, code: string) =>
+  `${imports}\ntest("the lock conforms to lock.spec", () => lockstep("lock.spec", { Server: ${code} }));\n`;
+
+it("runs in Vitest, and shows the counterexample and the line of the test", async () => {
+  const imports = `import { test } from "vitest";\nimport { lockstep } from "lockstep";\nimport { server } from "./lock.ts";`;
+  const broken = "{ ...server, recover: () => ({ holder: null }) }";
+  writeFileSync(path.join(folder, "lock.test.ts"), testOf(imports, "server") + testOf("", broken));
+  const shown = await run("lock.test.ts", "node_modules/vitest/vitest.mjs", "run", "--root", ".");
+  expect(shown).toContain("1 failed | 1 passed");
+  expect(shown).toContain("server.holder on disk  None      Some(c1)");
+  expect(shown).toContain("lock.test.ts:6:");
+});
+
+it("runs in node --test with CommonJS", async () => {
+  const server = `{
+  recover: (disk) => ({ holder: disk.holder }),
+  step: (state, { type, from }) => (type === "Request" ? { send: { type: "Refuse", to: from } } : undefined),
+}`;
+  const imports = `const { test } = require("node:test");\nconst { lockstep } = require("lockstep");`;
+  writeFileSync(path.join(folder, "lock.test.cjs"), testOf(imports, server));
+  const shown = await run("lock.test.cjs", "--test");
+  expect(shown).toContain("✗ the code takes a step that the model does not allow    2 steps, shortest");
+  expect(shown).toContain("lock.test.cjs:3:");
+});
+
+it("leaves no child process running, even if the test is killed", async () => {
+  const looping = "sh -c 'echo started >&2; while :; do sleep 1; done'";
+  const file = path.join(folder, "dies.cjs");
+  writeFileSync(file, `require("lockstep").program(${JSON.stringify(looping)}).recover({}, {});\n`);
+  const dying = spawn(process.execPath, [file], { stdio: ["ignore", "ignore", "pipe"] });
+  await once(dying.stderr, "data");
+  dying.kill("SIGKILL");
+  // The child inherits standard error, which closes only when both processes have exited.
+  await once(dying, "close");
+});

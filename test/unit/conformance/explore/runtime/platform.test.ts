@@ -1,0 +1,28 @@
+/** Tests that Node's own functions are recognized. Inspecting a timer function would lead into the test runner. */
+import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+import { expect, it, onTestFinished } from "vitest";
+import { Inspector } from "../../../../../src/conformance/compare/purity/inspector.ts";
+import { platformFilter } from "../../../../../src/conformance/explore/runtime/platform-code.ts";
+
+it("inspects the user's functions, and not Node's", () => {
+  const inspector = Inspector.open()!;
+  onTestFinished(() => inspector.close());
+  const { skipsScopes } = platformFilter();
+  const own = () => sleep(1);
+  const functions = {
+    own,
+    setTimeout,
+    clearTimeout,
+    clearImmediate,
+    sleep,
+    queueMicrotask,
+    promisify,
+    randomBytes,
+    readFileSync,
+  };
+  const inspected = Object.entries(functions).filter(([, fn]) => !skipsScopes(inspector.internalsOf(fn).scopes));
+  expect(inspected.map(([name]) => name)).toEqual(["own"]);
+});
