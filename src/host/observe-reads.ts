@@ -1,6 +1,6 @@
 /** Finds the files that users' code imports or reads, by observing the layer below Node's file functions and loaders. */
 import { constants } from "node:fs";
-import { bindingOf } from "../conformance/compare/purity/io-functions.ts";
+import { bindingOf } from "../conformance/interception/io-functions.ts";
 import { noteInput } from "./input-files.ts";
 
 let isObserving = false;

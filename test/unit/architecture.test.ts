@@ -26,7 +26,10 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "checker/driver": ["base/source", "language", "checker"],
   "conformance/input": ["base", "lossless-json"],
   "conformance/static": ["base/source", "language/ir", "ts-morph"],
+  "conformance/search": [],
+  "conformance/matching": ["base/source", "language/ir", "checker/interpreter"],
   "conformance/logs": [
+    "conformance/matching",
     "base",
     "language",
     "checker/interpreter",
@@ -34,9 +37,20 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/input",
     "lossless-json",
   ],
-  "conformance/histories": ["base", "language", "checker/interpreter", "conformance/input", "conformance/logs"],
+  "conformance/histories": [
+    "base",
+    "language",
+    "checker/interpreter",
+    "conformance/input",
+    "conformance/matching",
+    "conformance/logs",
+  ],
   "conformance/protocol": ["base", "language/ir", "conformance/histories", "immutable"],
+  "conformance/interception": ["base/source", "conformance/protocol", "node:"],
   "conformance/compare": [
+    "conformance/search",
+    "conformance/matching",
+    "conformance/interception",
     "base",
     "language/ir",
     "checker/interpreter",
@@ -45,6 +59,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/protocol",
   ],
   "conformance/simulation": [
+    "conformance/search",
     "base",
     "language/ir",
     "checker/interpreter",
@@ -54,7 +69,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/protocol",
     "conformance/compare",
   ],
-  "conformance/explore/runtime": ["base", "conformance/compare", "node:"],
+  "conformance/explore/runtime": ["base", "conformance/interception", "node:"],
   "conformance/explore/adapter": [
     "base",
     "conformance/explore/runtime",
@@ -63,6 +78,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "node:",
   ],
   "conformance/explore": [
+    "conformance/search",
+    "conformance/interception",
     "base",
     "language/ir",
     "checker/interpreter",
@@ -130,10 +147,9 @@ const folderOf = (file: string): string => (file.includes("/") ? path.dirname(fi
 /** The name of a package or its scope, or `node:` for a built-in module. */
 const packageOf = (specifier: string): string => specifier.replace(/(?<=:).*|\/.*/, "");
 
-/** Whether a file may use files, processes and the clock. `compare/purity` intercepts such calls in user code. */
+/** Whether a file may use files, processes and the clock. */
 const mayDoIo = (file: string): boolean =>
-  ["apps/web", "conformance/compare/purity"].some((folder) => file.startsWith(`${folder}/`)) ||
-  allowedImports[moduleOf(file)]!.includes("node:");
+  file.startsWith("apps/web/") || allowedImports[moduleOf(file)]!.includes("node:");
 
 /** Pairs of files that may import each other, and why. No other cycles are allowed. */
 const allowedCycles: readonly { readonly files: readonly [string, string]; readonly reason: string }[] = [
@@ -185,7 +201,6 @@ describe("the modules of src", () => {
           ![moduleOf(to), moduleOf(to).split("/")[0]].some((one) => allowed.includes(one!)) &&
           moduleOf(to) !== moduleOf(from)
         );
-      if (packageOf(to) === "node:" && from.startsWith("conformance/compare/purity/")) return false;
       return !allowed.includes(packageOf(to));
     });
     expect(wrong).toEqual([]);

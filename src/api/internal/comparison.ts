@@ -7,12 +7,12 @@ import {
   compareWithModel,
   type DivergenceContext,
   type RaisedSettings,
-  type Stop,
   validateComparison,
   validateMessages,
 } from "../../conformance/compare/index.ts";
 import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
+import type { Stop } from "../../conformance/search/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conform/index.ts";

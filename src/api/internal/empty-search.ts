@@ -1,11 +1,7 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
 import { type CheckerEnvironment, reachesAny } from "../../checker/driver/index.ts";
-import {
-  type ComparisonOutcome,
-  type RaisedSettings,
-  type Runner,
-  settingsThatAllow,
-} from "../../conformance/compare/index.ts";
+import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
+import type { Runner } from "../../conformance/search/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { EmptySearch } from "../../output/report/conform/index.ts";
 

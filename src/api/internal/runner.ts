@@ -1,13 +1,8 @@
 /** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
 import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
-import {
-  type Pausable,
-  type Runner,
-  type RunResult,
-  restoreGlobals,
-  type SliceHost,
-} from "../../conformance/compare/index.ts";
+import { restoreGlobals } from "../../conformance/compare/index.ts";
+import type { Pausable, Runner, RunResult, SliceHost } from "../../conformance/search/index.ts";
 import type { Host } from "../../host/host.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";

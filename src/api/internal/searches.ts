@@ -1,6 +1,7 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
-import type { LegacyOptions, Stop } from "../../conformance/compare/index.ts";
+import type { LegacyOptions } from "../../conformance/compare/index.ts";
+import type { Stop } from "../../conformance/search/index.ts";
 import type { SkippedSearch } from "../../output/report/conform/index.ts";
 import {
   type ComparedFile,

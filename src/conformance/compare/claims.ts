@@ -4,11 +4,11 @@
  */
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
 import type { Action, Model, Property, Variable } from "../../language/ir/index.ts";
-import { eachRead, eachStatement, variablesOf } from "../logs/index.ts";
+import { eachRead, eachStatement, variablesOf } from "../matching/index.ts";
+import type { Pausable } from "../search/index.ts";
 import { GhostReplay } from "./ghost-replay.ts";
 import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";
 import type { Actor } from "./model/adversary.ts";
-import type { Pausable } from "./pausable.ts";
 import { isDeclared } from "./product/activity.ts";
 import type { ExploredStates } from "./product/explored-states.ts";
 import type { ModelSide } from "./product/model-side.ts";

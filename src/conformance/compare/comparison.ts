@@ -8,6 +8,7 @@ import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
+import type { Stop } from "../search/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
@@ -23,7 +24,6 @@ import {
 } from "./divergence-explanation.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
-import type { Stop } from "./pausable.ts";
 import { ModelSide } from "./product/model-side.ts";
 import { withinOf } from "./product/outcome.ts";
 import { abandonPrograms } from "./program/program.ts";

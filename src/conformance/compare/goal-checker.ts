@@ -7,10 +7,10 @@
 
 import type { Goal, Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
+import { IntList, TupleSet } from "../search/index.ts";
 import { FaultFreeCalls } from "./goal/fault-free-calls.ts";
 import { FaultFreeRun, type FaultFreeStart, type Livelock } from "./goal/fault-free-run.ts";
 import { TimedNodes } from "./goal/timed-nodes.ts";
-import { IntList, TupleSet } from "./memo/int-tables.ts";
 import { FaultFreeStarts } from "./product/fault-free-starts.ts";
 import type { Sides } from "./product/outcome.ts";
 import type { TimerEffects } from "./product/running-timers.ts";

@@ -25,21 +25,10 @@ export {
 } from "./divergence-explanation.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
-export { BreadthFirstSearch, VisitedRows } from "./memo/breadth-first.ts";
-export { Interner, PairMemo, TupleSet } from "./memo/int-tables.ts";
 export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states.ts";
 export { stateBound } from "./model/bound.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
-export {
-  type Pausable,
-  pollingRunner,
-  type Runner,
-  type RunResult,
-  runToEnd,
-  type SliceHost,
-  type Stop,
-} from "./pausable.ts";
 export { isActiveStep } from "./product/activity.ts";
 export type { ExploredCalls } from "./product/explored-calls.ts";
 export { ModelSide } from "./product/model-side.ts";
@@ -55,41 +44,7 @@ export {
   withReplacedCode,
 } from "./program/program.ts";
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";
-export {
-  type CallSite,
-  fileOf,
-  framesAbove,
-  hasFrame,
-  packageOf,
-  shortPath,
-  siteOf,
-  userFrame,
-} from "./purity/call-site.ts";
-export { hookPrivateFields, hookVariables } from "./purity/captured.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
-export { Inspector, type Internals } from "./purity/inspector.ts";
-export { loadingWithHooks, syncImports } from "./purity/interception.ts";
-export {
-  bindingOf,
-  ioFunctions,
-  isSourceRead,
-  isStandardOutput,
-  methodsOf,
-  usesFiles,
-  withoutDeprecation,
-} from "./purity/io-functions.ts";
-export { PropertyPatches } from "./purity/property-patches.ts";
-export {
-  type Capture,
-  isModule,
-  isNodeScope,
-  Reachable,
-  type Reference,
-  type Variable,
-  variablesIn,
-} from "./purity/reachable.ts";
-export type { Snapshot } from "./purity/snapshot.ts";
-export { currentSources, type Source, temporalClocks, temporalValue } from "./purity/sources.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

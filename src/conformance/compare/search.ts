@@ -6,16 +6,15 @@
 import type { Model } from "../../language/ir/index.ts";
 import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
+import { BreadthFirstSearch, isPausePoint, type Pausable, type Runner, type Stop } from "../search/index.ts";
 import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
 import { type ClaimResults, checkClaims } from "./claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
-import { BreadthFirstSearch, isPausePoint } from "./memo/breadth-first.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
 import { refutationOf, testMerges } from "./merged-states.ts";
-import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
 import { type ExploredCalls, exploredCalls } from "./product/explored-calls.ts";
 import type { Explorer } from "./product/explored-states.ts";

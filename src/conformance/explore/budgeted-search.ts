@@ -2,7 +2,7 @@
  * The exhaustive search, backed by random runs. A breadth-first search that cannot finish has seen only short runs, so part
  * of its budget goes to long ones.
  */
-import type { Pausable } from "../compare/index.ts";
+import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import type { ExhaustiveSearch } from "./exhaustive-search.ts";
 import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";

@@ -5,7 +5,7 @@
  * the clock moves on for free. Beside a periodic timer that would never end, so without `until` a delay has a limit.
  */
 import { cached } from "../../base/source/index.ts";
-import { Interner } from "../compare/index.ts";
+import { Interner } from "../search/index.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, type Row } from "./rows.ts";

@@ -2,7 +2,7 @@
  * Explores every schedule, with the breadth-first search over rows that lock-step uses. A row is checked when it is
  * expanded, and a step that throws leads to a row that records it, so the first violation has a shortest path.
  */
-import { BreadthFirstSearch, type Pausable, VisitedRows } from "../compare/index.ts";
+import { BreadthFirstSearch, type Pausable, VisitedRows } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import {
   Counts,

@@ -1,6 +1,6 @@
 /** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type { Runner } from "../compare/index.ts";
+import type { Runner } from "../search/index.ts";
 import { conditionWarnings } from "./conditions.ts";
 import { Counts } from "./findings.ts";
 import { invariantsOf } from "./model-follower.ts";

@@ -1,5 +1,5 @@
 /** What the three kinds of search have in common: how they end, what they count, and their limits. */
-import type { Pausable } from "../compare/index.ts";
+import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import type { Settings } from "./options.ts";
 import type { InconclusiveCause } from "./outcome.ts";

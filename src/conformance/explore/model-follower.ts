@@ -9,8 +9,9 @@
 import { cached, closest } from "../../base/source/index.ts";
 import { equal, type Machine, type State, type Value } from "../../checker/interpreter/index.ts";
 import type { Property, Variable } from "../../language/ir/index.ts";
-import { Interner, Values } from "../compare/index.ts";
+import { Values } from "../compare/index.ts";
 import { ConversionError } from "../logs/index.ts";
+import { Interner } from "../search/index.ts";
 import { describeValue, encode, Restart } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import { UnexplorableError } from "./stores/index.ts";

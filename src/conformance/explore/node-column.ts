@@ -3,7 +3,7 @@
  * lists the moves that it enables, and remembers where each of them leads.
  */
 import { cached } from "../../base/source/index.ts";
-import { Interner } from "../compare/index.ts";
+import { Interner } from "../search/index.ts";
 import {
   dueOf,
   type EventLoop,

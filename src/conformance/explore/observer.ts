@@ -3,7 +3,7 @@
  * stores and nodes that the function has read so far, so it runs once for each combination of their states.
  */
 import { types } from "node:util";
-import { TupleSet } from "../compare/index.ts";
+import { TupleSet } from "../search/index.ts";
 import type { WorldFunction } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { refusingUnknownNames } from "./runtime/index.ts";

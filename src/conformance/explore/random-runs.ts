@@ -1,5 +1,5 @@
 /** Samples schedules: each seed selects one run. A run that fails is shortened before it is reported. */
-import type { Pausable } from "../compare/index.ts";
+import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import {
   Counts,

@@ -1,5 +1,5 @@
 /** Takes the steps of a saved failure again. */
-import type { Pausable } from "../compare/index.ts";
+import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { Counts, type Finding, type Search } from "./findings.ts";
 import { Run } from "./run.ts";

@@ -1,6 +1,6 @@
 /** One attempt at the search that the options select, with tables of its own. It ends with a verdict or with `Restart`. */
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type { Pausable, Runner, Stop } from "../compare/index.ts";
+import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { ActivitySummary } from "./activity-summary.ts";
 import { BudgetedSearch } from "./budgeted-search.ts";
 import { CheckedSystem } from "./checked-system.ts";

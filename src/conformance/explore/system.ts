@@ -2,7 +2,7 @@
  * The stores and nodes as a transition system over rows of integers. It defines which moves a row enables and where they
  * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
  */
-import { Interner } from "../compare/index.ts";
+import { Interner } from "../search/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
 import { emptyLoop } from "./event-loop.ts";

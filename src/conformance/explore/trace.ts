@@ -1,6 +1,6 @@
 /** Describes the steps of a run for people: each event, its effects, and what it changed in a store or a node's result. */
 import { inspect, types } from "node:util";
-import { type Inspector, isModule } from "../compare/index.ts";
+import { type Inspector, isModule } from "../interception/index.ts";
 import type { TraceChange, TraceStep } from "./outcome.ts";
 import type { Row } from "./rows.ts";
 import type { Run } from "./run.ts";

@@ -1,6 +1,6 @@
 /** Prepares the user's functions for a search: their modules, their imports, and the state that they must not share. */
 import path from "node:path";
-import { isModule } from "../compare/index.ts";
+import { isModule } from "../interception/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "./modules/index.ts";
 import type { Settings } from "./options.ts";
 import { type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";

@@ -1,5 +1,5 @@
 /** Describes what went wrong in a run. */
-import { Interner } from "../compare/index.ts";
+import { Interner } from "../search/index.ts";
 import type { SourceLine, Violation, ViolationKind } from "./outcome.ts";
 import { type CallSite, errorSite, type NodeEffect } from "./runtime/index.ts";
 

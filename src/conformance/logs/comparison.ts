@@ -6,8 +6,8 @@ import type { Json } from "../../base/log/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
 import { equal } from "../../checker/interpreter/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
+import type { TargetValue } from "../matching/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
-import type { TargetValue } from "./matching/problem.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 

@@ -5,7 +5,7 @@
  */
 import type { State, Step } from "../../checker/interpreter/index.ts";
 import type { Model, Property, Variable } from "../../language/ir/index.ts";
-import { readsBeyondVariables, variablesOf } from "./model/reads.ts";
+import { readsBeyondVariables, variablesOf } from "../matching/index.ts";
 
 const environment = new Set<Variable["role"]>(["up", "paused", "byzantine", "side", "budget"]);
 

@@ -5,6 +5,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { Envelope, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
+import { findMatches, findNearMisses, type MatchProblem, NodeActions, type Path } from "../matching/index.ts";
 import {
   type EventContext,
   type EventMatches,
@@ -15,9 +16,6 @@ import {
   limitText,
   unloggedVariablesOf,
 } from "./implementation-steps.ts";
-import { NodeActions } from "./matching/node-actions.ts";
-import type { MatchProblem, Path } from "./matching/problem.ts";
-import { findMatches, findNearMisses } from "./matching/search.ts";
 import type { RequestedAction } from "./requested-action.ts";
 
 /** The messages that an event may handle. */

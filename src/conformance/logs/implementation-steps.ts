@@ -8,10 +8,16 @@ import type { EventLine } from "../../base/log/index.ts";
 import { cached } from "../../base/source/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
-import { NodeActions } from "./matching/node-actions.ts";
-import type { Row } from "./matching/parameters.ts";
-import type { MatchOutcome, MatchProblem, Path, TargetValue } from "./matching/problem.ts";
-import { findMatches, findNearMisses } from "./matching/search.ts";
+import {
+  findMatches,
+  findNearMisses,
+  type MatchOutcome,
+  type MatchProblem,
+  NodeActions,
+  type Path,
+  type Row,
+  type TargetValue,
+} from "../matching/index.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import { guessesOf, isWorthGuessing } from "./model/guesses.ts";
 import { outOfRangeParameters, type RequestedAction } from "./requested-action.ts";

@@ -14,6 +14,7 @@ import {
 } from "../../base/log/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
+import { defaultMaxMatchStates, type Row, summaryOf } from "../matching/index.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
 import { type HeldEnvelopes, matchHeldEvent, nearMissesOfHeldEvent } from "./held-events.ts";
@@ -28,9 +29,6 @@ import {
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
-import { summaryOf } from "./matching/action-summary.ts";
-import type { Row } from "./matching/parameters.ts";
-import { defaultMaxMatchStates } from "./matching/problem.ts";
 import { MessageViews } from "./message-views.ts";
 import { isIgnored, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";

@@ -6,17 +6,23 @@ import { cached } from "../../base/source/index.ts";
 import type { Attempt, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
 import {
+  findMatches,
+  findNearMisses,
+  type MatchProblem,
+  type NodeAction,
+  NodeActions,
+  nodeAction,
+  type Path,
+  type Row,
+  summaryOf,
+} from "../matching/index.ts";
+import {
   type EventContext,
   type EventMatches,
   eventProblem,
   explanationOf,
   limitText,
 } from "./implementation-steps.ts";
-import { summaryOf } from "./matching/action-summary.ts";
-import { type NodeAction, NodeActions, nodeAction } from "./matching/node-actions.ts";
-import type { Row } from "./matching/parameters.ts";
-import type { MatchProblem, Path } from "./matching/problem.ts";
-import { findMatches, findNearMisses } from "./matching/search.ts";
 import { outOfRangeParameters } from "./requested-action.ts";
 
 export interface NamedEvent extends EventContext {

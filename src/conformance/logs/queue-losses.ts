@@ -7,10 +7,10 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Envelope, State } from "../../checker/interpreter/index.ts";
 import type { Action, Model } from "../../language/ir/index.ts";
+import { readsBeyondVariables } from "../matching/index.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import type { MessageViews } from "./message-views.ts";
-import { readsBeyondVariables } from "./model/reads.ts";
 
 /**
  * Returns the head of the queue if the item receives a message queued behind it, or `any` if the log does not determine

@@ -6,9 +6,9 @@
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Action, Message } from "../../language/ir/index.ts";
+import { eachStatement } from "../matching/index.ts";
 import type { Survey } from "./log/survey.ts";
 import { nodeActionKinds } from "./matcher.ts";
-import { eachStatement } from "./model/reads.ts";
 import type { SearchNode } from "./search-node.ts";
 
 export class SendLookahead {

@@ -4,8 +4,9 @@
  * sample of all runs. The budgets count steps rather than time, so the same arguments give the same campaign.
  */
 
-import { type Pausable, type Runner, type Stop, sumOfMergedStates } from "../compare/index.ts";
+import { sumOfMergedStates } from "../compare/index.ts";
 import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
+import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
 import { emptyTotals, type RunTotals, SizeRuns, type ValidationMode } from "./size-runs.ts";

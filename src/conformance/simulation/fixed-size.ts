@@ -2,8 +2,9 @@
  * Recognizes code that was written for one cluster size. Such code is not wrong if it fails at a size that Lockstep
  * derived from the model and that its author never asked for.
  */
-import type { Pausable } from "../compare/index.ts";
+
 import type { NodeContext, Processes, Protocol } from "../protocol/definition/index.ts";
+import type { Pausable } from "../search/index.ts";
 import type { RuleViolation } from "./invariant-checker.ts";
 import type { Simulator } from "./simulator.ts";
 

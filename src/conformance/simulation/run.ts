@@ -6,7 +6,7 @@
 
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
-import { type Pausable, processesOf, runToEnd, withByzantineImplementation } from "../compare/index.ts";
+import { processesOf, withByzantineImplementation } from "../compare/index.ts";
 import type { Specification } from "../histories/index.ts";
 import {
   clientMessageOf,
@@ -24,6 +24,7 @@ import {
   viewOf,
   waitOf,
 } from "../protocol/runtime/index.ts";
+import { type Pausable, runToEnd } from "../search/index.ts";
 import { ClientTracer } from "./client-tracer.ts";
 import { Clients } from "./clients.ts";
 import type { EnabledFaults } from "./enabled-faults.ts";

@@ -7,14 +7,13 @@ import {
   guardProtocol,
   hasSilentProgram,
   mergedStatesOf,
-  type Pausable,
   parametersOf,
   processesOf,
-  runToEnd,
   uncomparedNames,
 } from "../compare/index.ts";
 import type { Conformance } from "../logs/index.ts";
 import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
+import { type Pausable, runToEnd } from "../search/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
 import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";

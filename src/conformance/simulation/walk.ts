@@ -12,7 +12,6 @@ import {
   type Divergence,
   isActiveStep,
   matchLimitOf,
-  type Pausable,
   type ProductState,
   parametersOf,
   type RoundPart,
@@ -24,6 +23,7 @@ import {
 import { fixedLimitText, outgrownLimit, valuesIn } from "../logs/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
+import type { Pausable } from "../search/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./mean-delays.ts";
 import { createRandom, type Random } from "./random.ts";

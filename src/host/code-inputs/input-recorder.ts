@@ -17,7 +17,7 @@ import {
   packageOf,
   syncImports,
   usesFiles,
-} from "../../conformance/compare/index.ts";
+} from "../../conformance/interception/index.ts";
 import { isOwn } from "../own-modules.ts";
 import { createLoader } from "../user-module.ts";
 import { digestOf, type FileInput, keyOfInput, type RecordedFile, streamDigest } from "./file-inputs.ts";

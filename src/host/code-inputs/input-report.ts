@@ -6,7 +6,7 @@ import { createECDH, createHmac } from "node:crypto";
 import { existsSync } from "node:fs";
 import { basename, dirname, isAbsolute, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
-import { shortPath } from "../../conformance/compare/index.ts";
+import { shortPath } from "../../conformance/interception/index.ts";
 import { passwordVariables } from "../queue/address.ts";
 import { digestOf, type FileInput, fileInputKinds, keyOfInput, type RecordedFile } from "./file-inputs.ts";
 import type { InputRecorder } from "./input-recorder.ts";

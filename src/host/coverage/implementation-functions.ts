@@ -5,7 +5,7 @@
  */
 import type { Debugger } from "node:inspector";
 import { types } from "node:util";
-import { Inspector } from "../../conformance/compare/index.ts";
+import { Inspector } from "../../conformance/interception/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import type { Reference } from "./syntax.ts";
 

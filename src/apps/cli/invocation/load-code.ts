@@ -3,8 +3,9 @@
 import { Option } from "commander";
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type Stop, withReplacedCode } from "../../../conformance/compare/index.ts";
+import { withReplacedCode } from "../../../conformance/compare/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
+import type { Stop } from "../../../conformance/search/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";

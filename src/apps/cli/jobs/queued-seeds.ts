@@ -6,8 +6,8 @@
 
 import type { LimitedRunner } from "../../../api/internal/runner.ts";
 import type { Supervisor } from "../../../checker/driver/index.ts";
-import type { Pausable, Runner, RunResult, Stop } from "../../../conformance/compare/index.ts";
 import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
+import type { Pausable, Runner, RunResult, Stop } from "../../../conformance/search/index.ts";
 import {
   type Attempt,
   type Campaign,

@@ -2,7 +2,7 @@
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type PreparedCampaign, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
-import type { Pausable } from "../../../conformance/compare/index.ts";
+import type { Pausable } from "../../../conformance/search/index.ts";
 import type { Simulator } from "../../../conformance/simulation/index.ts";
 import { encodeGraph } from "./object-graph.ts";
 import {

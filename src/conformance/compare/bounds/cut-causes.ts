@@ -12,7 +12,7 @@ import {
   type Step,
 } from "../../../checker/interpreter/index.ts";
 import { type Action, conjunctsOf, type Expr, type Type } from "../../../language/ir/index.ts";
-import { eachStatement } from "../../logs/index.ts";
+import { eachStatement } from "../../matching/index.ts";
 import type { AttemptCauses } from "../model/bound.ts";
 import { hasSamePicks, retake } from "../model/retake.ts";
 import { type Bound, BoundNames, unknownBound } from "./bound-names.ts";

@@ -4,10 +4,10 @@
  */
 
 import { canonicalText, type ReadingValues } from "../../protocol/runtime/index.ts";
+import { Interner } from "../../search/index.ts";
 import type { Input } from "../code/node.ts";
 import type { ReadingHistory } from "../code/node-readings.ts";
 import type { RunningTimer } from "../code/timers.ts";
-import { Interner } from "../memo/int-tables.ts";
 import type { FaultFreeCall, FaultFreeCalls, FaultFreeNode, InFlightMessage } from "./fault-free-calls.ts";
 import { drawReadings, type RunHistory } from "./fault-free-readings.ts";
 

@@ -7,7 +7,7 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Action, Expr, Message, Model, Network, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "../../logs/index.ts";
+import { eachRead, eachStatement } from "../../matching/index.ts";
 import type { Actor } from "../model/adversary.ts";
 
 export interface ReadSet {

@@ -1,6 +1,7 @@
 /** Converts product states to the starting points of fault-free runs. */
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
+import { Interner } from "../../search/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
 import type { NodeState } from "../code/node.ts";
@@ -8,7 +9,6 @@ import { timersOf } from "../code/timers.ts";
 import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
-import { Interner } from "../memo/int-tables.ts";
 import { firstStartsOf, type Sides, sharedIn, startOf } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
 import { noTimers, RunningTimers, type TimerEffects } from "./running-timers.ts";

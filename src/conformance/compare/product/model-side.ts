@@ -6,7 +6,8 @@
 import { cached } from "../../../base/source/index.ts";
 import { type Attempt, type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
-import { defaultMaxMatchStates, mismatchedParameters } from "../../logs/index.ts";
+import { mismatchedParameters } from "../../logs/index.ts";
+import { defaultMaxMatchStates } from "../../matching/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
 import { CutCauses } from "../bounds/cut-causes.ts";
 import { comparedFields } from "../code/compared-fields.ts";

@@ -6,9 +6,9 @@
 
 import { cached } from "../../../base/source/index.ts";
 import { canonicalText } from "../../protocol/runtime/index.ts";
+import { Interner, PairMemo } from "../../search/index.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
-import { Interner, PairMemo } from "../memo/int-tables.ts";
 import type { ProductEvent, ProductState } from "./product-state.ts";
 
 /** What an event does to the timers of one node. */

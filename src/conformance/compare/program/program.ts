@@ -4,9 +4,9 @@
  * memory, and says so in its first answer.
  */
 
+import { asProgramCall } from "../../interception/index.ts";
 import type { Process, Processes } from "../../protocol/definition/index.ts";
 import { isRecord, type Self } from "../../protocol/runtime/index.ts";
-import { asProgramCall } from "../purity/interception.ts";
 import { LiveNodes } from "./live-nodes.ts";
 import { ProgramChannel, type ProgramConnection } from "./program-channel.ts";
 import { questionText } from "./program-json.ts";

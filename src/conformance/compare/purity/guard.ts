@@ -3,15 +3,22 @@
  * return a promise, read a clock or a random source, start a timer, or keep state of its own.
  */
 
+import {
+  hookCaptured,
+  hookPrivateFields,
+  hookVariables,
+  Inspector,
+  isProgramCall,
+  Observer,
+  observed,
+  Reachable,
+  removeHooks,
+} from "../../interception/index.ts";
 import type { CodeWarning, Processes, Protocol } from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
-import { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
-import { Inspector } from "./inspector.ts";
-import { isProgramCall, Observer, observed, removeHooks } from "./interception.ts";
 import { Prober } from "./probes.ts";
-import { Reachable } from "./reachable.ts";
 
 export interface Guarded<Definition> {
   readonly protocol: Definition;

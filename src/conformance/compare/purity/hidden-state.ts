@@ -7,11 +7,16 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
+import {
+  type AnyFunction,
+  type Inspector,
+  type Observer,
+  type PrivateField,
+  type Reachable,
+  type Snapshot,
+  variablesIn,
+} from "../../interception/index.ts";
 import { ImplementationError, ImpureCodeError } from "../../protocol/runtime/index.ts";
-import type { Inspector } from "./inspector.ts";
-import type { AnyFunction, Observer } from "./interception.ts";
-import { type PrivateField, type Reachable, variablesIn } from "./reachable.ts";
-import type { Snapshot } from "./snapshot.ts";
 
 export interface RepeatableCall {
   /** Repeats the call. Throws, with `why` as the reason, if the result differs from the first one. */

@@ -1,8 +1,8 @@
 /** Finds out whether a call that has read a clock or a random source depends on the value, by repeating it with other values. */
+
+import { isProbing, type Readings, sourceCalls, withReadings } from "../../interception/index.ts";
 import { ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
-import { isProbing, sourceCalls, withReadings } from "./interception.ts";
-import type { Readings } from "./sources.ts";
 
 interface Probe {
   readonly time: number;

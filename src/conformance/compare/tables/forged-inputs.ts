@@ -4,8 +4,8 @@
  */
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
+import { Interner } from "../../search/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
-import { Interner } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides } from "../product/outcome.ts";
 import type { Successors, Trigger } from "../product/successors.ts";

@@ -4,8 +4,8 @@
  */
 import type { Envelope, Machine, Parcel } from "../../../checker/interpreter/index.ts";
 import type { Network } from "../../../language/ir/index.ts";
+import { Interner, PairMemo } from "../../search/index.ts";
 import type { Content } from "../code/sender.ts";
-import { Interner, PairMemo } from "../memo/int-tables.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { Trigger } from "../product/successors.ts";
 import type { Column } from "./column.ts";

@@ -1,8 +1,9 @@
 /** Builds the start of a fault-free run from a row, without decoding the row. */
+
+import { PairMemo } from "../../search/index.ts";
 import type { InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode } from "../goal/timed-nodes.ts";
-import { PairMemo } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { FaultFreeStarts } from "../product/fault-free-starts.ts";
 import type { Sides } from "../product/outcome.ts";

@@ -9,9 +9,8 @@
 import { assert } from "../../../base/source/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
+import { IntList, VisitedRows } from "../../search/index.ts";
 import type { FaultFreeStart } from "../goal/fault-free-run.ts";
-import { VisitedRows } from "../memo/breadth-first.ts";
-import { IntList } from "../memo/int-tables.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Explorer } from "../product/explored-states.ts";

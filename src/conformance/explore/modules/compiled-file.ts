@@ -11,7 +11,7 @@
 import { pathToFileURL } from "node:url";
 import { runInThisContext } from "node:vm";
 import { cached } from "../../../base/source/index.ts";
-import { packageOf } from "../../compare/index.ts";
+import { packageOf } from "../../interception/index.ts";
 import { attempt, userRealm } from "../runtime/index.ts";
 import { importVariable, ModuleSyntax } from "./module-syntax.ts";
 

@@ -4,7 +4,7 @@ import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached } from "../../../base/source/index.ts";
-import { packageOf, shortPath } from "../../compare/index.ts";
+import { packageOf, shortPath } from "../../interception/index.ts";
 import { attempt, isOwn } from "../runtime/index.ts";
 import { CompiledFile, type Factory } from "./compiled-file.ts";
 import type { Import } from "./module-syntax.ts";

@@ -6,7 +6,7 @@
  * sharing it, or any package that imports it.
  */
 import { cached } from "../../../base/source/index.ts";
-import { isModule, PropertyPatches, packageOf } from "../../compare/index.ts";
+import { isModule, PropertyPatches, packageOf } from "../../interception/index.ts";
 import {
   type AnyFunction,
   attempt,

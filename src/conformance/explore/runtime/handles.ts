@@ -1,7 +1,7 @@
 /** The argument of a node's function: a handle for each store and node, and `load`. It reports names that do not exist. */
 import { readFileSync } from "node:fs";
 import { cached, closest } from "../../../base/source/index.ts";
-import { type CallSite, packageOf } from "../../compare/index.ts";
+import { type CallSite, packageOf } from "../../interception/index.ts";
 import { callerFile, callerSite } from "./errors/source-lines.ts";
 import { attempt, currentActivity, type NodeServices, outsideActivity } from "./step/activity.ts";
 import type { Directory } from "./step/steps.ts";

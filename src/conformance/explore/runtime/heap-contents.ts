@@ -1,7 +1,7 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import { type Inspector, isNodeScope, variablesIn } from "../../compare/index.ts";
+import { type Inspector, isNodeScope, variablesIn } from "../../interception/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";

@@ -1,6 +1,6 @@
 /** Runs one unchanged async node deterministically: as an instance that takes inputs, and as a table of its transitions. */
 
-export type { CallSite } from "../../compare/index.ts";
+export type { CallSite } from "../../interception/index.ts";
 export { atSite, NodeError, Restart } from "./errors/node-error.ts";
 export { errorSite, isOwn } from "./errors/source-lines.ts";
 export { type AnyFunction, hookOf } from "./globals/patches.ts";

@@ -1,7 +1,7 @@
 /** Finds the methods and namespaces of a store or a service by their paths, such as `orders.find`. */
 import { types } from "node:util";
 import { closest } from "../../../base/source/index.ts";
-import { isModule } from "../../compare/index.ts";
+import { isModule } from "../../interception/index.ts";
 import type { Member } from "./step/steps.ts";
 import { isPlainPrototype } from "./values/classes.ts";
 

@@ -3,7 +3,7 @@
 import { AsyncResource } from "node:async_hooks";
 import { inspect } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import type { CallSite } from "../../compare/index.ts";
+import type { CallSite } from "../../interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { callerSite, errorSite } from "./errors/source-lines.ts";
 import { handlesOf } from "./handles.ts";

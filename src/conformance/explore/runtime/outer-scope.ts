@@ -15,7 +15,7 @@ import {
   Reachable,
   type Source,
   variablesIn,
-} from "../../compare/index.ts";
+} from "../../interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
 import { platformFilter } from "./platform-code.ts";

@@ -2,7 +2,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
-import { isNodeScope } from "../../compare/index.ts";
+import { isNodeScope } from "../../interception/index.ts";
 
 type Scopes = readonly { readonly object: object }[];
 

@@ -1,6 +1,6 @@
 /** Installs the virtual globals for the duration of one search, and restores the real ones however it ends. */
 import { syncBuiltinESMExports } from "node:module";
-import { Inspector, syncImports } from "../../compare/index.ts";
+import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { createResourceHook } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";

@@ -9,7 +9,7 @@ import {
   type Snapshot,
   type Variable,
   variablesIn,
-} from "../../compare/index.ts";
+} from "../../interception/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 
 export interface Change {

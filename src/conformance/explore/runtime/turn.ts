@@ -4,7 +4,7 @@
  */
 import { executionAsyncResource } from "node:async_hooks";
 import { Script } from "node:vm";
-import { Inspector, withoutDeprecation } from "../../compare/index.ts";
+import { Inspector, withoutDeprecation } from "../../interception/index.ts";
 import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
 import { type Attempt, attempt, currentActivity } from "./step/activity.ts";

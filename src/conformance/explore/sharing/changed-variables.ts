@@ -1,7 +1,7 @@
 /** Traces changes outside the nodes back to variables of the user's that some code reads, or else to packages. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import { type Inspector, isModule, packageOf, type Reachable, type Reference } from "../../compare/index.ts";
+import { type Inspector, isModule, packageOf, type Reachable, type Reference } from "../../interception/index.ts";
 import { type AnyFunction, type Change, isOwn } from "../runtime/index.ts";
 import { type Matcher, propertyNamed, type Use, usesIn, variableNamed } from "./variable-uses.ts";
 

@@ -4,7 +4,7 @@
  */
 import { isBuiltin } from "node:module";
 import { cached } from "../../../base/source/index.ts";
-import { packageOf, shortPath } from "../../compare/index.ts";
+import { packageOf, shortPath } from "../../interception/index.ts";
 import {
   type AnyFunction,
   type Attempt,

@@ -3,7 +3,7 @@
  * `instanceof` to hold.
  */
 import { cached } from "../../../base/source/index.ts";
-import { PropertyPatches } from "../../compare/index.ts";
+import { PropertyPatches } from "../../interception/index.ts";
 import { classNameOf, keyOfClass, type OuterScope, prototypeOf } from "../runtime/index.ts";
 
 export class OuterClasses {

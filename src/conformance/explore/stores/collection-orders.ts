@@ -4,7 +4,7 @@
  */
 import { inspect, types } from "node:util";
 import v8 from "node:v8";
-import { PropertyPatches } from "../../compare/index.ts";
+import { PropertyPatches } from "../../interception/index.ts";
 import { type AnyFunction, type EntryOrder, Restart, userRealm } from "../runtime/index.ts";
 
 const unorderedMembers = new Set<string | symbol>([

@@ -1,6 +1,6 @@
 /** Finds the values in some data that could be points in time. */
 import { types } from "node:util";
-import { variablesIn } from "../../compare/index.ts";
+import { variablesIn } from "../../interception/index.ts";
 import { type AnyFunction, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
 
 const maxValues = 200_000;

@@ -1,7 +1,7 @@
 /** The entries of a map that the code may omit, because it does not know which keys the model's bounds allow. */
 import { createMachine, ImmutableMap, type MapValue, none, type Value } from "../../../checker/interpreter/index.ts";
 import { cardinality, type Model, type Type } from "../../../language/ir/index.ts";
-import { variablesOf } from "./reads.ts";
+import { variablesOf } from "../../matching/index.ts";
 
 const defaultEntriesCache = new WeakMap<Type, ImmutableMap<Value, Value>>();
 

@@ -5,7 +5,7 @@
  * afterwards in the full model, along the path that was found.
  */
 import type { Action, Expr, Model, Place, Procedure, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "./reads.ts";
+import { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 
 export function withoutBounds(model: Model): Model {
   return {

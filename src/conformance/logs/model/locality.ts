@@ -4,7 +4,7 @@
  * other, so advancing one node as far as possible loses nothing.
  */
 import type { Action, Model, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "./reads.ts";
+import { eachRead, eachStatement } from "../../matching/index.ts";
 
 /** Returns the first reason why some action is not local, or undefined if all are. */
 export function whyNotLocal(model: Model): string | undefined {

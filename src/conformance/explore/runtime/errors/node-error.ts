@@ -1,5 +1,5 @@
 /** The error for code that cannot be explored. It is not a counterexample: it says nothing about whether the code is right. */
-import type { CallSite } from "../../../compare/index.ts";
+import type { CallSite } from "../../../interception/index.ts";
 
 export type NodeErrorReason = "io" | "nondeterminism" | "endless" | "value" | "merge" | "usage" | "restart";
 

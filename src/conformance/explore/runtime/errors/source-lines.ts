@@ -1,7 +1,7 @@
 /** Finds the line of the user's code that made a call or created an error. */
 import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
-import { type CallSite, fileOf, framesAbove, shortPath, siteOf, userFrame } from "../../../compare/index.ts";
+import { type CallSite, fileOf, framesAbove, shortPath, siteOf, userFrame } from "../../../interception/index.ts";
 
 /** Mapping a position through a source map is slow. Positions change when a test runner reloads a file. */
 const sites = new Map<string, CallSite>();

@@ -1,6 +1,6 @@
 /** Keeps `console.log` working in user code. Printing is real I/O, so it waits until the step ends; a replay prints nothing. */
 import { format, inspect } from "node:util";
-import { isStandardOutput } from "../../../compare/index.ts";
+import { isStandardOutput } from "../../../interception/index.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches, Substitute } from "./patches.ts";

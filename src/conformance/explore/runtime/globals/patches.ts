@@ -1,6 +1,6 @@
 /** Replaces functions with hooks that act only while user code runs. */
 
-import { PropertyPatches } from "../../../compare/index.ts";
+import { PropertyPatches } from "../../../interception/index.ts";
 import { type Activity, currentActivity } from "../step/activity.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;

@@ -1,5 +1,5 @@
 /** The virtual clocks and random sources. */
-import { currentSources, temporalClocks, temporalValue } from "../../../compare/index.ts";
+import { currentSources, temporalClocks, temporalValue } from "../../../interception/index.ts";
 import { type Activity, currentActivity } from "../step/activity.ts";
 import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
 import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";

@@ -1,6 +1,6 @@
 /** Refuses real I/O before it happens. Printing is allowed, and so is reading files while a module loads. */
 import { constants } from "node:fs";
-import { hasFrame, ioFunctions, isSourceRead, isStandardOutput, usesFiles } from "../../../compare/index.ts";
+import { hasFrame, ioFunctions, isSourceRead, isStandardOutput, usesFiles } from "../../../interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, outsideActivity } from "../step/activity.ts";

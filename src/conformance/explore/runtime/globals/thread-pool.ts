@@ -2,7 +2,7 @@
  * Runs the computations that Node hands to its thread pool: `zlib`, `crypto` and the compilation of WebAssembly. Each
  * becomes a task of the node, and the search decides when it completes.
  */
-import { bindingOf, hasFrame, methodsOf } from "../../../compare/index.ts";
+import { bindingOf, hasFrame, methodsOf } from "../../../interception/index.ts";
 import { currentFrames } from "../errors/source-lines.ts";
 import { type Activity, type Attempt, attempt } from "../step/activity.ts";
 import { type Realm, userRealm } from "../values/realm.ts";

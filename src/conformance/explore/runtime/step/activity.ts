@@ -1,5 +1,5 @@
 /** The user code that is running: one step of a node, or one synchronous call. Without one, every global is the real one. */
-import type { CallSite } from "../../../compare/index.ts";
+import type { CallSite } from "../../../interception/index.ts";
 import { atSite, NodeError, type NodeErrorReason, Restart } from "../errors/node-error.ts";
 import { callerSite } from "../errors/source-lines.ts";
 import type { NodeProcess } from "./node-process.ts";

@@ -1,5 +1,5 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
-import type { CallSite } from "../../../compare/index.ts";
+import type { CallSite } from "../../../interception/index.ts";
 import type { Encoded } from "../values/encode.ts";
 import type { NodeProcess, ProcessOptions } from "./node-process.ts";
 

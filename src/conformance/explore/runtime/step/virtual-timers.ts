@@ -1,6 +1,6 @@
 /** The timers of one node. Setting and clearing them are effects, and each fires when the node is given that input. */
 import { AsyncResource } from "node:async_hooks";
-import type { CallSite } from "../../../compare/index.ts";
+import type { CallSite } from "../../../interception/index.ts";
 import { Numbered } from "./numbered.ts";
 import type { NodeEffect, NodeState } from "./steps.ts";
 

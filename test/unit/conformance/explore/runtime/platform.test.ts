@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { Inspector } from "../../../../../src/conformance/compare/purity/inspector.ts";
 import { platformFilter } from "../../../../../src/conformance/explore/runtime/platform-code.ts";
+import { Inspector } from "../../../../../src/conformance/interception/inspector.ts";
 
 it("inspects the user's functions, and not Node's", () => {
   const inspector = Inspector.open()!;

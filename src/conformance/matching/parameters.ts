@@ -3,7 +3,7 @@
  * always sends a message, that message must be one of the code's. Fields that are a parameter, possibly inside a record
  * or with an offset, determine it. Any other field filters the values of a parameter as soon as it can be evaluated.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../base/source/index.ts";
 import {
   equal,
   type ImmutableMap,
@@ -13,11 +13,11 @@ import {
   type State,
   type Value,
   type Variant,
-} from "../../../checker/interpreter/index.ts";
-import { type Action, cardinality, type Expr, type Message, partsOf } from "../../../language/ir/index.ts";
-import { eachRead } from "../model/reads.ts";
+} from "../../checker/interpreter/index.ts";
+import { type Action, cardinality, type Expr, type Message, partsOf } from "../../language/ir/index.ts";
 import { type CertainSend, summaryOf } from "./action-summary.ts";
 import type { SentMessage } from "./outbox.ts";
+import { eachRead } from "./reads.ts";
 import { unchecked } from "./trends.ts";
 
 /** Values for some of an action's parameters, by name. The others range over their domains. */

@@ -1,6 +1,6 @@
 /** Tracks which of the messages that the code sent in one step have been sent by the model steps taken so far. */
-import { type Envelope, equal, type Machine, type Step, type Value } from "../../../checker/interpreter/index.ts";
-import type { Message } from "../../../language/ir/index.ts";
+import { type Envelope, equal, type Machine, type Step, type Value } from "../../checker/interpreter/index.ts";
+import type { Message } from "../../language/ir/index.ts";
 
 /** A message that the code sent. An undefined field matches any value. */
 export interface SentMessage {

@@ -3,8 +3,8 @@
  * the code gave it, no further action can bring it back. Integers and booleans are ordered as usual, sets by inclusion,
  * sequences by prefix, and maps and records component by component.
  */
-import { cached } from "../../../base/source/index.ts";
-import type { ImmutableMap, ImmutableSet, List, MapValue, Value } from "../../../checker/interpreter/index.ts";
+import { cached } from "../../base/source/index.ts";
+import type { ImmutableMap, ImmutableSet, List, MapValue, Value } from "../../checker/interpreter/index.ts";
 import {
   type Action,
   blocksOf,
@@ -14,8 +14,8 @@ import {
   type Stmt,
   type Type,
   type Variable,
-} from "../../../language/ir/index.ts";
-import { eachStatement } from "../model/reads.ts";
+} from "../../language/ir/index.ts";
+import { eachStatement } from "./reads.ts";
 
 export type Trend = "up" | "down" | "any";
 

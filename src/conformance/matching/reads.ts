@@ -8,7 +8,7 @@ import {
   partsOf,
   type Stmt,
   type Variable,
-} from "../../../language/ir/index.ts";
+} from "../../language/ir/index.ts";
 
 /** Callbacks for `eachRead`. */
 interface ReadVisitor {

@@ -4,9 +4,9 @@
  * limits cut off large libraries rather than the user's code.
  */
 
-import { cached } from "../../../base/source/index.ts";
-import { effectsOf } from "../../protocol/definition/index.ts";
-import { isSame, persistentMap } from "../../protocol/runtime/index.ts";
+import { cached } from "../../base/source/index.ts";
+import { effectsOf } from "../protocol/definition/index.ts";
+import { isSame, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
 import type { Inspector, Internals, Scope } from "./inspector.ts";
 import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";

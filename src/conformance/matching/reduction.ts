@@ -10,8 +10,8 @@ import {
   type State,
   type Step,
   type Value,
-} from "../../../checker/interpreter/index.ts";
-import type { Message } from "../../../language/ir/index.ts";
+} from "../../checker/interpreter/index.ts";
+import type { Message } from "../../language/ir/index.ts";
 import { affects, type NodeAction } from "./node-actions.ts";
 import { isComplete, isNextInChannel, type Outbox, type OutboxRules } from "./outbox.ts";
 import type { TargetValue } from "./problem.ts";

@@ -1,6 +1,6 @@
 /** The input and the result of the search that matches one step of code with any number of model actions. */
-import type { Attempt, Envelope, State, Step, Value } from "../../../checker/interpreter/index.ts";
-import type { Action, Variable } from "../../../language/ir/index.ts";
+import type { Attempt, Envelope, State, Step, Value } from "../../checker/interpreter/index.ts";
+import type { Action, Variable } from "../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
 import type { Row } from "./parameters.ts";

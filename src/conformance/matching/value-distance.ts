@@ -7,7 +7,7 @@ import {
   type MapValue,
   type Value,
   type Variant,
-} from "../../../checker/interpreter/index.ts";
+} from "../../checker/interpreter/index.ts";
 
 /** Zero for equal values, and positive otherwise. Undefined stands for a missing item or entry. */
 export function valueDistance(one: Value | undefined, other: Value | undefined): number {

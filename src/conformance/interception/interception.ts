@@ -5,9 +5,9 @@
  * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
  */
 
-import { cached } from "../../../base/source/index.ts";
-import type { CodeWarning } from "../../protocol/definition/index.ts";
-import { isLateUse } from "../../protocol/definition/index.ts";
+import { cached } from "../../base/source/index.ts";
+import type { CodeWarning } from "../protocol/definition/index.ts";
+import { isLateUse } from "../protocol/definition/index.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
 import { type IoFunction, ioFunctions, isSourceRead, isStandardOutput } from "./io-functions.ts";

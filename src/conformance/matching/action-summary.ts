@@ -1,5 +1,5 @@
 /** Summarizes what an action may read, write and send, and what it does on every path, from its text alone. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../base/source/index.ts";
 import {
   type Action,
   conjunctsOf,
@@ -9,8 +9,8 @@ import {
   partsOf,
   type Stmt,
   type Variable,
-} from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "../model/reads.ts";
+} from "../../language/ir/index.ts";
+import { eachRead, eachStatement } from "./reads.ts";
 import { isOwn, type Trend, unchecked, writesOf } from "./trends.ts";
 
 export type Send = Extract<Stmt, { readonly kind: "send" }>;

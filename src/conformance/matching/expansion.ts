@@ -1,6 +1,6 @@
 /** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../base/source/index.ts";
 import {
   type Attempt,
   type Envelope,
@@ -8,8 +8,8 @@ import {
   type ImmutableSet,
   type State,
   type Step,
-} from "../../../checker/interpreter/index.ts";
-import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
+} from "../../checker/interpreter/index.ts";
+import { cardinality, type Message, type Variable } from "../../language/ir/index.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";

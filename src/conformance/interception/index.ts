@@ -1,0 +1,40 @@
+/** Hooks the clocks, timers and I/O functions of Node, and inspects the closures of user code. */
+
+export { type CallSite, fileOf, framesAbove, hasFrame, packageOf, shortPath, siteOf, userFrame } from "./call-site.ts";
+export { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
+export { Inspector, type Internals } from "./inspector.ts";
+export {
+  type AnyFunction,
+  asProgramCall,
+  isProbing,
+  isProgramCall,
+  loadingWithHooks,
+  Observer,
+  observed,
+  removeHooks,
+  sourceCalls,
+  syncImports,
+  withReadings,
+} from "./interception.ts";
+export {
+  bindingOf,
+  ioFunctions,
+  isSourceRead,
+  isStandardOutput,
+  methodsOf,
+  usesFiles,
+  withoutDeprecation,
+} from "./io-functions.ts";
+export { PropertyPatches } from "./property-patches.ts";
+export {
+  type Capture,
+  isModule,
+  isNodeScope,
+  type PrivateField,
+  Reachable,
+  type Reference,
+  type Variable,
+  variablesIn,
+} from "./reachable.ts";
+export { Snapshot } from "./snapshot.ts";
+export { currentSources, type Readings, type Source, temporalClocks, temporalValue } from "./sources.ts";

@@ -1,0 +1,9 @@
+/** Step matching: finds the model steps that explain one step of an implementation. */
+
+export { summaryOf } from "./action-summary.ts";
+export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
+export type { SentMessage } from "./outbox.ts";
+export type { Row } from "./parameters.ts";
+export { defaultMaxMatchStates, type MatchOutcome, type MatchProblem, type Path, type TargetValue } from "./problem.ts";
+export { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "./reads.ts";
+export { findMatches, findNearMisses } from "./search.ts";
