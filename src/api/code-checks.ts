@@ -2,7 +2,7 @@
 
 import type { CodeWarning } from "../conformance/protocol/definition/index.ts";
 import type { Stop } from "../conformance/search/index.ts";
-import { stoppedWhileLoading } from "../output/report/conform/index.ts";
+import { stoppedWhileLoading } from "../output/report/conformance/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";

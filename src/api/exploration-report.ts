@@ -10,7 +10,7 @@ import { detachHardLink, InputFiles, refusalOfSource } from "../host/input-files
 import { observeReads } from "../host/observe-reads.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
-import { type Exploration, explorationChecks, explorationText } from "../output/report/conform/index.ts";
+import { type Exploration, explorationChecks, explorationText } from "../output/report/conformance/index.ts";
 import { allHold, jsonText, printableLines } from "../output/report/index.ts";
 import { explorationData } from "../output/view/conform/index.ts";
 import type { LiveResult } from "../output/view/run/index.ts";

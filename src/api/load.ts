@@ -2,7 +2,7 @@
 
 import { createMachine } from "../checker/interpreter/index.ts";
 import { explainEvent, type ModelEvent } from "../conformance/logs/index.ts";
-import { reasonLines } from "../output/report/conform/index.ts";
+import { reasonLines } from "../output/report/conformance/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { jobOf, type ModelText, width } from "./model-file.ts";

@@ -21,7 +21,7 @@ import {
   type SearchExtent,
   searchesResult,
   searchesText,
-} from "../output/report/conform/index.ts";
+} from "../output/report/conformance/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";

@@ -8,7 +8,7 @@ import {
   simulatedChecks,
   simulatedRunsText,
   sizeStatistics,
-} from "../output/report/conform/index.ts";
+} from "../output/report/conformance/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";

@@ -15,7 +15,7 @@ import { ImplementationError } from "../../conformance/protocol/runtime/index.ts
 import type { Stop } from "../../conformance/search/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
-import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conform/index.ts";
+import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
 import { emptySearchOf } from "./empty-search.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 import { settingTexts } from "./settings.ts";

@@ -3,7 +3,7 @@ import { type CheckerEnvironment, reachesAny } from "../../checker/driver/index.
 import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
 import type { Runner } from "../../conformance/search/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import type { EmptySearch } from "../../output/report/conform/index.ts";
+import type { EmptySearch } from "../../output/report/conformance/index.ts";
 
 /** `modelWith` loads the model with other values of its parameters and fault budgets. */
 export async function emptySearchOf(

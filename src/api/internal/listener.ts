@@ -10,7 +10,7 @@ import type {
   HistoryReport,
   SearchesResult,
   SimulatedRuns,
-} from "../../output/report/conform/index.ts";
+} from "../../output/report/conformance/index.ts";
 import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";

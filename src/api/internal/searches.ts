@@ -2,7 +2,7 @@
 
 import type { LegacyOptions } from "../../conformance/compare/index.ts";
 import type { Stop } from "../../conformance/search/index.ts";
-import type { SkippedSearch } from "../../output/report/conform/index.ts";
+import type { SkippedSearch } from "../../output/report/conformance/index.ts";
 import {
   type ComparedFile,
   type ComparisonRequest,

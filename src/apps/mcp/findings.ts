@@ -4,7 +4,7 @@ import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
 import type { DivergenceExplanation } from "../../conformance/compare/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { historyVerdict } from "../../output/report/conform/history-outcome.ts";
+import { historyVerdict } from "../../output/report/conformance/history/history-outcome.ts";
 import {
   type Exploration,
   explorationContent,
@@ -17,7 +17,7 @@ import {
   simulatedChecks,
   sizeText,
   validatedRuns,
-} from "../../output/report/conform/index.ts";
+} from "../../output/report/conformance/index.ts";
 import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";

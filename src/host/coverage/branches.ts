@@ -5,7 +5,7 @@
  * it may be that of an enclosing range, and an `if` without `else` has no range for its false case. So all other counts
  * follow from the syntax.
  */
-import type { BranchKind, CoveredBranch, CoveredFunction, Hits } from "../../output/report/conform/index.ts";
+import type { BranchKind, CoveredBranch, CoveredFunction, Hits } from "../../output/report/conformance/index.ts";
 import { childrenOf, contains, type FunctionSyntax, type Range, type SyntaxNode } from "./syntax.ts";
 
 interface CountedFunction extends Pick<CoveredFunction, "hits" | "statements" | "branches"> {

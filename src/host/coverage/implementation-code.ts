@@ -4,7 +4,7 @@ import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Jiti } from "jiti";
 import { cached, type Source } from "../../base/source/index.ts";
-import type { CoveredFile, Hits } from "../../output/report/conform/index.ts";
+import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";
 import { countFunctions } from "./branches.ts";
 import type { Use } from "./implementation-functions.ts";

@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import type { ExploredCalls } from "../../conformance/compare/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
-import type { CoveredFile } from "../../output/report/conform/index.ts";
+import type { CoveredFile } from "../../output/report/conformance/index.ts";
 import { createLoader } from "../user-module.ts";
 import { ImplementationCode } from "./implementation-code.ts";
 import { walkImplementation } from "./implementation-functions.ts";

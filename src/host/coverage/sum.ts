@@ -1,5 +1,5 @@
 /** Adds up the coverage that several processes measured for the same code. */
-import type { CoveredFile, CoveredFunction, Hits } from "../../output/report/conform/index.ts";
+import type { CoveredFile, CoveredFunction, Hits } from "../../output/report/conformance/index.ts";
 
 const add = (left: Hits, right: Hits): Hits => ({
   compared: left.compared + right.compared,

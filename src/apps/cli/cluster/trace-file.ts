@@ -5,7 +5,7 @@ import type { SourceLine, TraceSource } from "../../../conformance/cluster/index
 import { type ByteSource, InputError, Ledger, lineSpan } from "../../../conformance/input/index.ts";
 import { type LogEntry, readLog } from "../../../conformance/logs/log/parse-line.ts";
 import { intervalOf } from "../../../conformance/logs/log/times.ts";
-import { skippedLinesText } from "../../../output/report/conform/skipped-lines.ts";
+import { skippedLinesText } from "../../../output/report/conformance/conform/skipped-lines.ts";
 
 export class UnreadableTrace extends Error {
   override readonly name = "UnreadableTrace";

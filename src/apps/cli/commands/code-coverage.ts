@@ -9,7 +9,7 @@ import {
   codeCoverageLcov,
   codeCoverageText,
   type SearchesResult,
-} from "../../../output/report/conform/index.ts";
+} from "../../../output/report/conformance/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 

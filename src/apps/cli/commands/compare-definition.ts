@@ -18,7 +18,7 @@ import {
   searchesJson,
   searchesResult,
   searchesText,
-} from "../../../output/report/conform/index.ts";
+} from "../../../output/report/conformance/index.ts";
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";

@@ -8,7 +8,7 @@ import { savedTestText } from "../../../conformance/compare/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { pathOfProtocolModel } from "../../../host/model-path.ts";
 import { ownProtocols } from "../../../host/own-modules.ts";
-import { type ComparisonResult, comparisonText } from "../../../output/report/conform/index.ts";
+import { type ComparisonResult, comparisonText } from "../../../output/report/conformance/index.ts";
 import { createPaint } from "../../../output/report/index.ts";
 import type { LockstepRequest } from "./compare-request.ts";
 

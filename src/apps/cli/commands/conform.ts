@@ -7,7 +7,12 @@ import { Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/logs/index.ts";
 import { openInput } from "../../../host/open-input.ts";
-import { conformanceJson, conformanceText, logChecks, stoppedOutcome } from "../../../output/report/conform/index.ts";
+import {
+  conformanceJson,
+  conformanceText,
+  logChecks,
+  stoppedOutcome,
+} from "../../../output/report/conformance/index.ts";
 import {
   allHold,
   type Checked,

@@ -19,7 +19,7 @@ import {
   explorationJson,
   explorationText,
   undecidedByStop,
-} from "../../../output/report/conform/index.ts";
+} from "../../../output/report/conformance/index.ts";
 import {
   type Checked,
   createPaint,

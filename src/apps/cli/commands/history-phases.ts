@@ -21,7 +21,7 @@ import {
 import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { openInput } from "../../../host/open-input.ts";
-import type { HistoryReport } from "../../../output/report/conform/index.ts";
+import type { HistoryReport } from "../../../output/report/conformance/index.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 
 export interface HistorySettings

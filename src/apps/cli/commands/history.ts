@@ -5,7 +5,7 @@
 import { Option } from "commander";
 import { objectFiles } from "../../../api/internal/objects.ts";
 import { saveText } from "../../../host/files.ts";
-import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/conform/index.ts";
+import { historyChecks, historyJson, historyText, historyTimeline } from "../../../output/report/conformance/index.ts";
 import {
   allHold,
   type Checked,

@@ -23,7 +23,7 @@ import {
   simulatedChecks,
   simulatedRunsJson,
   simulatedRunsText,
-} from "../../../output/report/conform/index.ts";
+} from "../../../output/report/conformance/index.ts";
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";

@@ -9,7 +9,7 @@ import type { Stop } from "../../../conformance/search/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";
-import { stoppedWhileLoading } from "../../../output/report/conform/index.ts";
+import { stoppedWhileLoading } from "../../../output/report/conformance/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";
 import { printable, verdictMark } from "../../../output/report/index.ts";
 import { conclude } from "./conclude.ts";

@@ -12,7 +12,7 @@ import { type CommandOptions, compareSearches, type SearchesRequest } from "../.
 import type { DivergenceExplanation } from "../../../conformance/compare/index.ts";
 import { sumOfCoverage } from "../../../host/coverage/sum.ts";
 import type { Host } from "../../../host/host.ts";
-import type { ComparisonResult, CoveredFile } from "../../../output/report/conform/index.ts";
+import type { ComparisonResult, CoveredFile } from "../../../output/report/conformance/index.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";
 import { decodeGraph } from "./object-graph.ts";
 import type { OrderedBatch } from "./ordered-batch.ts";

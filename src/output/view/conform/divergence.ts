@@ -21,7 +21,7 @@ import {
   repairSuggestions,
   type SearchesResult,
   searchesContent,
-} from "../../report/conform/index.ts";
+} from "../../report/conformance/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";

@@ -15,7 +15,7 @@ import {
   methodText,
   sourcesOf,
   traceRemarks,
-} from "../../report/conform/index.ts";
+} from "../../report/conformance/index.ts";
 import { emptyRun, startStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";

@@ -10,7 +10,7 @@ import {
   historyContent,
   maxSections,
   sectionOf,
-} from "../../report/conform/index.ts";
+} from "../../report/conformance/index.ts";
 import { plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";

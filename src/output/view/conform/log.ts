@@ -15,7 +15,7 @@ import {
   itemName,
   logChecks,
   reasonLines,
-} from "../../report/conform/index.ts";
+} from "../../report/conformance/index.ts";
 import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";

@@ -20,7 +20,7 @@ import {
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsContent,
-} from "../../report/conform/index.ts";
+} from "../../report/conformance/index.ts";
 import { count } from "../../report/index.ts";
 import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";

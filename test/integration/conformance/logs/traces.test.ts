@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { EventLine, HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
-import { conformanceText } from "../../../../src/output/report/conform/index.ts";
+import { conformanceText } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint } from "../../../../src/output/report/index.ts";
 import { standardSample } from "../../../sample.ts";
 import {

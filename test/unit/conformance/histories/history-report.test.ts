@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from "vitest";
 import { checkHistory, inferInitialValue, type Operation } from "../../../../src/conformance/histories/index.ts";
-import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/conform/index.ts";
+import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { type Element, readXml } from "../../output/report/xml.ts";
 import { objectNames, objectOf, specified } from "./objects.ts";

@@ -8,7 +8,7 @@ import {
   parseTimestamp,
   showJson,
 } from "../../../../src/conformance/input/index.ts";
-import { skippedLinesText } from "../../../../src/output/report/conform/skipped-lines.ts";
+import { skippedLinesText } from "../../../../src/output/report/conformance/conform/skipped-lines.ts";
 import { encodings, read } from "./read.ts";
 
 const records = [{ op: 1, text: 'é 日本 😀 "}' }, { op: 2, list: [{ a: null }] }, { op: 3 }];

@@ -4,7 +4,7 @@
  * bounds.
  */
 import { describe, expect, it } from "vitest";
-import { conformanceText } from "../../../../src/output/report/conform/index.ts";
+import { conformanceText } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint } from "../../../../src/output/report/index.ts";
 import { type CheckOptions, checkLog, verdictOf } from "./logs.ts";
 

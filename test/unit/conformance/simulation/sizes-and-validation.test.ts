@@ -13,7 +13,7 @@ import { pollingRunner } from "../../../../src/conformance/search/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/index.ts";
 import { ValidationSample } from "../../../../src/conformance/simulation/validation-sample.ts";
 import { disk } from "../../../../src/host/host.ts";
-import { simulatedChecks } from "../../../../src/output/report/conform/index.ts";
+import { simulatedChecks } from "../../../../src/output/report/conformance/index.ts";
 import { loadEdited } from "../../../fuzz/mutation/load.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 import { ballot, majorities } from "./ballot.mjs";

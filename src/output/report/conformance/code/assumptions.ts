@@ -1,0 +1,36 @@
+/** Lists what a verdict about code leaves out: the variables that were not compared, and the states that were merged. */
+
+import type { MergedStates, Report } from "../../../../conformance/protocol/definition/index.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { printable } from "../../text/escape.ts";
+import { count, plural } from "../../text/numbers.ts";
+
+export type Assumptions = Pick<Report, "merged" | "uncompared">;
+
+const criteria: Readonly<Record<MergedStates["by"], string>> = {
+  id: "states with the same id are merged",
+  shows: "states that show the same are merged",
+  unchanged: "inputs that the program reports as `unchanged` are dropped",
+};
+
+/** They are checks, so that every output lists them. */
+export const assumptionChecks = (
+  { merged = [], uncompared = [] }: Assumptions,
+  item: (name: string, outcome: CheckOutcome) => Checked,
+): readonly Checked[] => [
+  ...(uncompared.length === 0
+    ? []
+    : [item(`comparison of ${uncompared.join(", ")}`, { verdict: "not requested", reason: "listed as `uncompared`" })]),
+  ...merged.map(({ process, by, assumption, merges, tested }) =>
+    item(`every input history of ${process}`, {
+      verdict: "not requested",
+      reason: `${printable(assumption ?? criteria[by])}; ${count(tested)} of ${plural(merges, "merge")} tested with a second history`,
+    }),
+  ),
+];
+
+/** The fields for JSON and for the library's results. Empty lists are left out. */
+export const assumptionFields = ({ merged = [], uncompared = [] }: Assumptions): Assumptions => ({
+  ...(merged.length > 0 && { merged }),
+  ...(uncompared.length > 0 && { uncompared }),
+});

@@ -1,0 +1,107 @@
+/**
+ * Formats a divergence between code and model as a counterexample: the steps that lead to it, the reason, how the two
+ * states differ, and what to change on either side.
+ */
+import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
+import { plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { type Line, labelled, table } from "../../text/table.ts";
+import { wrap } from "../../text/width.ts";
+
+type Row = DivergenceExplanation["rows"][number];
+
+/** The parts of a counterexample that are printed. A failure of async code has the same ones. */
+export type PrintedTrace = Omit<DivergenceExplanation, "kind">;
+
+/** How the divergence was found. */
+interface DivergenceOptions {
+  /** The command that reproduces it. */
+  readonly again?: string | undefined;
+  /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
+  readonly origin?: string;
+  /** The trace is a run that was abandoned at a limit, not a violation. */
+  readonly isUndecided?: boolean;
+  /** The heading of the column that shows the rows' `actions`. Defaults to `model`. */
+  readonly actionsHeading?: string;
+}
+
+export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortest"): string =>
+  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${origin}`;
+
+/** The suggested fixes, keyed by their labels in the report. */
+export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<string, string>> =>
+  repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
+
+export function formatDivergence(
+  explanation: PrintedTrace,
+  { again, origin, isUndecided, actionsHeading }: DivergenceOptions,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { title, rows, calm, notes, details = [], differences } = explanation;
+  const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
+  return [
+    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
+      isUndecided ? paint.warning : paint.bad,
+    ),
+    ...(rows.length === 0
+      ? [`  ${paint.faint("in the initial state")}`]
+      : stepTable(rows, !calm, paint, width, actionsHeading)),
+    ...(calm
+      ? [
+          ...note("then", calm.start),
+          ...(calm.rows.length === 0 ? [] : stepTable(calm.rows, false, paint, width)),
+          ...note("end", calm.end),
+        ]
+      : []),
+    ...notes.flatMap(({ label, text }) => note(label, text)),
+    ...details.map((line) => `  ${line}`),
+    ...differenceLines(differences, paint, width),
+    ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
+    ...(again === undefined ? [] : labelled("again", again, width, paint.faint)),
+  ];
+}
+
+export function stepTable(
+  rows: readonly Row[],
+  isLastBad: boolean,
+  paint: Paint,
+  width: number,
+  actionsHeading = "model",
+): readonly string[] {
+  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
+  const header: Line = [
+    faint("#"),
+    faint("who"),
+    faint("what happens"),
+    { ...faint(actionsHeading), keepsWords: actionsHeading === "source" },
+    faint("what changed, messages"),
+  ];
+  const lines = rows.map((row, at): Line => {
+    const isBad = isLastBad && at === rows.length - 1;
+    return [
+      { pieces: [String(row.number)], paint: paint.faint },
+      { pieces: [row.who] },
+      { pieces: [row.what], paint: paint.strong, maxWidth: width < 110 ? 26 : 60 },
+      { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined },
+      { pieces: [...row.changes, ...row.sent], stacked: true },
+    ];
+  });
+  return table([header, ...lines], width, "  ");
+}
+
+export function differenceLines(
+  differences: DivergenceExplanation["differences"],
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  if (differences.length === 0) return [];
+  const rows = differences.map(
+    ({ what, code, model }): Line => [{ pieces: [what] }, { pieces: [code], paint: paint.bad }, { pieces: [model] }],
+  );
+  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
+  return [
+    `  ${paint.strong("differ")}`,
+    ...table([[faint("variable"), faint("the code"), faint("the model")], ...rows], width, "    "),
+  ];
+}

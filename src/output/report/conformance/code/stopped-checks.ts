@@ -1,0 +1,40 @@
+/** Outcomes for checks of code that were stopped early, shared by `compare` and `simulate`. */
+import type { Stop } from "../../../../conformance/search/index.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+
+const stopTexts: Readonly<Record<Stop["limit"], string>> = {
+  time: "the time limit was reached",
+  memory: "the memory limit was reached",
+  interrupted: "interrupted",
+};
+
+export const stopText = ({ limit }: Pick<Stop, "limit">): string => stopTexts[limit];
+
+/** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
+export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutcome & { readonly reason: string } => ({
+  verdict: "undecided",
+  reason: `${stopText(stop)} ${when}`.trimEnd(),
+  ...(stop.limit === "interrupted" ? { cause: "interrupt" } : {}),
+});
+
+export const afterViolation: CheckOutcome = {
+  verdict: "undecided",
+  reason: "the check stopped at the first violation",
+  cause: "violation",
+};
+
+/** The only item of a run that was stopped before its definition and model were loaded. */
+export const stoppedWhileLoading = (
+  suite: string,
+  file: string,
+  stop: Pick<Stop, "limit">,
+): Checked & { readonly reason: string } => ({
+  suite,
+  name: "all checks",
+  file,
+  ...undecidedByStop(stop, "while loading or starting the code and its model"),
+});
+
+/** The reason that the verdict line gives for an undecided run. */
+export const firstUndecidedReason = (checks: readonly Checked[]): string | undefined =>
+  checks.flatMap((check) => (check.verdict === "undecided" && check.cause !== "violation" ? check.reason : []))[0];

@@ -1,0 +1,137 @@
+/** Builds the list of checks for a lock-step run: conformance to the model, the contract, the goal and the output. */
+import type { ComparisonOutcome, DivergenceExplanation } from "../../../../conformance/compare/index.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { count, plural } from "../../text/numbers.ts";
+import { assumptionChecks } from "../code/assumptions.ts";
+import { outputCheckName } from "../code/output-checks.ts";
+import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
+import { legacyGoalOmission } from "./legacy-comparison.ts";
+import { type EmptySearch, emptySearchReason } from "./search-extent.ts";
+
+/** One of the definition's `searches`. */
+export interface NamedSearch {
+  readonly name: string;
+  /** Whether the command runs other searches too. A total then follows their results. */
+  readonly isOneOfSeveral: boolean;
+}
+
+/** What a lock-step run was asked to decide, and what the search found. */
+export interface ComparisonReportInput {
+  /** The name of the code: `my-lock`, or the implemented processes, such as `Server`. */
+  readonly code: string;
+  /** The name of the model and configuration: `Lock`, `Lock (crashes)`. */
+  readonly name: string;
+  readonly file: string;
+  readonly search?: NamedSearch | undefined;
+  readonly statistics: ComparisonOutcome;
+  readonly explanation?: DivergenceExplanation | undefined;
+  /** Set if the bounds stopped the code so early that the search is inconclusive. */
+  readonly empty?: EmptySearch | undefined;
+  readonly asked: {
+    readonly contractRules: number;
+    readonly hasGoal: boolean;
+    /** The names of the `output` checks. */
+    readonly outputChecks: readonly string[];
+    /** Whether the user accepts a search that stops at the limit on product states. */
+    readonly isPartial: boolean;
+    readonly isReplay: boolean;
+    /** The deprecated `--progress`. */
+    readonly progress?: number | undefined;
+    /** The message for a search that reached its limit on product states. It names the option that raises the limit. */
+    readonly stateLimitHint: string;
+    /** The name of the option that raises the memory limit. */
+    readonly memoryOption: string;
+    /** How the user gives settings: as `--set` flags, or in the `set` option. */
+    readonly syntax: "flags" | "options";
+  };
+}
+
+const ruleByKind = {
+  model: "rejected-code",
+  call: "rejected-code",
+  contract: "neglected-duty",
+  goal: "standstill",
+  output: "wrong-output",
+} as const;
+
+export const suiteOf = (code: string, search: NamedSearch | undefined): string =>
+  `lockstep ${code}${search?.isOneOfSeveral ? `, search ${search.name}` : ""}`;
+
+export function comparisonChecks(facts: ComparisonReportInput): readonly Checked[] {
+  const { code, name, file, statistics, explanation, asked: requested } = facts;
+  const item = (claim: string, outcome: CheckOutcome): Checked => ({
+    suite: suiteOf(code, facts.search),
+    name: claim,
+    file,
+    ...outcome,
+  });
+  const violation = (...kinds: readonly DivergenceExplanation["kind"][]): CheckOutcome | undefined =>
+    explanation && kinds.includes(explanation.kind)
+      ? { verdict: "violated", rule: ruleByKind[explanation.kind], reason: explanation.title }
+      : undefined;
+  const searched = searchOutcome(facts);
+  const checks = [item(`conforms to ${name}`, violation("model", "call") ?? searched)];
+  if (requested.contractRules > 0) checks.push(item("satisfies its contract", violation("contract") ?? searched));
+  if (requested.hasGoal && requested.progress !== 0)
+    checks.push(item("reaches its goal", violation("goal") ?? goalOutcome(facts)));
+  const omission = requested.hasGoal ? legacyGoalOmission(requested.progress) : undefined;
+  if (omission) checks.push(item(omission.name, { verdict: "not requested", reason: omission.reason }));
+  for (const check of requested.outputChecks) {
+    const wrong = explanation?.check === check ? violation("output") : undefined;
+    checks.push(item(outputCheckName(check), wrong ?? outputOutcome(facts)));
+  }
+  if (requested.isPartial && statistics.isSearched && !statistics.isComplete)
+    checks.push(
+      item(`product states beyond the first ${count(statistics.pairs)}`, {
+        verdict: "not requested",
+        reason: "`partial` excludes them",
+      }),
+    );
+  return explanation ? checks : [...checks, ...assumptionChecks(statistics, item)];
+}
+
+/** The outcome of a claim about every step, given that the search did not find it violated. */
+function searchOutcome({ statistics, explanation, empty, asked: requested }: ComparisonReportInput): CheckOutcome {
+  const { isSearched, isComplete, isActive, cut, claims, stop } = statistics;
+  if (statistics.undecidedStep) return { verdict: "undecided", reason: statistics.undecidedStep.title };
+  if (explanation && (!isSearched || explanation.kind === "call")) return afterViolation;
+  if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
+  if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: requested.stateLimitHint };
+  if (requested.isReplay) return { verdict: "holds" };
+  if (empty) return { verdict: "undecided", reason: emptySearchReason(empty, statistics, requested.syntax) };
+  if (stop && !claims && isComplete && cut > 0) return undecidedByStop(stop, "while checking the `reachable` claims");
+  if (isActive) return { verdict: "holds" };
+  const reason = !isComplete
+    ? `the code takes no step in the first ${plural(statistics.pairs, "product state")}`
+    : cut > 0
+      ? "every step of the code exceeds the model's bounds; raise the bounds"
+      : "the code does not react to any event";
+  return { verdict: "undecided", reason };
+}
+
+/** The output is checked wherever the goal is reached, so a check that did not fail is decided as far as the goal is. */
+function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
+  const { hasGoal, progress } = facts.asked;
+  if (!hasGoal)
+    return { verdict: "not requested", reason: "only a `goal` defines the end of a run here; use `simulate`" };
+  return progress === 0 ? { verdict: "not requested", reason: "`--progress 0` skips it" } : goalOutcome(facts);
+}
+
+function goalOutcome(facts: ComparisonReportInput): CheckOutcome {
+  const { goal, pairs, stop, isSearched, isComplete } = facts.statistics;
+  if (facts.explanation) return afterViolation;
+  if (facts.statistics.undecidedStep) return searchOutcome(facts);
+  if (!isSearched) return undecidedByStop(stop!);
+  if (stop && !goal.isFinished)
+    return undecidedByStop(
+      stop,
+      `during the goal check, after ${count(goal.reached)} of ${plural(pairs, "product state")}`,
+    );
+  if (goal.givenUp) {
+    const steps = plural(goal.givenUp.livelock!.steps.length - 1, "step");
+    return { verdict: "undecided", reason: `a fault-free run did not reach the goal within ${steps}` };
+  }
+  return isComplete || facts.asked.isPartial
+    ? { verdict: "holds" }
+    : { verdict: "undecided", reason: facts.asked.stateLimitHint };
+}

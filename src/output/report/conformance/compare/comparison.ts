@@ -1,0 +1,176 @@
+/**
+ * Formats the result of checking code against a model in lock-step, as text and JSON: the counterexample, how much was
+ * compared, the bounds, and what was not compared.
+ */
+
+import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
+import type { Report } from "../../../../conformance/protocol/definition/index.ts";
+import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
+import type { Stop } from "../../../../conformance/search/index.ts";
+import type { Model } from "../../../../language/ir/index.ts";
+import type { Checked } from "../../checks/checked.ts";
+import { conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
+import { printable } from "../../text/escape.ts";
+import { duration, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { wrap } from "../../text/width.ts";
+import { boundsText } from "../../verdict/verdict-line.ts";
+import { assumptionFields } from "../code/assumptions.ts";
+import { codeWarningLines } from "../code/code-warnings.ts";
+import { formatDivergence } from "../code/divergence.ts";
+import { outputNotes } from "../code/output-checks.ts";
+import { firstUndecidedReason } from "../code/stopped-checks.ts";
+import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
+import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
+import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
+
+export interface ComparisonResult extends ComparisonReportInput {
+  readonly model: Model;
+  readonly configuration: string;
+  readonly checks: readonly Checked[];
+  /** `kind` and `limit` summarize `checks`. `limit` says what stopped the search before everything was compared. */
+  readonly kind: "holds" | "violated" | "inconclusive";
+  readonly limit?: string;
+  readonly seconds?: number;
+  /** The command that reproduces this result. */
+  readonly again?: string;
+}
+
+export function comparisonResult(
+  facts: ComparisonReportInput & Pick<ComparisonResult, "model" | "configuration">,
+): ComparisonResult {
+  const checks = comparisonChecks(facts);
+  const { verdict } = conclusionOf(checks);
+  const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
+  const unexplored = facts.statistics.isComplete ? undefined : facts.asked.stateLimitHint;
+  const limit = kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
+  return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
+}
+
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
+ */
+export function comparisonContent(result: ComparisonResult) {
+  const { model, statistics, search } = result;
+  const bounds = boundsText(model, { cut: statistics.cut });
+  const verdict = verdictOf(result, bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`);
+  return { verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict, notes: notesOf(result) };
+}
+
+/** Returns the trace to a step or a goal that a limit left undecided. The verdict names the limit. */
+const undecidedTraceOf = ({ statistics }: ComparisonResult): DivergenceExplanation | undefined =>
+  statistics.undecidedStep
+    ? { ...statistics.undecidedStep, title: "it is undecided whether the model allows the last step" }
+    : statistics.undecidedGoalExplanation;
+
+export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
+  const { explanation, checks, again, statistics } = result;
+  const undecided = undecidedTraceOf(result);
+  return [
+    ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
+    ...(undecided ? formatDivergence(undecided, { again, isUndecided: true }, paint, width) : []),
+    ...verdictLines(comparisonContent(result), checks, paint, width),
+    ...undecidedCheckLines(checks, paint, width),
+    ...codeWarningLines(statistics.warnings ?? [], paint, width),
+  ].join("\n");
+}
+
+/** Lays out a verdict with its mark, and the notes below it. */
+export const verdictLines = (
+  { verdict, notes }: ReturnType<typeof comparisonContent>,
+  checks: readonly Checked[],
+  paint: Paint,
+  width: number,
+): readonly string[] => [
+  ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
+  ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+];
+
+export const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
+  model: "does not conform to",
+  contract: "violates its contract when checked against",
+  goal: "does not reach its goal when checked against",
+  output: "has a wrong final output when checked against",
+  call: "cannot be checked against",
+};
+
+/** Names the code as a singular subject. Code without a name of its own is called by the list of its process types. */
+export const codeSubject = (code: string): string => (code.includes(", ") ? `the code of ${code}` : code);
+
+function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, scope: string): string {
+  const subject = codeSubject(code);
+  if (explanation) return `${subject} ${failurePhrases[explanation.kind]} ${name}${scope}`;
+  if (kind === "inconclusive")
+    return `the check of ${code} against ${name} is inconclusive${scope}: ${limit}; no violation found so far`;
+  return `${subject} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
+}
+
+export const sizeText = ({ pairs, steps }: Report, seconds: number | undefined): string =>
+  [
+    plural(pairs, "product state"),
+    `${plural(steps, "step")} of the code`,
+    ...(seconds === undefined ? [] : [duration(seconds)]),
+  ].join(" · ");
+
+export const neverTakenNotes = (never: readonly string[]): readonly string[] =>
+  never.length === 0 ? [] : [`never taken by the code: ${never.join(", ")}`];
+
+function readingNotes(readings: readonly ReadingDomain[]): readonly string[] {
+  const texts = readings.map(({ process, field, values }) => `${process}.${field}: ${printable(values)}`);
+  return texts.length === 0 ? [] : [`readings tried: ${texts.join(" · ")}`];
+}
+
+const memoryAdvice = ({ isHeapFull }: Stop, option: string): string =>
+  isHeapFull
+    ? "the JavaScript heap is full; enlarge it with `NODE_OPTIONS=--max-old-space-size=MEGABYTES`"
+    : `use \`${option}\` to raise the memory limit of the search`;
+
+/** With several searches, what the code never does is judged across all of them, and reported with the total. */
+function notesOf({ kind, statistics, seconds, model, search, asked, checks }: ComparisonResult): readonly string[] {
+  const { unsent, never, stop } = statistics;
+  const compared = sizeText(statistics, seconds);
+  if (kind === "violated") return [compared];
+  const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
+  const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
+  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;
+  const extent = extentOf([statistics]);
+  return [
+    compared,
+    ...readingNotes(statistics.readings),
+    ...cutNotes(extent),
+    ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
+    ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
+    ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
+    ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
+    ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.memoryOption)] : []),
+    ...outputNotes(checks),
+    ...legacyNotes(statistics),
+  ];
+}
+
+export const roundedSeconds = (seconds: number): number => Math.round(seconds * 1000) / 1000;
+
+/** The fields of one search in the JSON document. */
+export function comparisonFields(result: ComparisonResult): Readonly<Record<string, unknown>> {
+  const { code, file, model, configuration, kind, limit, statistics, seconds = 0, explanation } = result;
+  const { pairs, steps, cut, unsent, never } = statistics;
+  return {
+    code,
+    file,
+    model: model.name,
+    config: configuration,
+    verdict: kind,
+    ...(limit === undefined ? {} : { limit }),
+    ...{ pairs, steps, cut, unsent, never },
+    ...extentOf([statistics]),
+    raise: raiseFieldOf(result.empty),
+    ...(statistics.isNarrowed ? { narrowed: true } : {}),
+    ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
+    ...assumptionFields(statistics),
+    seconds: roundedSeconds(seconds),
+    within: boundsText(model, { cut }),
+    warnings: statistics.warnings ?? [],
+    ...legacyFields(statistics, model, result.asked.contractRules),
+    ...(explanation ? { violation: { ...explanation, ...legacyViolationFields(explanation) } } : {}),
+  };
+}

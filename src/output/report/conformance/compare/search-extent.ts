@@ -1,0 +1,97 @@
+/**
+ * Reports how far a lock-step search got within its bounds: which bound cut how many steps, which `reachable` claims the
+ * code reached, and which bound to raise if the search is too shallow to mean anything.
+ */
+import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../../conformance/compare/index.ts";
+import { count } from "../../text/numbers.ts";
+
+/** How far a lock-step search got within its bounds. */
+export interface SearchExtent {
+  /** The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. */
+  readonly cutBy: readonly {
+    /** A parameter with its value, such as `MaxTerm = 2`, or else the source text and line of the bound. */
+    readonly bound: string;
+    /** The names of the parameters or fault budgets that set the bound. */
+    readonly parameters: readonly string[];
+    readonly steps: number;
+  }[];
+  /**
+   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
+   * undecided. Absent for a replay, and if a violation or a limit stopped the search.
+   */
+  readonly reachable?: {
+    readonly reached: readonly string[];
+    readonly unreached: readonly string[];
+    readonly undecided: readonly string[];
+  };
+}
+
+/** A search that is inconclusive because its bounds stop the code too early. */
+export interface EmptySearch {
+  /** The first bound that the code met. */
+  readonly bound: Bound;
+  /** Values that let the first cut step through, if any were found. */
+  readonly settings?: RaisedSettings | undefined;
+  /** `steps`: the code takes no step. `claims`: it reaches none of the claims that depend on its steps. */
+  readonly lacks: "steps" | "claims";
+}
+
+/** Combines the extents of one or more searches. A claim is reached if any of them reaches it. */
+export function extentOf(searches: readonly ComparisonOutcome[]): SearchExtent {
+  const byText = new Map<string, SearchExtent["cutBy"][number]>();
+  for (const { bound, steps } of searches.flatMap(({ cutBy }) => cutBy))
+    byText.set(bound.text, {
+      bound: bound.text,
+      parameters: bound.settings.map(({ name }) => name),
+      steps: steps + (byText.get(bound.text)?.steps ?? 0),
+    });
+  const cutBy = [...byText.values()].sort((a, b) => b.steps - a.steps);
+  if (!searches.every(({ claims }) => claims)) return { cutBy };
+  const listed = (list: "reached" | "unreached" | "undecided", except: readonly string[]) =>
+    [...new Set(searches.flatMap(({ claims }) => claims![list]))].filter((name) => !except.includes(name));
+  const reached = listed("reached", []);
+  const undecided = listed("undecided", reached);
+  return { cutBy, reachable: { reached, unreached: listed("unreached", [...reached, ...undecided]), undecided } };
+}
+
+export const cutNotes = ({ cutBy }: SearchExtent): readonly string[] =>
+  listNote(
+    "steps cut",
+    cutBy.map(({ bound, steps }) => `${count(steps)} by ${bound}`),
+  );
+
+/** `isComplete` is whether all product states were explored. */
+export const claimNotes = ({ reachable }: SearchExtent, isComplete: boolean): readonly string[] => [
+  ...listNote(isComplete ? "never reached by the code" : "not reached in the explored states", reachable?.unreached),
+  ...listNote("not known to be reached (reads ghost variables)", reachable?.undecided),
+];
+
+const listNote = (title: string, items: readonly string[] = []): readonly string[] =>
+  items.length === 0 ? [] : [`${title}: ${items.join(", ")}`];
+
+/** Says why the search is inconclusive and what to do. `syntax` is that in which the user gives settings. */
+export function emptySearchReason(
+  { bound, settings, lacks }: EmptySearch,
+  { claims }: ComparisonOutcome,
+  syntax: "flags" | "options",
+): string {
+  const which = claims?.reached.length ? "`reachable` claim that depends on its steps" : "`reachable` claim";
+  const problem =
+    lacks === "steps"
+      ? "every step of the code exceeds the model's bounds"
+      : `steps were cut, and the code ${claims?.undecided.length ? "was not seen to reach any" : "reaches no"} ${which}`;
+  if (!settings) return `${problem}; ${bound.settings.length > 0 ? "raise" : "relax"} ${bound.text}`;
+  return `${problem}; raise ${Object.keys(settings).join(" and ")} with \`${settingsText(settings, syntax)}\``;
+}
+
+function settingsText(settings: RaisedSettings, syntax: "flags" | "options"): string {
+  const entries = Object.entries(settings);
+  const isBudget = (name: string) => name.includes(".");
+  return syntax === "flags"
+    ? entries.map(([name, value]) => `${isBudget(name) ? "--fault" : "--set"} ${name}=${value}`).join(" ")
+    : `set: { ${entries.map(([name, value]) => `${isBudget(name) ? `"${name}"` : name}: ${value}`).join(", ")} }`;
+}
+
+/** The `raise` field of the JSON report and of the library's error. */
+export const raiseFieldOf = (empty: EmptySearch | undefined) =>
+  empty && { bound: empty.bound.text, ...(empty.settings ? { set: empty.settings } : {}) };

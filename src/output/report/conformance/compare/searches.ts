@@ -1,0 +1,174 @@
+/** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
+
+import { sumOfMergedStates } from "../../../../conformance/compare/index.ts";
+import type { Report } from "../../../../conformance/protocol/definition/index.ts";
+import type { Stop } from "../../../../conformance/search/index.ts";
+import type { Checked } from "../../checks/checked.ts";
+import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
+import { plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { jsonDocument } from "../../verdict/json.ts";
+import { assumptionFields } from "../code/assumptions.ts";
+import { afterViolation, firstUndecidedReason, stopText, undecidedByStop } from "../code/stopped-checks.ts";
+import { type CodeCoverage, codeCoverageJson } from "./code-coverage.ts";
+import {
+  type ComparisonResult,
+  codeSubject,
+  comparisonFields,
+  failurePhrases,
+  neverTakenNotes,
+  roundedSeconds,
+  sizeText,
+  verdictLines,
+} from "./comparison.ts";
+import { suiteOf } from "./comparison-checks.ts";
+import { combinedLegacyStatistics, legacyFields } from "./legacy-comparison.ts";
+import { claimNotes, extentOf, type SearchExtent } from "./search-extent.ts";
+
+/** A search that was not started, because of an earlier violation or a limit on the whole command. */
+export interface SkippedSearch {
+  readonly name: string;
+  readonly cause: "violation" | Stop["limit"];
+}
+
+export interface SearchesResult {
+  readonly results: readonly ComparisonResult[];
+  readonly skipped: readonly SkippedSearch[];
+  /** The result that determines the verdict: the violated one, or else the first inconclusive one, or else the first. */
+  readonly decisive: ComparisonResult;
+  /** The checks of the total: those that no single result has. */
+  readonly ownChecks: readonly Checked[];
+  /** The checks of all results, followed by `ownChecks`. */
+  readonly checks: readonly Checked[];
+  readonly kind: ComparisonResult["kind"];
+  /** What stopped a search before everything was compared. */
+  readonly limit?: string | undefined;
+  /** The counts are sums. `never` lists the actions that no search took. */
+  readonly totals: Report;
+  /** The cut steps of all searches, and the claims that any of them reached. */
+  readonly extent: SearchExtent;
+  readonly seconds?: number | undefined;
+}
+
+export function searchesResult(
+  results: readonly ComparisonResult[],
+  skipped: readonly SkippedSearch[],
+): SearchesResult {
+  const ofKind = (wanted: ComparisonResult["kind"]) => results.find(({ kind }) => kind === wanted);
+  const decisive = ofKind("violated") ?? ofKind("inconclusive") ?? results[0]!;
+  const ownChecks = skipped.map((search) => skippedCheck(search, decisive));
+  const checks = [...results.flatMap((result) => result.checks), ...ownChecks];
+  const { verdict } = conclusionOf(checks);
+  const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
+  const limit =
+    kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? results.find((one) => one.limit)?.limit);
+  const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
+  const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
+  const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
+  return { results, skipped, decisive, ownChecks, checks, kind, limit, totals: totalsOf(results), extent, seconds };
+}
+
+/** Whether more than one search was asked for. Otherwise the only result says everything. */
+export const hasSeveralSearches = ({ results, skipped }: SearchesResult): boolean =>
+  results.length + skipped.length > 1;
+
+const skippedCheck = ({ name, cause }: SkippedSearch, { code, file }: ComparisonResult): Checked => ({
+  suite: suiteOf(code, { name, isOneOfSeveral: true }),
+  name: "all checks",
+  file,
+  ...(cause === "violation" ? afterViolation : undecidedByStop({ limit: cause }, `before the search ${name} began`)),
+});
+
+const sum = <T>(items: readonly T[], numberOf: (item: T) => number): number =>
+  items.reduce((total, item) => total + numberOf(item), 0);
+
+function totalsOf(results: readonly ComparisonResult[]): Report {
+  const total = (field: "pairs" | "steps" | "cut" | "unsent") => sum(results, ({ statistics }) => statistics[field]);
+  const candidates = new Set(results.flatMap(({ statistics }) => statistics.never));
+  const warnings = new Map(
+    results.flatMap(({ statistics }) => statistics.warnings ?? []).map((warning) => [warning.message, warning]),
+  );
+  return {
+    pairs: total("pairs"),
+    steps: total("steps"),
+    cut: total("cut"),
+    unsent: total("unsent"),
+    never: [...candidates].filter((action) => !results.some((result) => hasTaken(result, action))),
+    warnings: [...warnings.values()],
+    ...assumptionFields({
+      merged: sumOfMergedStates(results.flatMap(({ statistics }) => statistics.merged ?? [])),
+      uncompared: [...new Set(results.flatMap(({ statistics }) => statistics.uncompared ?? []))],
+    }),
+  };
+}
+
+/** A search lists only the actions that it could have taken, so `never` omits those of a process type without members. */
+const hasTaken = ({ model, statistics }: ComparisonResult, action: string): boolean =>
+  !statistics.never.includes(action) &&
+  model.actions.some(({ name, process }) => name === action && process !== undefined && process.members.length > 0);
+
+/** The wording of the total without layout, shared by the terminal and the web UI. The first note holds the statistics. */
+export function searchesContent(total: SearchesResult) {
+  const { results, skipped, kind, totals, extent, seconds } = total;
+  const isComplete = results.every(({ statistics }) => statistics.isComplete);
+  const isSearched = skipped.length === 0 && results.every(({ statistics }) => statistics.isSearched);
+  const why =
+    skipped[0]?.cause === "violation" ? "a violation was found" : skipped[0] && stopText({ limit: skipped[0].cause });
+  return {
+    verdict: verdictOf(total),
+    notes: [
+      sizeText(totals, seconds),
+      ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
+      ...(kind !== "violated" && isSearched
+        ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
+        : []),
+    ],
+  };
+}
+
+function verdictOf({ results, skipped, decisive, kind }: SearchesResult): string {
+  const { code, model, explanation, search } = decisive;
+  const subject = codeSubject(code);
+  const all = plural(results.length + skipped.length, "search", "searches");
+  if (explanation) return `${subject} ${failurePhrases[explanation.kind]} ${model.name} in the search ${search?.name}`;
+  const passed = results.filter((result) => result.kind === "holds");
+  if (kind === "inconclusive")
+    return `the check of ${code} against ${model.name} is inconclusive: ${passed.length} of ${all} passed; no violation found so far`;
+  const partial = passed.filter(({ limit }) => limit !== undefined).map((result) => result.search?.name);
+  return `${subject} conforms to ${model.name} in ${all}${partial.length > 0 ? ` (partial check: ${partial.join(", ")})` : ""}`;
+}
+
+/** The total, which follows the text of each search. */
+export const searchesText = (total: SearchesResult, paint: Paint, width: number): string =>
+  verdictLines(searchesContent(total), total.checks, paint, width).join("\n");
+
+/**
+ * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking
+ * command. `lockstep` describes the whole command, and `lockstep.searches` each named search.
+ */
+export function searchesJson(total: SearchesResult, conclusion: Conclusion, coverage?: CodeCoverage): string {
+  const { results, skipped, decisive } = total;
+  const searches = [
+    ...results.map((result) => ({ name: result.search?.name, ...comparisonFields(result) })),
+    ...skipped.map(({ name }) => ({ name, verdict: "not run" })),
+  ];
+  const fields = { ...comparisonFields(decisive), ...(hasSeveralSearches(total) ? totalFields(total) : {}) };
+  const named = decisive.search ? { search: decisive.search.name, searches } : {};
+  const measured = coverage ? { coverage: codeCoverageJson(coverage) } : {};
+  return jsonDocument([], [], conclusion, { lockstep: { ...fields, ...named, ...measured } });
+}
+
+/** The fields that cover all searches. The others, such as `config` and `within`, describe the decisive one. */
+function totalFields({ results, decisive, kind, limit, totals, extent, seconds = 0 }: SearchesResult): object {
+  const all = results.map(({ statistics }) => statistics);
+  return {
+    verdict: kind,
+    limit,
+    ...totals,
+    cutBy: extent.cutBy,
+    reachable: extent.reachable,
+    ...(all.some(({ isNarrowed }) => isNarrowed) ? { narrowed: true } : {}),
+    seconds: roundedSeconds(seconds),
+    ...legacyFields(combinedLegacyStatistics(all), decisive.model, decisive.asked.contractRules),
+  };
+}

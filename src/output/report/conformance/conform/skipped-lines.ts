@@ -1,0 +1,27 @@
+/** Reports how many lines of a log or history were skipped, and why. */
+import type { InputSummary, SkipCount } from "../../../../conformance/input/index.ts";
+import { count, plural } from "../../text/numbers.ts";
+
+/** A note such as `skipped 3 of 10 lines: 2 plain text (first at line 1), 1 blank (line 3)`. Undefined if none were. */
+export function skippedLinesText({ lines, skipped, reasons }: InputSummary): string | undefined {
+  if (reasons.length === 0) return undefined;
+  // If several records share a line, as in a compact JSON array, count records: a line count would hide the skipped
+  // ones.
+  const byEntries = reasons.some((one) => one.entries > one.lines);
+  const amount = (one: SkipCount): number => (byEntries ? one.entries : one.lines);
+  const parts = reasons.map(
+    (one) => `${count(amount(one))} ${one.reason} (${one.entries > 1 ? "first at " : ""}line ${one.firstLine})`,
+  );
+  const entries = reasons.reduce((sum, one) => sum + one.entries, 0);
+  const total = byEntries ? plural(entries, "record") : `${count(skipped)} of ${plural(lines, "line")}`;
+  return `skipped ${total}: ${parts.join(", ")}`;
+}
+
+/** Builds the `input` field of a JSON result. */
+export const skippedLinesJson = ({ lines, used, skipped, damaged, reasons }: InputSummary) => ({
+  lines,
+  used,
+  skipped,
+  damaged,
+  skippedBecause: reasons,
+});

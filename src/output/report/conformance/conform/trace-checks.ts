@@ -1,0 +1,163 @@
+/**
+ * Builds the list of checks for a log: conformance to the model, each invariant along the matching path, the model's
+ * assertions, and the properties that `conform` does not evaluate. The exit code and every output are derived from this
+ * list.
+ */
+import {
+  type Conformance,
+  type InvariantReport,
+  isIgnored,
+  type Stop,
+  verdictOf,
+} from "../../../../conformance/logs/index.ts";
+import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
+import { conclusionOf } from "../../checks/conclusion.ts";
+import { exitCodes } from "../../checks/exit-codes.ts";
+import { count, plural } from "../../text/numbers.ts";
+import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
+
+const holds: CheckOutcome = { verdict: "holds" };
+
+export function logChecks(report: ConformanceReport): readonly Checked[] {
+  const { path: file, conformance } = report;
+  const { fitted, path, rejection, stop } = conformance;
+  const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
+  const lineOf = (line: number | undefined) => (line === undefined ? undefined : { file, line });
+  const checks: Checked[] = [
+    {
+      ...subject(`conforms to ${fitted.whole.name}`, lineOf(rejection?.prefixes[0]?.blocked[0]?.item.line)),
+      ...conformanceOutcome(report),
+    },
+    ...path.invariants.map((invariant) => {
+      const { property, ending } = invariant;
+      const line = ending?.kind === "violated" ? ending.place?.via?.item?.line : undefined;
+      const name = `${property.kind} ${property.name}`;
+      return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(report, invariant) };
+    }),
+    { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(report) },
+    ...fitted.unevaluated.map(
+      ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
+        ...subject(`${kind} ${name}`, span),
+        verdict: "not requested",
+        reason: isAboutHistory
+          ? "use `check history` to check the operations of a log"
+          : "a single finite run cannot decide it",
+      }),
+    ),
+  ];
+  if (path.gaps > 0)
+    checks.push({
+      ...subject(`the events in ${plural(path.gaps, "gap")}`),
+      verdict: "not requested",
+      reason: "the log does not contain them",
+    });
+  if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
+    checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
+  return checks;
+}
+
+export const assertionsName = "no failed assertion";
+
+/** The one-word verdict used by JSON and MCP. `accepted` means that every check holds. */
+export function logVerdict(report: ConformanceReport) {
+  const { conformance } = report;
+  if (conformance.path.broken || conformance.path.failed) return "violated";
+  const verdict = verdictOf(conformance);
+  return verdict === "accepted" && conclusionOf(logChecks(report)).verdict !== "holds" ? "unknown" : verdict;
+}
+
+export function stoppedOutcome(stop: Stop, maxTime: number | undefined): CheckOutcome & { readonly reason: string } {
+  const reason = stopText(stop, maxTime);
+  return { verdict: "undecided", reason, ...(stop.limit === "interrupted" && { cause: "interrupt" }) };
+}
+
+/** The limits that ended or narrowed the search. */
+export const searchLimits = ({ conformance: { result, stop }, maxTime }: ConformanceReport): readonly string[] =>
+  stop && result.verdict === "unknown" ? [stopText(stop, maxTime), ...result.limits] : result.limits;
+
+/** Returns the reason why accepting this log would prove nothing, or undefined if there is none. */
+export function vacuityReason({ conformance: { survey }, mapping }: ConformanceReport): string | undefined {
+  if (survey.events === 0) return "it has no events";
+  let ignored = 0;
+  for (const [name, meaning] of Object.entries(mapping.events ?? {}))
+    if (isIgnored(meaning)) ignored += survey.actions.get(name)?.count ?? 0;
+  return ignored >= survey.events ? "the mapping ignores all of its events" : undefined;
+}
+
+function conformanceOutcome(report: ConformanceReport): CheckOutcome {
+  const { path, conformance } = report;
+  const { name } = conformance.fitted.whole;
+  switch (verdictOf(conformance)) {
+    case "rejected": {
+      const isContradiction = conformance.result.verdict !== "rejected";
+      const reason = isContradiction ? `${path} contradicts itself` : `${path} does not conform to ${name}`;
+      return { verdict: "violated", rule: "rejected-trace", reason };
+    }
+    case "unknown":
+      return { verdict: "undecided", reason: searchLimits(report).join("; "), ...causeOf(conformance) };
+    case "damaged":
+      return { verdict: "undecided", reason: "part of the log cannot be read" };
+    case "accepted": {
+      const empty = vacuityReason(report);
+      return empty === undefined ? holds : { verdict: "undecided", reason: `nothing in the log was checked: ${empty}` };
+    }
+  }
+}
+
+const causeOf = ({ stop }: Conformance) => (stop?.limit === "interrupted" ? { cause: "interrupt" as const } : {});
+
+/** The outcome for everything that is checked along the path, if the path does not cover the whole log. */
+function incompletePath(report: ConformanceReport): CheckOutcome | undefined {
+  const { conformance, maxTime } = report;
+  const { path, stop } = conformance;
+  const verdict = verdictOf(conformance);
+  if (verdict === "rejected") return { verdict: "undecided", reason: "the log is rejected", cause: "violation" };
+  if (path.failed) return { verdict: "undecided", reason: "the path ends at a failed assertion", cause: "violation" };
+  if (verdict !== "accepted")
+    return { verdict: "undecided", reason: "only part of the log was matched to the model", ...causeOf(conformance) };
+  if (path.isComplete) return undefined;
+  if (stop) return stoppedOutcome(stop, maxTime);
+  return {
+    verdict: "undecided",
+    reason: "the model, including its ghost variables, has no initial state that matches the log",
+  };
+}
+
+export function invariantOutcome(
+  report: ConformanceReport,
+  { property, states, ending }: InvariantReport,
+): CheckOutcome {
+  const { path } = report.conformance;
+  switch (ending?.kind) {
+    case "violated":
+      return {
+        verdict: "violated",
+        rule: "safety",
+        reason: `${property.kind} ${property.name} ${violationText(ending)}`,
+      };
+    case "given up":
+      return {
+        verdict: "undecided",
+        reason: `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
+      };
+    case "assumption ended":
+      return {
+        verdict: "not requested",
+        reason: `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,
+      };
+    case undefined: {
+      const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;
+      return incompletePath(report) ?? (states === path.states ? holds : { verdict: "not requested", reason });
+    }
+  }
+}
+
+function assertionsOutcome(report: ConformanceReport): CheckOutcome {
+  const { failed } = report.conformance.path;
+  if (!failed) return incompletePath(report) ?? holds;
+  return {
+    verdict: "violated",
+    rule: "assertion",
+    reason: `${failed.failure.message} after ${positionName(failed.place)}`,
+  };
+}

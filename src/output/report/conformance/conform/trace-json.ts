@@ -1,0 +1,104 @@
+/** Formats the result of checking a log against a model as an entry of `results` in the JSON document. */
+
+import { positionAt, type Span } from "../../../../base/source/index.ts";
+import { type BlockedEvent, type Conformance, verdictOf } from "../../../../conformance/logs/index.ts";
+import type { JsonResult } from "../../verdict/json.ts";
+import { skippedLinesJson } from "./skipped-lines.ts";
+import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
+import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
+
+export function conformanceJson(report: ConformanceReport): JsonResult {
+  const { path, conformance } = report;
+  const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
+  const limits = searchLimits(report);
+  const { header } = survey;
+  return {
+    file: path,
+    model: fitted.whole.name,
+    config: "log",
+    params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)])),
+    verdict: logVerdict(report),
+    search: verdictOf(conformance),
+    ...(conformance.path.broken
+      ? { property: conformance.path.broken.property.name, line: conformance.path.broken.place?.via?.item?.line }
+      : {}),
+    ...(limits.length > 0 ? { limits } : {}),
+    ...(stop ? { stopped: stop } : {}),
+    whole: damageCount === 0,
+    contradictsItself: conformance.isContradictory,
+    input: { ...skippedLinesJson(survey.input), notes: survey.notes },
+    nodes: header.nodes,
+    order: header.order,
+    events: survey.events,
+    explained: result.furthest?.explained ?? 0,
+    operations: survey.operations,
+    faults: Object.fromEntries(survey.faults),
+    places: result.places,
+    choices: result.choices,
+    lifted: fitted.lifted,
+    ...(fitted.widened.length > 0 ? { widened: fitted.widened } : {}),
+    oneOrderIsEnough: notLocal === undefined,
+    taken: Object.fromEntries(takenByName(conformance)),
+    neverTaken: neverTaken(conformance),
+    unmapped: unmapped(conformance),
+    ...(advice ? { advice } : {}),
+    properties: properties(report),
+    ...(rejection
+      ? {
+          rejection: {
+            ...(rejection.unfinished === undefined ? {} : { unfinished: rejection.unfinished }),
+            prefixes: rejection.prefixes.map((prefix) => ({
+              explained: prefix.explained,
+              reached: Object.fromEntries(prefix.reached.map(({ node, event }) => [node, event])),
+              blocked: prefix.blocked.map((blocked) => blockedJson(blocked, conformance)),
+              held: prefix.held,
+            })),
+            remedies,
+          },
+        }
+      : {}),
+  };
+}
+
+function properties(report: ConformanceReport) {
+  return report.conformance.path.invariants.map((invariant) => {
+    const { property, states, work, ending } = invariant;
+    const { verdict } = invariantOutcome(report, invariant);
+    const open = ending?.kind === "assumption ended" ? ending.kind : "unknown";
+    return {
+      name: property.name,
+      verdict: verdict === "holds" || verdict === "violated" ? verdict : open,
+      states,
+      evaluations: work,
+    };
+  });
+}
+
+function blockedJson(
+  { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
+  { attempt }: Conformance,
+) {
+  const { machine } = attempt;
+  return {
+    node,
+    line: item.line,
+    what: itemName(item, node),
+    ...(source ? { source: formatLocation(source) } : {}),
+    ...(problem === undefined ? {} : { problem }),
+    ...(nearest ? { nearest } : {}),
+    refusals: refusals.map(({ reason, span, values, label }) => ({
+      action: label.action.name,
+      reason,
+      source: formatLocation(span),
+      values: values.map(({ text, value }) => ({ text, value: machine.show(value) })),
+    })),
+    differences: mismatches.map(({ differences }) => differences),
+  };
+}
+
+const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
+
+function parameterValue(shown: string): string | number | boolean {
+  if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
+  return shown === "True" ? true : shown === "False" ? false : shown;
+}

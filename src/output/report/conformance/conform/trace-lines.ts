@@ -1,0 +1,123 @@
+/**
+ * Helpers shared by the text and JSON reports of a log: names for log entries, and the actions that were never taken.
+ */
+
+import { spanText } from "../../../../base/source/index.ts";
+import type {
+  Conformance,
+  ConformancePhase,
+  InvariantReport,
+  Item,
+  SearchNode,
+  Stop,
+  TraceMapping,
+} from "../../../../conformance/logs/index.ts";
+import type { Action } from "../../../../language/ir/index.ts";
+
+export interface ConformanceReport {
+  readonly path: string;
+  readonly conformance: Conformance;
+  readonly mapping: TraceMapping;
+  /** The time limit, in seconds. */
+  readonly maxTime?: number | undefined;
+}
+
+const phaseTexts: Readonly<Record<ConformancePhase, string>> = {
+  loading: "while loading the model",
+  reading: "while reading the log",
+  fitting: "while fitting the model's bounds to the log",
+  search: "during the search",
+  invariants: "while evaluating invariants",
+  explanation: "while explaining the rejection",
+  remedies: "while searching for changes that would make the log conform",
+};
+
+/** Says why and when a check stopped: `the time limit of 5 s was reached during the search`. */
+export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): string =>
+  `${limit === "time" ? `the time limit${maxTime === undefined ? "" : ` of ${maxTime} s`} was reached` : "interrupted"} ${phaseTexts[phase]}`;
+
+/** Describes a violation: `does not hold after line 40`. */
+export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
+  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place)}`;
+
+/** Names an entry of the log: `event 30 of s1, on Vote`. */
+export function itemName(item: Item, node: string): string {
+  switch (item.kind) {
+    case "event":
+      return `event ${item.event.i} of ${node}${namesText(item.event.action)}`;
+    case "fault":
+      return `the ${item.fault.fault} of ${node} after its event ${item.fault.i}`;
+    case "gap":
+      return `the gap of ${node} from event ${item.from}${item.to === undefined ? "" : ` to ${item.to}`}`;
+  }
+}
+
+const namesText = (action: string | readonly string[] | null): string =>
+  action === null ? "" : `, \`${[action].flat().join(", ")}\``;
+
+/** Names a position on the path: `line 40`, `the start`. */
+export function positionName(place: SearchNode | undefined): string {
+  const item = place?.via?.item;
+  if (item) return `line ${item.line}`;
+  return place === undefined ? "the start" : "a silent step";
+}
+
+const faultActionKinds = new Set<Action["kind"]>([
+  "crash",
+  "restart",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "heal",
+  "pause",
+  "resume",
+]);
+
+/** Returns a name such as `Server.timeout` or `restart`. */
+const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
+
+/** How often each action was taken, by name. */
+export function takenByName({ path, fitted }: Conformance): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const action of fitted.whole.actions) {
+    const name = actionName(action);
+    counts.set(name, (counts.get(name) ?? 0) + (path.taken.get(action.id) ?? 0));
+  }
+  return counts;
+}
+
+/** The maximum number of characters shown of a guard. */
+const maxGuardLength = 40;
+
+/**
+ * Lists the process actions that the log never exercises. Actions that share a name are counted separately, and
+ * distinguished by their guards.
+ */
+export function neverTaken(conformance: Conformance): readonly string[] {
+  const { path, fitted } = conformance;
+  const byName = takenByName(conformance);
+  const own = fitted.whole.actions.filter(({ kind }) => !faultActionKinds.has(kind));
+  const names = own.flatMap((action) => {
+    if ((path.taken.get(action.id) ?? 0) > 0) return [];
+    const name = actionName(action);
+    if (byName.get(name) === 0) return [name];
+    const guard = action.guard && spanText(action.guard.span).replace(/\s+/g, " ");
+    if (guard === undefined) return [`${name} without a guard`];
+    return [`${name} when ${guard.length > maxGuardLength ? `${guard.slice(0, maxGuardLength - 1)}…` : guard}`];
+  });
+  return [...new Set(names)];
+}
+
+/** Lists the event names in the log that map to no action of the model, each with its first line. */
+export function unmapped({
+  survey,
+  fitted,
+  attempt,
+}: Conformance): readonly { readonly action: string; readonly count: number; readonly line: number }[] {
+  const known = new Set(fitted.whole.actions.map(({ name }) => name));
+  const mapped = attempt.moves.context.matcher.mappedEvents();
+  return [...survey.actions]
+    .filter(([action]) => !known.has(action) && !mapped.has(action))
+    .map(([action, { count, line }]) => ({ action, count, line }));
+}

@@ -1,0 +1,79 @@
+/**
+ * Builds the notes under a log's verdict that say how far the check got, and in which states the invariants were
+ * evaluated.
+ */
+import { count, plural } from "../../text/numbers.ts";
+import { assertionsName, invariantOutcome, logChecks } from "./trace-checks.ts";
+import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
+
+/** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
+const expensiveEvaluationCount = 50_000_000;
+/** The maximum number of unevaluated properties that are listed by name. */
+const maxNamed = 8;
+
+/** Notes on what holds along the path, and on what was not requested. */
+export function pathNotes(report: ConformanceReport): readonly string[] {
+  const { path, fitted, result } = report.conformance;
+  const notes: string[] = [];
+  const running = path.invariants.filter(({ ending }) => !ending);
+  const whole = running.filter(({ states }) => states === path.states).length;
+  if (path.states > 0 && whole > 0 && path.isComplete)
+    notes.push(
+      `${plural(whole, "property", "properties")} ${whole === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
+    );
+  const partly = running.filter(({ states }) => states < path.states);
+  if (partly.length > 0 && path.isComplete) {
+    const counts = partly.map(({ property, states }) => `${property.name} (${count(path.states - states)})`);
+    notes.push(`not requested: states skipped by --work, out of ${count(path.states)}: ${counts.join(", ")}`);
+  } else if (path.cost > expensiveEvaluationCount)
+    notes.push(
+      `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
+    );
+  for (const { property, ending } of path.invariants)
+    if (ending?.kind === "assumption ended")
+      notes.push(
+        `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
+      );
+  if (result.verdict !== "accepted") return notes;
+  const names = (isAboutHistory: boolean) =>
+    fitted.unevaluated.filter((one) => one.isAboutHistory === isAboutHistory).map(({ property }) => property.name);
+  const listed = (all: readonly string[]) =>
+    all.length > maxNamed
+      ? `${all.slice(0, maxNamed - 1).join(", ")} and ${all.length - maxNamed + 1} more`
+      : all.join(", ");
+  if (names(false).length > 0)
+    notes.push(`not requested, because a single finite run cannot decide them: ${listed(names(false))}`);
+  if (names(true).length > 0) notes.push(`not requested, but \`check history\` decides them: ${listed(names(true))}`);
+  if (path.gaps > 0)
+    notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
+  return notes;
+}
+
+/** Notes on how far a stopped check got, and on why each invariant that the headline does not cover is undecided. */
+export function undecidedNotes(report: ConformanceReport): readonly string[] {
+  const { conformance, maxTime } = report;
+  const { path, result, survey, stop } = conformance;
+  const notes: string[] = [];
+  if (stop && result.verdict !== "unknown") notes.push(stopText(stop, maxTime));
+  if (stop && result.verdict === "unknown" && !conformance.rejection) {
+    const { explained = 0, reached = [] } = result.furthest ?? {};
+    const nodes = survey.header.nodes.map((node, at) => `${node} ${reached[at] ?? 0}`);
+    notes.push(`explained ${count(explained)} of ${plural(survey.events, "event")}, up to ${nodes.join(", ")}`);
+  }
+  for (const invariant of path.invariants) {
+    const outcome = invariantOutcome(report, invariant);
+    if (invariant.ending && outcome.verdict === "undecided")
+      notes.push(`undecided: ${invariant.property.name}: ${outcome.reason}`);
+  }
+  const running = path.invariants.filter(({ ending }) => !ending);
+  if (path.isComplete || path.failed) return notes;
+  if (stop && running.length > 0) {
+    const states = Math.min(...running.map((invariant) => invariant.states));
+    const names = running.map(({ property }) => property.name).join(", ");
+    notes.push(`undecided after ${plural(states, "state")} without a violation: ${names}`);
+  }
+  const assertions = logChecks(report).find(({ name }) => name === assertionsName);
+  if (!stop && result.verdict === "accepted" && assertions?.verdict === "undecided")
+    notes.push(`undecided: invariants and assertions: ${assertions.reason}`);
+  return notes;
+}

@@ -1,0 +1,311 @@
+/**
+ * Formats the result of checking a log against a model as text: a verdict line with statistics, then notes on its
+ * scope. A rejection shows how much of the log the model explains, the events that it cannot explain and why, and the
+ * changes that would help.
+ */
+
+import type { Machine } from "../../../../checker/interpreter/index.ts";
+import { showJson } from "../../../../conformance/input/index.ts";
+import {
+  allLoggedVariables,
+  type BlockedEvent,
+  type Conformance,
+  isIgnored,
+  type Prefix,
+  type Rejection,
+  type Remedy,
+  spanOfLine,
+} from "../../../../conformance/logs/index.ts";
+import { verdictMark, verdictTone } from "../../checks/conclusion.ts";
+import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
+import { count, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { pad, wrap } from "../../text/width.ts";
+import { skippedLinesText } from "./skipped-lines.ts";
+import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
+import { type ConformanceReport, itemName, neverTaken, positionName, unmapped, violationText } from "./trace-lines.ts";
+import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
+
+export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
+  const { conformance } = report;
+  return [
+    headline(report, paint),
+    ...violationLines(report, paint, width),
+    ...(conformance.rejection ? rejectionLines(report, conformance.rejection, paint, width) : []),
+    ...noteLines(report).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
+    ...[...undecidedNotes(report), ...warningLines(conformance)].flatMap((note) =>
+      wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
+    ),
+    ...(conformance.advice ? adviceLines(conformance, width) : []),
+  ].join("\n");
+}
+
+/** The wording of the result without layout, shared by the terminal and the web UI. */
+export function conformanceContent(report: ConformanceReport) {
+  const { conformance } = report;
+  const { rejection, remedies } = conformance;
+  const [prefix] = rejection?.prefixes ?? [];
+  return {
+    ...verdictOf(report),
+    tone: verdictTone(logChecks(report)),
+    undecided: undecidedNotes(report),
+    notes: [...noteLines(report), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
+    warnings: warningLines(conformance),
+    broken: violationsOf(conformance),
+    unfinished: rejection && unfinishedText(rejection),
+    explained: prefix && [extentOf(prefix, conformance), ...waitingLines(prefix)],
+    remedies: remedies.map(remedyText),
+  };
+}
+
+function verdictOf(report: ConformanceReport) {
+  const { path, conformance } = report;
+  const { survey, result, fitted, damageCount, isContradictory } = conformance;
+  const { name } = fitted.whole;
+  const whole = damageCount > 0 && !isContradictory ? " in its readable part" : "";
+  const figures = [
+    plural(survey.events, "event"),
+    plural(result.places, "search node"),
+    result.choices === 0 ? "no choices" : plural(result.choices, "choice"),
+  ];
+  const withStatistics = (verdict: string) => ({ verdict, figures });
+  if (result.verdict === "rejected" && whole !== "")
+    return withStatistics(
+      `the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`,
+    );
+  if (result.verdict === "rejected") return withStatistics(`${path} does not conform to ${name}`);
+  if (isContradictory) return withStatistics(`${path} contradicts itself, so it does not conform to ${name}`);
+  const violation = violationsText(conformance);
+  if (result.verdict === "unknown") {
+    const unknown = `conformance to ${name} is undecided: ${searchLimits(report).join("; ")}`;
+    return withStatistics(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
+  }
+  if (violation) return withStatistics(`${path} conforms to ${name}${whole}, but ${violation}`);
+  const empty = vacuityReason(report);
+  if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
+  const isOpen = whole === "" && verdictTone(logChecks(report)) !== "good";
+  return withStatistics(`${path} conforms to ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+}
+
+function violationsText({ path }: Conformance): string | undefined {
+  const names = path.invariants.flatMap(({ property, ending }) => (ending?.kind === "violated" ? property.name : []));
+  const all = path.failed ? [...names, "an assertion"] : names;
+  return all.length === 0 ? undefined : `violates ${all.length > 3 ? `${all.length} properties` : all.join(", ")}`;
+}
+
+function headline(report: ConformanceReport, paint: Paint): string {
+  const { verdict, figures } = verdictOf(report);
+  const mark = verdictMark(logChecks(report), paint);
+  return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
+}
+
+/** Lists the properties and the assertion that fail along the path, starting with the first violation. */
+function violationsOf({ path: { invariants, broken, failed } }: Conformance) {
+  const first = invariants.filter(({ property }) => property === broken?.property);
+  const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
+    ending?.kind === "violated"
+      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, although the model allows all of these steps`, span }
+      : [],
+  );
+  if (failed)
+    found.push({ what: failed.failure.message, how: `after ${positionName(failed.place)}`, span: failed.failure.span });
+  return found;
+}
+
+const violationLines = ({ conformance }: ConformanceReport, paint: Paint, width: number): readonly string[] =>
+  violationsOf(conformance).flatMap(({ what, how, span }) => [
+    "",
+    `  ${paint.bad(what)} ${how}`,
+    ...excerpt(span, paint, width, paint.bad),
+  ]);
+
+const unfinishedText = ({ unfinished }: Rejection) => unfinished && `All events can be explained, but ${unfinished}.`;
+
+const extentOf = ({ explained, reached }: Prefix, { survey }: Conformance): string =>
+  `${count(explained)} of ${count(survey.events)} events, up to ${reached.map(({ node, event }) => `${node} ${event}`).join(", ")}`;
+
+const remedyText = ({ words, accepted, explained }: Remedy): string =>
+  `If ${words}, ${accepted ? "the whole log is accepted" : `${plural(explained, "event")} can be explained`}.`;
+
+function rejectionLines(
+  report: ConformanceReport,
+  rejection: Rejection,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { conformance } = report;
+  const { remedies } = conformance;
+  const { machine } = conformance.attempt;
+  const lines: string[] = [];
+  const unfinished = unfinishedText(rejection);
+  if (unfinished) lines.push("", ...wrap(unfinished, width - 2).map((line) => `  ${line}`));
+  for (const [at, prefix] of rejection.prefixes.entries()) {
+    if (prefix.blocked.length === 0) continue;
+    lines.push(
+      "",
+      `  ${at === 0 ? "explained" : "another path explains"} ${extentOf(prefix, conformance)}; cannot explain:`,
+    );
+    const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
+    for (const blocked of shown) lines.push(...blockedLines(report.path, blocked, machine, paint, width));
+    if (at === 0)
+      lines.push(
+        ...waitingLines(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))),
+      );
+  }
+  if (remedies.length > 0) lines.push("");
+  for (const remedy of remedies) lines.push(...wrap(remedyText(remedy), width - 2).map((line) => `  ${line}`));
+  if (lines.length > 0) lines.push("");
+  return lines;
+}
+
+/** Returns one line for each node that others are waiting for: `r1 and r2 wait for coordinator`. */
+function waitingLines({ held }: Prefix): readonly string[] {
+  return [...new Set(held.map(({ by }) => by))].map((by) => {
+    const nodes = held.filter((one) => one.by === by).map(({ node }) => node);
+    return `${nodes.length === 1 ? nodes[0] : `${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`} ${nodes.length === 1 ? "waits" : "wait"} for ${by}`;
+  });
+}
+
+function blockedLines(
+  path: string,
+  { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
+  machine: Machine,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const where = source ? `    ${paint.faint(placeText(source))}` : "";
+  const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
+  const entry = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
+  if (entry)
+    lines.push(...excerpt(spanOfLine(path, item.line, showJson(entry)), paint, width, paint.faint).slice(0, 1));
+  return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
+}
+
+/** Formats the reasons why no step of the model explains an event. */
+export function reasonLines(
+  { problem, nearest, refusals, mismatches }: Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">,
+  machine: Machine,
+  width: number,
+): readonly string[] {
+  const lines: string[] = [];
+  const addLines = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
+  if (problem !== undefined) addLines(problem);
+  if (nearest) {
+    addLines(`The model has no ${nearest.logged}. Closest matches:`);
+    for (const text of nearest.model) addLines(`  ${text}`);
+  }
+  for (const { label, reason, span, values } of refusals) {
+    const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
+    const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
+    addLines(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
+    for (const { text, value } of values) addLines(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
+  }
+  for (const { differences } of mismatches) {
+    addLines(
+      mismatches.length > 1
+        ? "The model can take a similar step, but the values differ:"
+        : "The model can take this step, but the values differ:",
+    );
+    const widest = Math.max(...differences.map(({ name }) => name.length), 8);
+    for (const { name, when, ...values } of differences) {
+      const [logged, model] = withoutCommonStart(values.logged, values.model);
+      const named = pad(when === "before" ? `${name}, before` : name, widest);
+      const rows = [`  ${named}  log    ${logged}`, `  ${" ".repeat(named.length)}  model  ${model}`];
+      for (const row of rows) lines.push(...wrap(row, width - 4).map((line) => `    ${line}`));
+    }
+  }
+  return lines;
+}
+
+/** Elides the start of two values if it is equal and long, as in two logs that differ only in their last entries. */
+function withoutCommonStart(one: string, other: string): readonly [string, string] {
+  const [minElided, context] = [300, 40];
+  let common = 0;
+  while (common < one.length && one[common] === other[common]) common++;
+  const start = one.lastIndexOf(" ", common - context);
+  return start < minElided ? [one, other] : [`…${one.slice(start)}`, `…${other.slice(start)}`];
+}
+
+/** Notes on the scope of the verdict and the assumptions behind it. */
+function noteLines(report: ConformanceReport): readonly string[] {
+  const { conformance, mapping } = report;
+  const { fitted, survey, notLocal, result, stop } = conformance;
+  const skipped = skippedLinesText(survey.input);
+  const notes = [...(skipped ? [skipped] : []), ...survey.notes];
+  if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
+    notes.push(...loggingSuggestions(conformance));
+  if (fitted.lifted.length > 0)
+    notes.push(
+      `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
+    );
+  if (fitted.widened.length > 0) notes.push(`types widened to fit this log: ${fitted.widened.join(", ")}`);
+  notes.push(...pathNotes(report));
+  if (notLocal !== undefined && !survey.header.order.includes("lines"))
+    notes.push(`all event orders were searched, because ${notLocal}`);
+  const never = neverTaken(conformance);
+  if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
+  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
+    if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
+  for (const [name, reason] of Object.entries(mapping.silent ?? {}))
+    notes.push(`\`${name}\` may happen silently: ${reason}`);
+  const held = (["pause", "partition"] as const).flatMap((kind) => {
+    const times = survey.faults.get(kind) ?? 0;
+    const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
+    return times > 0 && !isFollowed ? [plural(times, kind)] : [];
+  });
+  if (survey.losses.length > 0 && !survey.header.logged.msg)
+    notes.push(
+      `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
+    );
+  if (held.length > 0) notes.push(`not checked, and treated only as delays: ${held.join(" and ")}`);
+  return notes;
+}
+
+/** For a search that did not finish, suggests what else to log, most useful first. */
+function loggingSuggestions({ survey }: Conformance): readonly string[] {
+  const { order, logged } = survey.header;
+  const missing = [
+    ...(order.length === 0 ? ["the order of events across nodes (vector clocks or timestamps)"] : []),
+    ...(logged.msg ? [] : ["the messages that each event receives and sends"]),
+    ...(allLoggedVariables(survey.header).size > 0 ? [] : ["a variable (--advise suggests the best one)"]),
+  ];
+  return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
+}
+
+function warningLines(conformance: Conformance): readonly string[] {
+  const warnings = unmapped(conformance).map(
+    ({ action, count: times, line }) =>
+      `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at line ${line}; map it to an action, or ignore it with a reason`,
+  );
+  const { survey, fitted } = conformance;
+  const copies = survey.duplications.length;
+  if (
+    copies > 0 &&
+    !fitted.whole.actions.some(({ kind }) => kind === "duplication") &&
+    fitted.whole.networks.some(({ discipline }) => discipline !== "set")
+  )
+    warnings.push(
+      `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
+    );
+  return warnings;
+}
+
+function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {
+  if (!advice) return [];
+  const addLines = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
+  if (advice.ambiguous === 0)
+    return addLines("advice: each event has exactly one explanation; logging more would not shrink the search");
+  const [best] = advice.variables;
+  const of = `${plural(advice.ambiguous, "ambiguous event")} with ${plural(advice.others, "extra explanation")}`;
+  const lines: string[] = [];
+  if (best)
+    lines.push(
+      ...addLines(
+        `advice: log \`${best.name}\`: there ${advice.ambiguous === 1 ? "is" : "are"} ${of}, and its values would rule out ${count(best.excludes)}`,
+      ),
+    );
+  else lines.push(...addLines(`advice: no variable would help to resolve the ${of}`));
+  if (advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg)
+    lines.push(...addLines(`logging the received messages would rule out ${count(advice.message)}`));
+  return lines;
+}

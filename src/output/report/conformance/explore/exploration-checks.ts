@@ -1,0 +1,72 @@
+/** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
+import type { ExploreOutcome, SourceLine, ViolationKind } from "../../../../conformance/explore/index.ts";
+import type { Checked, CheckOutcome, CheckRule } from "../../checks/checked.ts";
+import { exitCodes } from "../../checks/exit-codes.ts";
+import { afterViolation } from "../code/stopped-checks.ts";
+import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";
+
+export interface ExploredSystem {
+  /** The name of the system in reports. */
+  readonly name: string;
+  /** The file that defines it. */
+  readonly file: string;
+  readonly outcome: ExploreOutcome;
+  readonly showPath: ShowPath;
+}
+
+const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly rule: CheckRule }>> = {
+  always: { name: "always", rule: "failed-condition" },
+  atEnd: { name: "atEnd", rule: "failed-condition" },
+  model: { name: "conforms to the model", rule: "rejected-code" },
+  invariant: { name: "the model's invariants", rule: "safety" },
+  exception: { name: "no uncaught exception", rule: "uncaught-error" },
+  unhandledRejection: { name: "no unhandled rejection", rule: "uncaught-error" },
+  deadlock: { name: "no node waits forever", rule: "stuck-node" },
+};
+
+const unexplored = {
+  random: "random runs are a sample; without `seeds`, every schedule is explored",
+  replay: "only the saved trace was run; without `replay`, every schedule is explored",
+} as const;
+
+export function explorationChecks({ name: suite, file, outcome, showPath }: ExploredSystem): readonly Checked[] {
+  const placeOf = (source?: SourceLine) => source && { place: { ...source, file: showPath(source.file) } };
+  if (outcome.verdict === "error") {
+    const [reason = ""] = messageLines(outcome.message);
+    const rule = "unexplorable-code";
+    return [
+      {
+        suite,
+        file,
+        name: "all checks",
+        ...placeOf(outcome.source),
+        verdict: "error",
+        rule,
+        reason,
+        exit: exitCodes.input,
+      },
+    ];
+  }
+  function outcomeOf(kind: ViolationKind): CheckOutcome {
+    if (outcome.verdict === "holds") return { verdict: "holds" };
+    if (outcome.verdict === "inconclusive")
+      return {
+        verdict: "undecided",
+        reason: outcome.reason,
+        ...(outcome.cause === "interrupted" && { cause: "interrupt" }),
+      };
+    if (outcome.verdict !== "violated" || outcome.counterexample.violation.kind !== kind) return afterViolation;
+    const { violation } = outcome.counterexample;
+    const reason = [violationTitle(violation), ...messageLines(violation.message).slice(0, 1)].join(": ");
+    return { verdict: "violated", rule: claims[kind].rule, reason, ...placeOf(violation.source) };
+  }
+  // A violation must be listed even if its kind was not announced.
+  const kinds = new Set(outcome.checked);
+  if (outcome.verdict === "violated") kinds.add(outcome.counterexample.violation.kind);
+  const checks = [...kinds].map((kind): Checked => ({ suite, file, name: claims[kind].name, ...outcomeOf(kind) }));
+  if (outcome.mode === "exhaustive" || outcome.verdict === "violated") return checks;
+  return [
+    ...checks,
+    { suite, file, name: "other schedules", verdict: "not requested", reason: unexplored[outcome.mode] },
+  ];
+}

@@ -1,0 +1,257 @@
+/** Describes the trace of a failure in async code, as the rows and notes that a lock-step counterexample also has. */
+import { unreachable } from "../../../../base/source/index.ts";
+import type {
+  ExploreOutcome,
+  SourceLine,
+  TraceAnswer,
+  TraceCall,
+  TraceChange,
+  TraceEffect,
+  TraceEvent,
+  TraceStep,
+  Violation,
+} from "../../../../conformance/explore/index.ts";
+import { count } from "../../text/numbers.ts";
+import { crop } from "../../text/width.ts";
+import type { PrintedTrace } from "../code/divergence.ts";
+
+export interface ExploredTrace extends PrintedTrace {
+  /** The data behind `rows`. */
+  readonly steps: readonly TraceStep[];
+  /** How the trace was found, such as `shortest` or `seed 7`. */
+  readonly origin: string;
+  /** The line that threw, or that could not be run. */
+  readonly source?: SourceLine;
+  /** The lines of the error message. */
+  readonly reasons: readonly string[];
+  /** The value of each store and node after the last step. */
+  readonly end: readonly string[];
+}
+
+/** Converts an absolute path to the form that reports show. */
+export type ShowPath = (file: string) => string;
+
+const maxValueWidth = 72;
+const maxFinalValueWidth = 400;
+/** A node's value is often a service, whose fields are the internals of libraries. */
+const maxFinalResultWidth = 120;
+const maxResultWidth = 40;
+const maxNesting = 4;
+const maxReasonLines = 24;
+
+/** Returns the trace of a violation or an error, or the steps that an endless run repeats. */
+export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): ExploredTrace | undefined {
+  const style = { showPath, namesCallers: outcome.nodes.length > 1 };
+  if (outcome.verdict === "error") {
+    const { steps, message, source } = outcome;
+    const title = "the code cannot be explored";
+    return { ...traceOf(steps, message, source, style), title, origin: "up to the problem", end: [] };
+  }
+  if (outcome.verdict === "inconclusive" && outcome.repeating) {
+    const { first, steps } = outcome.repeating;
+    const trace = traceOf(steps, "", undefined, style);
+    const rows = trace.rows.map((row, at) => ({ ...row, number: first + at }));
+    return { ...trace, rows, title: "a run has not ended", origin: "repeating", end: [] };
+  }
+  if (outcome.verdict !== "violated") return undefined;
+  const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
+  const found = seed !== undefined ? `seed ${seed}` : isShortest ? "shortest" : "may not be the shortest";
+  return {
+    ...traceOf(steps, violation.message, violation.source, style),
+    title: violationTitle(violation),
+    origin: outcome.mode === "replay" ? "replayed" : found,
+    end: Object.entries(finalState).map(
+      ([name, value]) =>
+        `${name} = ${valueText(value, outcome.nodes.includes(name) ? maxFinalResultWidth : maxFinalValueWidth)}`,
+    ),
+  };
+}
+
+interface Style {
+  readonly showPath: ShowPath;
+  /** False if there is only one node, which makes every call. */
+  readonly namesCallers: boolean;
+}
+
+function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, style: Style) {
+  const { showPath, namesCallers } = style;
+  const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
+  const rows = steps.map((step, at) => {
+    const { actor = "clock", event, effects, changes } = step;
+    // The lines at which the step left off matter more than the line at which it resumed.
+    const issued = effects.flatMap(sourceOfEffect);
+    const lines = issued.length > 0 ? issued : sourceOfEvent(event);
+    return {
+      number: at + 1,
+      who: actor,
+      what: eventText(event, step.time, namesCallers),
+      actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
+      changes: changes.map(changeText),
+      sent: effects.flatMap((effect) => effectText(effect, event) ?? []),
+    };
+  });
+  return { steps, rows, source, reasons: messageLines(message), notes: [], differences: [] };
+}
+
+export function violationTitle({ kind, node = "a node" }: Violation): string {
+  switch (kind) {
+    case "always":
+    case "atEnd":
+      return `\`${kind}\` fails`;
+    case "exception":
+      return `${node} throws an error`;
+    case "unhandledRejection":
+      return `${node} has an unhandled rejection`;
+    case "deadlock":
+      return `${node} waits forever`;
+    case "invariant":
+      return "the code violates an invariant of the model";
+    case "model":
+      return "the code takes a step that the model does not allow";
+    default:
+      return unreachable(kind);
+  }
+}
+
+/** Splits an error message into lines. Assertion libraries colour their messages and separate them with blank lines. */
+export function messageLines(message: string): readonly string[] {
+  const lines = message
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: matches colour codes
+    .replace(/\x1b\[[\d;]*m/g, "")
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== "");
+  const omitted = lines.length - maxReasonLines;
+  return omitted > 1 ? [...lines.slice(0, maxReasonLines), `… and ${count(omitted)} more lines`] : lines;
+}
+
+/** The lines that a step ran: those of its calls and timers, then the one at which it resumed. */
+export const sourcesOf = ({ event, effects }: TraceStep): readonly SourceLine[] => [
+  ...effects.flatMap(sourceOfEffect),
+  ...sourceOfEvent(event),
+];
+
+function sourceOfEvent(event: TraceEvent): readonly SourceLine[] {
+  const source = "call" in event ? event.call.source : event.kind === "timer" ? event.source : undefined;
+  return source ? [source] : [];
+}
+
+function sourceOfEffect(effect: TraceEffect): readonly SourceLine[] {
+  const source = effect.kind === "call" ? effect.call.source : effect.kind === "setTimer" ? effect.source : undefined;
+  return source ? [source] : [];
+}
+
+/** Names each file by its base name, after the name of its package if it has one. Ambiguous names are given in full. */
+function shortNames(sources: readonly SourceLine[], showPath: ShowPath): ShowPath {
+  const short = (file: string) => {
+    const path = file.replaceAll("\\", "/");
+    const owner = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+\/)/.exec(`/${path}`)?.[1] ?? "";
+    return owner + path.slice(path.lastIndexOf("/") + 1);
+  };
+  const files = [...new Set(sources.map(({ file }) => file))];
+  return (file) =>
+    files.some((other) => other !== file && short(other) === short(file)) ? showPath(file) : short(file);
+}
+
+/** Shortens random tokens such as UUIDs, and omits the deepest parts of a long value. `--json` has the full values. */
+function valueText(value: string, width = maxValueWidth): string {
+  let text = value.replace(/\b(?=[\da-f-]*[a-f])([\da-f]{6})[\da-f-]{18,}\b/g, "$1…");
+  for (let depth = maxNesting; depth >= 1 && text.length > width; depth--) text = withoutPartsBelow(depth, text);
+  return crop(text, width);
+}
+
+/** Replaces the contents of the objects and arrays that are nested more than `maxDepth` deep with an ellipsis. */
+function withoutPartsBelow(maxDepth: number, text: string): string {
+  let depth = 0;
+  return text.replace(/"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\]]|[^"{}[\]]+/g, (token) => {
+    if (token === "{" || token === "[") return ++depth <= maxDepth ? token : depth === maxDepth + 1 ? `${token}…` : "";
+    if (token === "}" || token === "]") return depth-- <= maxDepth + 1 ? token : "";
+    return depth <= maxDepth ? token : "";
+  });
+}
+
+/** Shows a call of `fetch` as a request, such as `POST shop.example/orders`. Other calls have no such text. */
+function requestText({ to, method, args: [url = "", init = ""] }: TraceCall): string | undefined {
+  const [, verb, rest] = /^\{ method: "(\w+)"(?:, headers: \{\})?(?:, )?(.*?) ?\}$/.exec(init) ?? [];
+  if (to !== "http" || method !== "fetch" || verb === undefined) return undefined;
+  return `${verb} ${valueText(url.replace(/^"(?:https?:\/\/)?|"$/g, ""))}${rest ? ` { ${valueText(rest)} }` : ""}`;
+}
+
+/** For example, `charge("k1", 5)`. */
+export const methodText = (call: TraceCall): string =>
+  requestText(call) ?? `${call.method}(${call.args.map((argument) => valueText(argument)).join(", ")})`;
+
+/** The value or the error that a call ended with, or `done` if it has neither. */
+export const answerText = (answer: TraceAnswer): string =>
+  valueText("error" in answer ? answer.error : (answer.value ?? "done"));
+
+/** Names a call whose arguments an earlier row has shown. */
+const callName = (call: TraceCall): string => {
+  const { to, method, args } = call;
+  const request = requestText(call);
+  if (request) return request.split(" ", 2).join(" ");
+  const all = args.map((argument) => valueText(argument));
+  const shown = [all.join(", "), `${all[0]}, …`].find((text) => text.length <= 16) ?? "…";
+  return `${to}.${method}(${shown})`;
+};
+
+const endingText = (answer: TraceAnswer): string =>
+  "error" in answer ? `throws ${answerText(answer)}` : answer.value ? `returns ${answerText(answer)}` : "resolves";
+
+const milliseconds = (ms: number): string => `${count(ms)} ms`;
+
+type Timer = { readonly ms: number; readonly task?: string };
+
+const timerText = ({ ms, task }: Timer): string => task ?? `${milliseconds(ms)} timer`;
+const isPooled = ({ task }: Timer): boolean => task !== undefined && task !== "immediate";
+
+function eventText(event: TraceEvent, time: number, namesCallers: boolean): string {
+  switch (event.kind) {
+    case "start":
+      return event.isRestart ? "restarts" : "starts";
+    case "arrive":
+      return `runs ${methodText(event.call)}${namesCallers ? ` for ${event.call.from}` : ""}${event.isAbandoned ? " (abandoned)" : ""}`;
+    case "answer":
+      return `${callName(event.call)} ${endingText(event.answer)}`;
+    case "fail":
+      return `${callName(event.call)} fails ${event.hasArrived ? "after" : "before"} it arrives`;
+    case "lose":
+      return `${callName(event.call)} from ${event.call.from} is lost`;
+    case "timer":
+      return `${timerText(event)} ${isPooled(event) ? "completes" : "fires"}`;
+    case "time":
+      return `advances to ${milliseconds(time)}${event.isLate ? ", with work pending" : ""}`;
+    case "crash":
+      return "crashes";
+    default:
+      return unreachable(event);
+  }
+}
+
+/** Returns nothing for a call that is answered at once and without a value. */
+export function effectText(effect: TraceEffect, event: TraceEvent): string | undefined {
+  switch (effect.kind) {
+    case "call":
+      return `→ ${requestText(effect.call) ?? `${effect.call.to}.${methodText(effect.call)}`}`;
+    case "reply": {
+      const isImmediate = event.kind === "arrive" && event.call.id === effect.call.id;
+      const { call, answer } = effect;
+      if (!isImmediate) return `${methodText(call)} for ${call.from} ${endingText(answer)}`;
+      return "error" in answer || answer.value !== undefined ? endingText(answer) : undefined;
+    }
+    case "setTimer":
+      return `${isPooled(effect) ? "starts" : "sets"} ${timerText(effect)}`;
+    case "clearTimer":
+      return `clears ${timerText(effect)}`;
+    case "random":
+      return `Math.random() returns ${effect.values.join(", ")}`;
+    case "return":
+      return effect.value === undefined ? "finishes" : `result: ${valueText(effect.value, maxResultWidth)}`;
+    default:
+      return unreachable(effect);
+  }
+}
+
+function changeText({ path, before, after }: TraceChange): string {
+  if (after === undefined) return `${valueText(path)} is removed`;
+  return `${valueText(path)}${before === undefined ? " =" : `: ${valueText(before)} →`} ${valueText(after)}`;
+}

@@ -1,0 +1,122 @@
+/** Formats the result of exploring async code as text and JSON. */
+import type { ExploreBounds, ExploreOutcome } from "../../../../conformance/explore/index.ts";
+import { verdictMark } from "../../checks/conclusion.ts";
+import { count, duration, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { labelled } from "../../text/table.ts";
+import { wrap } from "../../text/width.ts";
+import { formatDivergence } from "../code/divergence.ts";
+import { type ExploredSystem, explorationChecks } from "./exploration-checks.ts";
+import { type ExploredTrace, exploredTrace } from "./exploration-trace.ts";
+
+export interface Exploration extends ExploredSystem {
+  /** How to run the failure again: a command, or options. */
+  readonly again?: string;
+}
+
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
+ */
+export function explorationContent(exploration: Exploration) {
+  const { name, outcome } = exploration;
+  const bounds = boundsOf(outcome.bounds);
+  const isFailure = outcome.verdict === "violated" || outcome.verdict === "error";
+  const omitted = explorationChecks(exploration).flatMap((check) =>
+    check.verdict === "not requested" ? `not checked: ${check.name}: ${check.reason}` : [],
+  );
+  const notes = [
+    statisticsOf(outcome),
+    ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
+    ...(isFailure
+      ? []
+      : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),
+  ];
+  return { verdict: `${name} ${verdictOf(outcome, bounds)}`, bounds, notes };
+}
+
+function verdictOf(outcome: ExploreOutcome, bounds: string): string {
+  if (outcome.verdict === "error") return "has no verdict";
+  if (outcome.verdict === "inconclusive") return `is inconclusive ${bounds}: ${outcome.reason}`;
+  if (outcome.verdict === "violated") return `fails ${bounds}`;
+  if (outcome.mode === "replay") return "passes the saved trace";
+  if (outcome.mode === "random") return `passes ${plural(outcome.statistics.runs ?? 0, "random run")} ${bounds}`;
+  return `holds ${bounds}${outcome.assumptions.length > 0 ? `, under ${plural(outcome.assumptions.length, "assumption")}` : ""}`;
+}
+
+/** For example, `for crash ≤ 1, fail ≤ 2`. */
+function boundsOf({ faults, stalls, until, ordered }: ExploreBounds): string {
+  const budgets = Object.entries(faults).flatMap(([fault, budget]) => (budget > 0 ? `${fault} ≤ ${budget}` : []));
+  return [
+    budgets.length > 0 ? `for ${budgets.join(", ")}` : "without faults",
+    ...(stalls.length > 0 ? [`stalls of ${stalls.map(count).join(" or ")} ms`] : []),
+    ...(until === undefined ? [] : [`time ≤ ${count(until)} ms`]),
+    ...(ordered ? ["ordered connections"] : []),
+  ].join(", ");
+}
+
+const statisticsOf = ({
+  statistics: { runs, priorityRuns, states, transitions, depth },
+  mode,
+  seconds,
+}: ExploreOutcome): string =>
+  [
+    ...(runs === undefined ? [] : [plural(runs, "run")]),
+    ...(mode === "exhaustive"
+      ? [plural(states, "state"), plural(transitions, "transition")]
+      : [plural(transitions, "step")]),
+    `depth ${count(depth)}`,
+    ...(priorityRuns === undefined ? [] : [plural(priorityRuns, "random run")]),
+    duration(seconds),
+  ].join(" · ");
+
+const cutNotes = ({ statistics: { cut } }: ExploreOutcome): readonly string[] =>
+  cut > 0 ? [`not checked: what follows ${plural(cut, "state")} in which a timer is due after \`until\``] : [];
+
+/** The remarks below the steps, by label. */
+export function traceRemarks({ end, reasons, source }: ExploredTrace, { showPath, again }: Exploration) {
+  return {
+    end,
+    why: reasons,
+    at: source ? [`${showPath(source.file)}:${source.line}`] : [],
+    again: again ? [again] : [],
+  };
+}
+
+export function explorationText(exploration: Exploration, paint: Paint, width: number): string {
+  const { outcome, showPath } = exploration;
+  const { verdict, notes } = explorationContent(exploration);
+  const trace = exploredTrace(outcome, showPath);
+  const mark = verdictMark(explorationChecks(exploration), paint);
+  const indented = (text: string, style: (line: string) => string) =>
+    wrap(text, width - 2, "  ").map((line) => `  ${style(line)}`);
+  return [
+    ...(trace ? [...traceLines(trace, exploration, paint, width), ""] : []),
+    ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
+    ...notes.flatMap((note) => indented(note, paint.faint)),
+    ...outcome.warnings.flatMap((warning) => indented(`warning: ${warning}`, paint.warning)),
+  ].join("\n");
+}
+
+function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint, width: number): readonly string[] {
+  const options = {
+    origin: trace.origin,
+    isUndecided: exploration.outcome.verdict !== "violated",
+    actionsHeading: "source",
+  };
+  const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>
+    lines.flatMap((line, at) =>
+      labelled(at === 0 ? label : "", line, width, label === "again" ? paint.faint : paint.strong),
+    ),
+  );
+  if (options.isUndecided && trace.rows.length === 0) return [paint.warning(`? ${trace.title}`), ...remarks];
+  return [...formatDivergence(trace, options, paint, width), ...remarks];
+}
+
+/** An entry of `explored` in the JSON document: the outcome as the library returns it, with full values. */
+export const explorationJson = ({ name, file, outcome, again }: Exploration): object => ({
+  name,
+  file,
+  ...outcome,
+  seconds: Math.round(outcome.seconds * 1000) / 1000,
+  again,
+});

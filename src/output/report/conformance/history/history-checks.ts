@@ -1,0 +1,15 @@
+/** Builds the list of checks for the `history` command. */
+import type { Checked } from "../../checks/checked.ts";
+import { createPaint } from "../../text/paint.ts";
+import { historyText, objectTitle } from "./history.ts";
+import { type HistoryReport, historyOutcome } from "./history-outcome.ts";
+
+export function historyChecks(report: HistoryReport): readonly Checked[] {
+  const { path, object, result, seconds } = report;
+  const subject = { suite: path, name: `linearizable as a ${objectTitle(object)}`, file: path, seconds };
+  const outcome = historyOutcome(report);
+  if (outcome.verdict === "holds") return [{ ...subject, ...outcome }];
+  const operation = result.partitions.find(({ violation }) => violation)?.violation?.operation;
+  const place = operation && { file: path, line: operation.lastLine ?? operation.firstLine };
+  return [{ ...subject, ...outcome, place, details: () => historyText(report, createPaint(false), 100) }];
+}

@@ -1,0 +1,91 @@
+/**
+ * Formats the result of a linearizability check as JSON: one result with an entry per key, including the full
+ * violation.
+ */
+
+import type { Diagnostic } from "../../../../base/source/index.ts";
+import { jsonOf, type Operation, type PartitionResult } from "../../../../conformance/histories/index.ts";
+import { type Conclusion, checkItems } from "../../checks/conclusion.ts";
+import { jsonText } from "../../text/escape.ts";
+import { jsonDiagnostic } from "../../verdict/json.ts";
+import { skippedLinesJson } from "../conform/skipped-lines.ts";
+import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
+
+const historySchema = "lockstep/history/1";
+
+export function historyJson(
+  report: HistoryReport | undefined,
+  diagnostics: readonly Diagnostic[],
+  conclusion: Conclusion,
+): string {
+  const results = report ? [resultOf(report)] : [];
+  const document = {
+    schema: historySchema,
+    exit: conclusion.exit,
+    results,
+    diagnostics: diagnostics.map(jsonDiagnostic),
+    checks: checkItems(conclusion.checks),
+  };
+  return `${jsonText(document, 2)}\n`;
+}
+
+function resultOf(report: HistoryReport) {
+  const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = report;
+  return {
+    file: path,
+    object,
+    verdict: historyVerdict(report),
+    ...(limit === undefined ? {} : { limit }),
+    ...(cutAt === undefined ? {} : { cutAtLine: cutAt }),
+    ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),
+    ...(input ? { input: skippedLinesJson(input) } : {}),
+    ...(notes.length > 0 ? { notes } : {}),
+    events,
+    operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
+    pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),
+    configurations: result.configurations,
+    seconds: Math.round(seconds * 1000) / 1000,
+    partitions: result.partitions.map(partitionOf),
+  };
+}
+
+const verdicts = { explained: "linearizable", unexplainable: "violated", unfinished: "unknown" } as const;
+
+function partitionOf(partition: PartitionResult) {
+  const { key, outcome, operations, pending, configurations, reached, ends, violation } = partition;
+  return {
+    ...(key === undefined ? {} : { key: jsonOf(key) }),
+    verdict: verdicts[outcome],
+    operations,
+    pending,
+    configurations,
+    explained: reached,
+    answers: ends,
+    ...(violation
+      ? {
+          violation: {
+            ...operationOf(violation.operation, violation.text),
+            exact: violation.exact,
+            prefix: violation.order.map((item) => ({
+              ...operationOf(item.operation, item.text),
+              afterwards: item.state,
+            })),
+            states: violation.states,
+            open: violation.unplaced.map((item) => ({
+              ...operationOf(item.operation, item.text),
+              reasons: item.reasons,
+            })),
+          },
+        }
+      : {}),
+  };
+}
+
+function operationOf({ client, firstLine, lastLine, outcome }: Operation, text: string) {
+  return {
+    client,
+    operation: text,
+    firstLine,
+    ...(outcome === "pending" || lastLine === undefined ? {} : { lastLine }),
+  };
+}

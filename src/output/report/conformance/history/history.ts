@@ -1,0 +1,218 @@
+/**
+ * Formats the result of a linearizability check as text. A linearizable history takes one line. A violation shows the
+ * longest linearizable prefix, the order of its last operations, and why no remaining operation can follow.
+ */
+import {
+  type Anomaly,
+  canonical,
+  formatDatum,
+  type InferredInitialValue,
+  isNilRead,
+  type Operation,
+  type PartitionResult,
+} from "../../../../conformance/histories/index.ts";
+import { count, duration, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { type Line, labelled, table } from "../../text/table.ts";
+import { displayWidth, wrap } from "../../text/width.ts";
+import { skippedLinesText } from "../conform/skipped-lines.ts";
+import { type HistoryReport, historyOutcome, historyVerdict } from "./history-outcome.ts";
+
+const maxRowsShown = 12;
+const maxStates = 4;
+
+/** Display names for built-in objects whose own names do not read well after "a". */
+const titles = new Map([
+  ["kv", "key–value store"],
+  ["store", "key–value store"],
+  ["registers", "set of registers"],
+  ["lists", "set of lists"],
+  ["leased-lock", "lock with leases"],
+]);
+
+export const objectTitle = (object: string): string => titles.get(object) ?? object;
+
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
+ */
+export function historyContent(report: HistoryReport) {
+  const { path, cutAt, result, limit, input, notes = [] } = report;
+  const claim = `linearizable as a ${objectTitle(report.object)}`;
+  const outcome = historyOutcome(report);
+  const skipped = input && skippedLinesText(input);
+  const common = {
+    size: statisticsText(report),
+    remarks: [...(skipped ? [skipped] : []), ...notes],
+    hint: hintOf(report),
+  };
+  if (outcome.verdict === "holds") return { ...common, verdict: `${path} is ${claim}`, notes: [] };
+  if (outcome.verdict === "violated") {
+    const isExplained = result.partitions.some(({ violation }) => violation);
+    return {
+      ...common,
+      verdict: `${cutAt === undefined ? path : `${path} before line ${cutAt}`} is not ${claim}`,
+      notes: isExplained ? [] : [`the violation was not located: ${limit}`],
+    };
+  }
+  const open = result.partitions.filter((item) => item.outcome === "unfinished");
+  return {
+    ...common,
+    verdict: `linearizability of ${path} as a ${objectTitle(report.object)} is undecided: ${outcome.reason}`,
+    notes: [
+      ...open.slice(0, maxRowsShown).map((item) => `${keyText(item)}${progressText(item)}`),
+      ...(open.length > maxRowsShown ? [`… and ${plural(open.length - maxRowsShown, "more key")}`] : []),
+    ],
+  };
+}
+
+export function historyText(report: HistoryReport, paint: Paint, width: number): string {
+  const { verdict, size, notes, remarks, hint } = historyContent(report);
+  const [mark, color] = {
+    linearizable: ["✓", paint.good] as const,
+    violated: ["✗", paint.bad] as const,
+    unknown: ["?", paint.warning] as const,
+  }[historyVerdict(report)];
+  const indented = (text: string) => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
+  const partition = report.result.partitions.find((item) => item.violation);
+  return [
+    ...titleLines(`${mark} ${verdict}`, color, size, paint, width),
+    ...remarks.flatMap(indented).map((line) => paint.faint(line)),
+    ...notes.flatMap(indented),
+    ...(partition?.violation ? violationLines(partition, partition.violation, paint, width) : []),
+    ...(hint ? labelled("hint", hint, width, paint.strong) : []),
+  ].join("\n");
+}
+
+function hintOf({ firstValue, result, object }: HistoryReport): string | undefined {
+  if (firstValue) return initialValueHint(firstValue);
+  const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
+  if (object === "lock" && operation && ["release", "unlock"].includes(operation.call.name))
+    return "only the holder may release a `lock`. If any client may release it, as in Knossos, use --object mutex";
+  if (!operation?.isJepsen || !isNilRead(operation)) return undefined;
+  return "a read of nil is taken to mean that there was no value. If nil means that the value is unknown, as in Knossos, use --ignore-nil-reads";
+}
+
+/** The hint for a history in which every first read returns a value that was never written. */
+function initialValueHint({ value, explains }: InferredInitialValue): string {
+  const text = canonical(value);
+  const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
+  const outcome = {
+    true: "the history is linearizable",
+    false: "there is still a violation",
+    undefined: "the history may be linearizable",
+  }[`${explains}`];
+  return `every first read returns ${text}, which no client wrote. With ${option}, ${outcome}`;
+}
+
+const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : `key ${formatDatum(key)}: `);
+
+const progressText = ({ reached, ends }: PartitionResult): string =>
+  `${count(reached)} of ${plural(ends, "response")} linearized so far`;
+
+/** Lays out a title followed by faint text, on one line if both fit. */
+function titleLines(
+  title: string,
+  color: (text: string) => string,
+  text: string,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  if (displayWidth(title) + 2 + displayWidth(text) <= width) return [`${color(title)}  ${paint.faint(text)}`];
+  return [
+    ...wrap(title, width, "  ").map((line) => color(line)),
+    ...wrap(text, width - 2).map((line) => `  ${paint.faint(line)}`),
+  ];
+}
+
+function statisticsText({ events, result, seconds }: HistoryReport): string {
+  const operations = result.partitions.reduce((sum, item) => sum + item.operations, 0);
+  const pending = result.partitions.reduce((sum, item) => sum + item.pending, 0);
+  const keys = result.partitions.filter((item) => item.key !== undefined).length;
+  return [
+    plural(events, "event"),
+    `${plural(operations, "operation")}${pending > 0 ? `, ${count(pending)} pending` : ""}`,
+    ...(keys > 0 ? [plural(keys, "key")] : []),
+    plural(result.configurations, "configuration"),
+    duration(seconds),
+  ].join(" · ");
+}
+
+/** Formats the line range of an operation: `9–14`, or `9–` if it never completed. */
+export const linesText = ({ firstLine, lastLine, outcome }: Operation): string =>
+  `${firstLine}–${outcome === "pending" || lastLine === undefined ? "" : lastLine}`;
+
+/** Shortens the description of an operation by eliding its middle. */
+function shortenOperation(text: string): string {
+  const longest = 44;
+  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
+}
+
+export function anomalyContent(
+  partition: PartitionResult,
+  { operation, text, order, states, unplaced, exact }: Anomaly,
+) {
+  const key = partition.key === undefined ? "" : ` on key ${formatDatum(partition.key)}`;
+  const before =
+    order.length === 0
+      ? ", no operation needs to have taken effect"
+      : `, ${plural(order.length, "operation")} can be linearized, in this order:`;
+  return {
+    fails: `${shortenOperation(text)} by client ${operation.client}${key}, lines ${linesText(operation)}, cannot be linearized`,
+    prefix: `before its response at line ${operation.lastLine}${before}`,
+    note: exact
+      ? undefined
+      : "the history is not linearizable, but the search could not determine whether a longer prefix is",
+    or:
+      states.length > 1 ? `other orders end in different states: ${states.slice(1, maxStates).join("; ")}` : undefined,
+    open: "none of these operations can come next:",
+    hindered: unplaced.slice(0, maxRowsShown).map(({ reasons, ...item }) => ({
+      ...item,
+      reasons:
+        reasons.length > 0
+          ? reasons.slice(0, maxStates)
+          : ["it can come next, but the remaining operations cannot follow it"],
+    })),
+  };
+}
+
+function violationLines(
+  partition: PartitionResult,
+  violation: Anomaly,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { operation, order, unplaced } = violation;
+  const label = (name: string, words?: string) => (words ? labelled(name, words, width, paint.strong) : []);
+  const { fails, prefix, note, or, open, hindered } = anomalyContent(partition, violation);
+  const lines = [...label("fails", fails), ...label("prefix", prefix)];
+  const faint = (cell: string) => ({ pieces: [cell], paint: paint.faint });
+  if (order.length > 0) {
+    const hidden = Math.max(0, order.length - maxRowsShown);
+    const rows: Line[] = [[faint("#"), faint("client"), faint("operation"), faint("lines"), faint("afterwards")]];
+    for (const [at, placed] of order.slice(hidden).entries()) {
+      rows.push([
+        faint(String(hidden + at + 1)),
+        { pieces: [placed.operation.client] },
+        { pieces: [shortenOperation(placed.text)], paint: paint.strong },
+        faint(linesText(placed.operation)),
+        { pieces: [placed.state] },
+      ]);
+    }
+    lines.push(...table(rows, width, "    "));
+    if (hidden > 0) lines.push(`    ${paint.faint(`(${plural(hidden, "earlier operation")} not shown)`)}`);
+  }
+  lines.push(...label("note", note), ...label("or", or), ...label("open", open));
+  const rows = hindered.map(
+    (item): Line => [
+      { pieces: [item.operation.client] },
+      { pieces: [shortenOperation(item.text)], paint: item.operation === operation ? paint.bad : paint.strong },
+      faint(linesText(item.operation)),
+      { pieces: item.reasons, stacked: true },
+    ],
+  );
+  const header = [faint("client"), faint("operation"), faint("lines"), faint("why not")];
+  lines.push(...table([header, ...rows], width, "    "));
+  const more = unplaced.length - maxRowsShown;
+  if (more > 0) lines.push(`    ${paint.faint(`and ${plural(more, "more operation")}`)}`);
+  return lines;
+}

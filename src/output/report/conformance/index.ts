@@ -1,0 +1,69 @@
+/**
+ * Reports about code, logs and histories. This is a separate entry point so that checking a model does not load them.
+ */
+
+export { type Assumptions, assumptionFields } from "./code/assumptions.ts";
+export { divergenceExtent, repairSuggestions } from "./code/divergence.ts";
+export { firstUndecidedReason, stoppedWhileLoading, undecidedByStop } from "./code/stopped-checks.ts";
+export {
+  type BranchKind,
+  type CodeCoverage,
+  type CoveredBranch,
+  type CoveredFile,
+  type CoveredFunction,
+  codeCoverageJson,
+  codeCoverageLcov,
+  codeCoverageText,
+  type Hits,
+} from "./compare/code-coverage.ts";
+export {
+  type ComparisonResult,
+  comparisonContent,
+  comparisonResult,
+  comparisonText,
+} from "./compare/comparison.ts";
+export type { NamedSearch } from "./compare/comparison-checks.ts";
+export { type EmptySearch, extentOf, raiseFieldOf, type SearchExtent } from "./compare/search-extent.ts";
+export {
+  hasSeveralSearches,
+  type SearchesResult,
+  type SkippedSearch,
+  searchesContent,
+  searchesJson,
+  searchesResult,
+  searchesText,
+} from "./compare/searches.ts";
+export { conformanceContent, conformanceText, reasonLines } from "./conform/trace.ts";
+export { logChecks, logVerdict, stoppedOutcome } from "./conform/trace-checks.ts";
+export { conformanceJson } from "./conform/trace-json.ts";
+export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
+export {
+  type Exploration,
+  explorationContent,
+  explorationJson,
+  explorationText,
+  traceRemarks,
+} from "./explore/exploration.ts";
+export { explorationChecks } from "./explore/exploration-checks.ts";
+export {
+  answerText,
+  type ExploredTrace,
+  effectText,
+  exploredTrace,
+  methodText,
+  sourcesOf,
+} from "./explore/exploration-trace.ts";
+export { anomalyContent, historyContent, historyText, objectTitle } from "./history/history.ts";
+export { historyChecks } from "./history/history-checks.ts";
+export { historyJson } from "./history/history-json.ts";
+export type { HistoryReport } from "./history/history-outcome.ts";
+export { historyTimeline, maxSections, sectionOf } from "./history/history-timeline.ts";
+export { simulatedChecks } from "./simulate/simulated-checks.ts";
+export { failedRunContent, failureTitle, modelReasons } from "./simulate/simulated-failure.ts";
+export {
+  type SimulatedRuns,
+  simulatedRunsContent,
+  simulatedRunsJson,
+  simulatedRunsText,
+} from "./simulate/simulated-runs.ts";
+export { runName, sizeStatistics, sizeText, validatedRuns } from "./simulate/simulated-sizes.ts";

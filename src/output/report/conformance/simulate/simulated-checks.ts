@@ -1,0 +1,185 @@
+/**
+ * Builds the list of checks for simulated runs: safety rules, linearizability, the goal, the final output, responses to
+ * clients, conformance to the model, and the other cluster sizes.
+ */
+import {
+  type CampaignResult,
+  maxRunSteps,
+  type RunTotals,
+  type SimulatedFailure,
+} from "../../../../conformance/simulation/index.ts";
+import type { Model } from "../../../../language/ir/index.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { exitCodes } from "../../checks/exit-codes.ts";
+import { count, plural } from "../../text/numbers.ts";
+import { assumptionChecks } from "../code/assumptions.ts";
+import { outputCheckName } from "../code/output-checks.ts";
+import { afterViolation, undecidedByStop } from "../code/stopped-checks.ts";
+import { failureTitle } from "./simulated-failure.ts";
+import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
+
+export interface SimulationReportInput {
+  /** The name of the code, such as `my-lock`. */
+  readonly code: string;
+  readonly file: string;
+  readonly model: Model;
+  /** How the user turns validation off, such as `--validate none`. */
+  readonly skipValidation: string;
+  /** The first seed. */
+  readonly from: number;
+  readonly result: CampaignResult;
+  /** Faults that the model declares but the simulation does not inject. */
+  readonly missing: readonly string[];
+  /** Whether the model stood in for some of the processes. */
+  readonly isModelDriven: boolean;
+}
+
+const holds: CheckOutcome = { verdict: "holds" };
+const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
+const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
+
+export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
+  const { code, file, result, missing, isModelDriven } = facts;
+  const { failure, scope } = result;
+  const item = (name: string, outcome: CheckOutcome): Checked => ({
+    suite: `simulate ${code}`,
+    name,
+    file,
+    ...outcome,
+  });
+  const violation = (claim: Claim) => (failure && claimOf(failure) === claim ? violationOf(failure) : undefined);
+  const unfinished = unfinishedOutcome(facts);
+  const unanswered = unansweredOutcome(result);
+  const idle = result.isActive ? undefined : undecided("the code never changes its state or sends a message");
+
+  const checks = [item("satisfies its rules in simulated runs", violation("rules") ?? unfinished ?? idle ?? holds)];
+  if (scope.object) {
+    const outcome = scope.object.isPromised
+      ? (violation("history") ?? unfinished ?? historyOutcome(result) ?? unanswered ?? holds)
+      : notRequested("the definition's `linearizable` does not claim it for these parameters");
+    checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
+  }
+  const endless = isModelDriven
+    ? notRequested("not checked when the model stands in for some processes; use `compare`")
+    : undefined;
+  if (scope.hasGoal) checks.push(item("reaches its goal", endless ?? violation("goal") ?? unfinished ?? holds));
+  for (const name of scope.outputChecks) {
+    const wrong = failure?.violation.rule === name ? violation("output") : undefined;
+    checks.push(item(outputCheckName(name), endless ?? wrong ?? unfinished ?? waitingOutcome(result) ?? holds));
+  }
+  if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
+  if (missing.includes("fault drift"))
+    checks.push(item("satisfies its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
+  if (result.validation !== undefined) {
+    const outcome =
+      result.validation === "none"
+        ? notRequested("validation is turned off")
+        : (violation("model") ?? unfinished ?? validationOutcome(facts));
+    checks.push(item(`conforms to ${facts.model.name} in validated runs`, outcome));
+    const inapplicable = runsWith(result, "inapplicable");
+    if (outcome.verdict === "holds" && inapplicable)
+      checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notRequested(inapplicable)));
+  }
+  for (const size of result.sizes) {
+    const skipped = size.skipped ?? (size.runs === 0 && !unfinished ? "the time limit left no time for it" : undefined);
+    const outcome =
+      skipped === undefined
+        ? (unfinished ?? cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds)
+        : notRequested(skipped);
+    checks.push(item(`passes with ${sizeText(size)}`, outcome));
+  }
+  return failure ? checks : [...checks, ...assumptionChecks({ ...scope, merged: result.merged }, item)];
+}
+
+function validationOutcome({ result, skipValidation }: SimulationReportInput): CheckOutcome {
+  const limited = runsWith(result, "undecided");
+  if (limited) return undecided(`${limited}; \`${skipValidation}\` skips this check`);
+  const inapplicable = runsWith(result, "inapplicable");
+  if (validatedRuns(result) > 0) {
+    const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
+    return isEmpty ? notRequested("the runs have no events that the model can see") : holds;
+  }
+  return notRequested(inapplicable ?? "the time limit left no time for it");
+}
+
+/** Describes the first run whose validation had this result, if there is one. */
+function runsWith(result: CampaignResult, kind: "undecided" | "inapplicable"): string | undefined {
+  const [first, ...others] = totalsBySize(result).flatMap(({ size, totals }) =>
+    totals.validated[kind].map(({ seed, reason }) => ({ name: runName(seed, size), reason })),
+  );
+  if (!first) return undefined;
+  const runs = `${first.name}${others.length > 0 ? ` and ${plural(others.length, "other run")}` : ""}`;
+  return `${runs} could not be validated: ${first.reason}`;
+}
+
+type Claim = "rules" | "history" | "goal" | "output" | "model";
+
+const claimOf = ({ violation: { kind }, conformance }: SimulatedFailure): Claim =>
+  conformance ? "model" : kind === "history" || kind === "goal" || kind === "output" ? kind : "rules";
+
+const violationOf = (failure: NonNullable<CampaignResult["failure"]>): CheckOutcome => ({
+  verdict: "violated",
+  rule: failure.conformance ? "rejected-trace" : failure.violation.kind === "output" ? "wrong-output" : "broken-rule",
+  reason: `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`,
+  exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
+});
+
+/** The outcome of every claim if some of the requested runs did not complete; otherwise undefined. */
+function unfinishedOutcome({ result }: SimulationReportInput): CheckOutcome | undefined {
+  const { failure, stop, stoppedIn } = result;
+  if (failure) return afterViolation;
+  if (stop) {
+    const phase = stoppedIn?.isValidation ? "the validation" : "a step or the history check";
+    const inside =
+      stoppedIn && stop.isForced && stop.limit === "time"
+        ? `, inside ${phase} of ${runName(stoppedIn.seed, stoppedIn.size)}`
+        : "";
+    const runs = sumOverSizes(result, (totals) => totals.runs);
+    return undecidedByStop(stop, `after ${plural(runs, "simulated run")}${inside}`);
+  }
+  if (result.hasFailedLate)
+    return undecided("the code used a turn from a promise callback, after its rule had returned");
+  return cutShortOutcome(result);
+}
+
+function cutShortOutcome({ cutShortSeeds, matchLimit }: Readonly<RunTotals>): CheckOutcome | undefined {
+  if (cutShortSeeds.length === 0) return undefined;
+  if (matchLimit !== undefined) return undecided(`${matchLimit} (${seedsText(cutShortSeeds)})`);
+  return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
+}
+
+/** Undecided if a run at any size ended while a client was still waiting. */
+function waitingOutcome(result: CampaignResult): CheckOutcome | undefined {
+  const [first, ...others] = totalsBySize(result).flatMap(({ size, totals }) =>
+    totals.unfinishedSeeds.map((seed) => runName(seed, size)),
+  );
+  if (first === undefined) return undefined;
+  const runs = `${first}${others.length > 0 ? ` and ${plural(others.length, "other run")}` : ""}`;
+  return undecided(`${runs} did not finish: a client's \`workload\` had not returned long after faults stopped`);
+}
+
+function historyOutcome(result: CampaignResult): CheckOutcome | undefined {
+  if (!result.scope.hasWorkload)
+    return undecided("no history was recorded, because the definition has an `object` but no `workload`");
+  return searchLimitOutcome(result);
+}
+
+function searchLimitOutcome({ undecidedSeeds }: Readonly<RunTotals>): CheckOutcome | undefined {
+  if (undecidedSeeds.length === 0) return undefined;
+  const runs = plural(undecidedSeeds.length, "run");
+  return undecided(`linearizability is undecided in ${runs}: too many orders to search (${seedsText(undecidedSeeds)})`);
+}
+
+/** Undecided if no client got a response. Without an `object`, a request with `within: 0` needs no response. */
+function unansweredOutcome({ isAnswered, expectsAnswer, operations }: CampaignResult): CheckOutcome | undefined {
+  if (isAnswered) return undefined;
+  if (operations === 0) return undecided("the `workload` sent no requests");
+  return expectsAnswer
+    ? undecided(`no client received a result from the code in ${plural(operations, "operation")}`)
+    : undefined;
+}
+
+const maxSeedsShown = 5;
+
+const seedsText = (seeds: readonly number[]): string =>
+  `${seeds.length === 1 ? "seed" : "seeds"} ${seeds.slice(0, maxSeedsShown).join(", ")}${seeds.length > maxSeedsShown ? ", …" : ""}`;

@@ -1,0 +1,154 @@
+/** Formats the verdict of simulated runs as text and JSON. */
+
+import type { Diagnostic } from "../../../../base/source/index.ts";
+import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
+import { count, duration, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { wrap } from "../../text/width.ts";
+import { jsonDocument } from "../../verdict/json.ts";
+import { assumptionFields } from "../code/assumptions.ts";
+import { codeWarningLines } from "../code/code-warnings.ts";
+import { outputNotes } from "../code/output-checks.ts";
+import { firstUndecidedReason, stopText } from "../code/stopped-checks.ts";
+import { codeSubject } from "../compare/comparison.ts";
+import { type SimulationReportInput, simulatedChecks } from "./simulated-checks.ts";
+import { failureLines, failureTitle, modelReasons } from "./simulated-failure.ts";
+import { sizeStatistics, sizeText, sumOverSizes, validatedRuns } from "./simulated-sizes.ts";
+
+export interface SimulatedRuns extends SimulationReportInput {
+  readonly seconds: number;
+  /** The command that reproduces the failing run. */
+  readonly again: string;
+}
+
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
+ */
+export function simulatedRunsContent(runs: SimulatedRuns) {
+  const { code, result, isModelDriven, model, from, seconds } = runs;
+  const { failure, stop } = result;
+  const checks = simulatedChecks(runs);
+  const open = firstUndecidedReason(checks);
+  const allRuns = sumOverSizes(result, (totals) => totals.runs);
+  const operations = sumOverSizes(result, (totals) => totals.operations);
+  const others = result.sizes.filter((size) => size.runs > 0);
+  const more =
+    others.length === 0 ? "" : `, and ${count(allRuns - result.runs)} more at ${plural(others.length, "other size")}`;
+  // The runs that a validation follows have passed only the rules.
+  const earlier = allRuns > 1 && !failure?.conformance ? `, after ${plural(allRuns - 1, "passing run")}` : "";
+  const verdict = failure
+    ? `${codeSubject(code)} fails with seed ${failure.seed}${failure.size ? ` and ${sizeText(failure.size)}` : ""}${earlier}`
+    : open !== undefined
+      ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
+      : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}${more}`;
+  const statistics = [
+    ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
+    `${plural(
+      sumOverSizes(result, (totals) => totals.steps),
+      "step",
+    )} of the code`,
+    ...(operations > 0 ? [plural(operations, "client operation")] : []),
+    duration(seconds),
+  ].join(" · ");
+  const isFollowed = isModelDriven && !failure && open === undefined;
+  const validated = validatedRuns(result);
+  const events = sumOverSizes(result, (totals) => totals.validated.events);
+  const notes = [
+    statistics,
+    ...(failure ? adviceOn(runs) : others.map((size) => `${plural(size.runs, "run")} with ${sizeText(size)}`)),
+    ...(validated > 0 && !failure
+      ? [`${plural(validated, "run")} validated against ${model.name}, ${plural(events, "event")} in all`]
+      : []),
+    ...(isFollowed
+      ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
+      : []),
+    ...outputNotes(checks),
+    ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
+  ];
+  return { verdict, notes };
+}
+
+/** Says how to turn off a check that a definition gets without asking for it, in case its failure is no bug. */
+function adviceOn({ result: { failure }, skipValidation }: SimulatedRuns): readonly string[] {
+  return [
+    ...(failure?.size?.isDerived
+      ? [
+          "this size was derived from the model; if the code is not meant to support it, list the supported sizes in the definition's `sizes`, or set `sizes: []`",
+        ]
+      : []),
+    ...(failure?.conformance
+      ? [
+          `found by validating the run against the model; if only a bound of the model is too small, raise it in the definition's \`runs\`, or pass \`${skipValidation}\``,
+        ]
+      : []),
+  ];
+}
+
+export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: number): string {
+  const { failure } = runs.result;
+  const checks = simulatedChecks(runs);
+  const { verdict, notes } = simulatedRunsContent(runs);
+  return [
+    ...(failure ? [...failureLines(failure, runs.again, paint, width), ""] : []),
+    ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
+    ...notes.flatMap((note) => wrap(note, width - 2).map((line) => `  ${paint.faint(line)}`)),
+    ...undecidedCheckLines(checks, paint, width),
+    ...codeWarningLines(runs.result.warnings, paint, width),
+  ].join("\n");
+}
+
+const verdicts = { holds: "kept", violated: "violated", undecided: "inconclusive", error: "inconclusive" } as const;
+
+export function simulatedRunsJson(
+  runs: SimulatedRuns | undefined,
+  diagnostics: readonly Diagnostic[],
+  conclusion: Conclusion,
+): string {
+  if (!runs) return jsonDocument([], diagnostics, conclusion, {});
+  const { code, file, model, from, result, missing, seconds } = runs;
+  const { failure, stop, steps, operations, undecidedSeeds } = result;
+  const statistics = {
+    ...{ runs: result.runs, steps, operations },
+    ...(undecidedSeeds.length > 0 ? { undecided: undecidedSeeds.length } : {}),
+    ...(stop ? { stopped: stopText(stop) } : {}),
+  };
+  const verdict = verdicts[conclusionOf(simulatedChecks(runs)).verdict];
+  return jsonDocument([], diagnostics, conclusion, {
+    simulated: {
+      ...{
+        code,
+        file,
+        model: model.name,
+        verdict,
+        from,
+        ...statistics,
+        seconds: Math.round(seconds * 1000) / 1000,
+        missing,
+        sizes: sizeStatistics(result),
+        warnings: result.warnings,
+        ...assumptionFields({ ...result.scope, merged: result.merged }),
+      },
+      ...(failure
+        ? {
+            violation: {
+              seed: failure.seed,
+              set: failure.size?.set ?? {},
+              again: runs.again,
+              kind: failure.violation.kind,
+              rule: failure.violation.rule,
+              title: failureTitle(failure),
+              ...(failure.explanation.kind === "run"
+                ? {
+                    at: failure.violation.at,
+                    events: failure.explanation.run.rows,
+                    earlier: failure.explanation.run.earlier,
+                    needs: failure.explanation.run.needed,
+                    reasons: [...failure.explanation.run.reasons, ...modelReasons(failure)],
+                  }
+                : { steps: failure.explanation.walk.rows, differences: failure.explanation.walk.differences }),
+            },
+          }
+        : {}),
+    },
+  });
+}
