@@ -1107,6 +1107,8 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
   };
   /** How `join NODE` and `leave NODE` change the members of a cluster. By default, the membership is fixed. */
   readonly membership?: Membership;
+  /** The model's parameters that may change while a cluster keeps its data folders, such as timeouts (default: none). */
+  readonly tunable?: readonly string[];
   /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: {
     encode(value: unknown): Uint8Array;

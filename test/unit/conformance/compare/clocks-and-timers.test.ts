@@ -76,7 +76,7 @@ it.each<[string, () => unknown]>([
 ])("fails when the result depends on %s: %s", async (name, isWrong) => {
   const report = await failureOf("lock.spec", { Server: serverThat(isWrong) }, { set });
   expect(report).toContain(`server is not deterministic: its result depends on \`${name}()\``);
-  expect(report).toMatch(/at +test\/unit\/conformance\/lockstep\/clocks-and-timers\.test\.ts:\d+/);
+  expect(report).toMatch(/at +test\/unit\/conformance\/compare\/clocks-and-timers\.test\.ts:\d+/);
 });
 
 it("warns once for each call site, with its line, when the result does not depend on it", async () => {

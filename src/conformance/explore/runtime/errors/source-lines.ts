@@ -14,7 +14,7 @@ export const forgetSites = (): void => sites.clear();
 export function isOwn(file: string): boolean {
   ownFolder ??= path
     .resolve(shortPath(currentFrames()[0]?.getFileName() ?? ""))
-    .replace(/(?:conformance.async.runtime.errors.)?[^\\/]*$/, "");
+    .replace(/(?:conformance.explore.runtime.errors.)?[^\\/]*$/, "");
   return cached(ownFiles, file, () => path.resolve(shortPath(file)).startsWith(ownFolder!));
 }
 

@@ -98,7 +98,7 @@ describe("a planted bug is detected", () => {
           name: "mutant",
           setup: ({ onLoad }) => {
             onLoad(
-              { filter: /src\/(language\/ir|checker\/explore\/liveness)\/[a-z/-]+\.ts$/ },
+              { filter: /src\/(language\/ir|checker\/search\/liveness)\/[a-z/-]+\.ts$/ },
               async ({ path: file }) => {
                 let contents = await readFile(file, "utf8");
                 for (const [which, from, to] of changes) {

@@ -41,8 +41,14 @@ it("an interrupt terminates busy workers and leaves every verdict unknown", asyn
 });
 
 it("a worker that dies is an error, not a verdict", async () => {
+  const start: StartWorker = () => ({ ...silent, onEnd: (handler) => setTimeout(handler, 0, "exit code 1") });
+  await expect(decided(ring, 2, start)).rejects.toThrow("a worker exited unexpectedly: exit code 1");
+});
+
+it("a worker that runs out of memory leaves every verdict unknown", async () => {
   const start: StartWorker = () => ({ ...silent, onEnd: (handler) => setTimeout(handler, 0, "out of memory") });
-  await expect(decided(ring, 2, start)).rejects.toThrow("a worker exited unexpectedly: out of memory");
+  const { verdicts, limit } = await decided(ring, 2, start);
+  expect([limit, ...verdicts.map(([, verdict]) => verdict)]).toEqual(["memory", "unknown", "unknown", "unknown"]);
 });
 
 parallelCaseTests(standardSample);
