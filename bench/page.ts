@@ -19,7 +19,10 @@ async function takePicture(): Promise<void> {
   await page.getByRole("button", { name: "Check", exact: true }).waitFor();
   // A palette cuts the size to a third, which matters because the image ships in the package.
   const picture = png.decode(new Uint8Array(await page.screenshot()).buffer);
-  writeFileSync("docs/page.png", Buffer.from(png.encode(png.toRGBA8(picture), picture.width, picture.height, 128)));
+  writeFileSync(
+    "docs/tools/view.png",
+    Buffer.from(png.encode(png.toRGBA8(picture), picture.width, picture.height, 128)),
+  );
 }
 
 /** Returns the milliseconds from the start of navigation to the first verdict. */

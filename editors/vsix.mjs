@@ -30,7 +30,7 @@ const files = {
   "extension/package.json": JSON.stringify(manifest, undefined, 2),
   "extension/extension.js": outputFiles[0].text,
   "extension/licences.txt": licences.join("\n\n"),
-  "extension/README.md": readFileSync("docs/editors.md"),
+  "extension/README.md": readFileSync("docs/tools/lsp.md"),
 };
 for (const name of ["language-configuration.json", "lockstep.tmLanguage.json"])
   files[`extension/${name}`] = readFileSync(`editors/${name}`);

@@ -1,4 +1,4 @@
-/// The handshake and the frames of `check cluster` (docs/cluster.md, "Authentication"), against an attacker who replays,
+/// The handshake and the frames of `check cluster` (docs/internals/cluster-runtime.md), against an attacker who replays,
 /// reflects and redirects. A process is one end of one connection. Both ends prove that they have the key with a MAC
 /// over their role and both nonces. Each frame then has a MAC over the same, its position and its content.
 ///

@@ -1,4 +1,4 @@
-// Writes logs for `check conform`, in the format of docs/traces.md.
+// Writes logs for `check conform`, in the format of docs/reference/formats.md.
 
 package lockstep
 

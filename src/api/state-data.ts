@@ -1,6 +1,7 @@
 /**
- * Converts a model's states and steps to plain data and back. Values are encoded as in logs (see `docs/traces.md`). The
- * data is complete, so execution can resume from a state that a program has stored or edited.
+ * Converts a model's states and steps to plain data and back. Values are encoded as in logs (see
+ * `docs/reference/formats.md`). The data is complete, so execution can resume from a state that a program has stored or
+ * edited.
  */
 
 import type { Json, MessageView, Variables } from "../base/log/index.ts";

@@ -54,7 +54,7 @@ const isDeprecated = ({ results }: Report): boolean =>
  */
 function comparable({ verdict, property, error, states, transitions }: Outcome, model: string): Outcome {
   if (verdict !== "holds") return { verdict, property, error };
-  // Its `at most` becomes a `constraint`, which counts the steps that it cuts: see docs/deprecated.md.
+  // Its `at most` becomes a `constraint`, which counts the steps that it cuts: see docs/migration/upgrading.md.
   return model === "Sometimes" ? { verdict, states } : { verdict, states, transitions };
 }
 

@@ -1,6 +1,7 @@
 /**
- * Enforces the module structure that `docs/architecture.md` describes: the direction of imports, no cycles, and no side
- * effects on import. Also checks the conventions that Biome does not: named exports, kebab-case file names, file headers.
+ * Enforces the module structure that `docs/internals/architecture.md` describes: the direction of imports, no cycles,
+ * and no side effects on import. Also checks the conventions that Biome does not: named exports, kebab-case file names,
+ * file headers.
  */
 import path from "node:path";
 import { describe, expect, it } from "vitest";

@@ -42,7 +42,7 @@ export function loadObject(wanted: string, files: Files, path = fileOfObject(wan
   const objects = objectsIn(linked.value?.units ?? []);
   if (objects.length > 0)
     return specificationOf(own ? wanted : objects.map(({ node }) => node.name.text).join(" or "), objects);
-  const hint = "declare the operations with `object Stack { state … op … }`; see docs/histories.md";
+  const hint = "declare the operations with `object Stack { state … op … }`; see docs/code/history.md";
   return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
 }
 

@@ -3,7 +3,7 @@
  * built-in names, sections of the language reference, documentation pages, and the skill.
  */
 
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { closest, type Rule, rules, wordsOfText } from "../../base/source/index.ts";
 import { legacyRules } from "../../base/source/legacy-rules.ts";
 import { readSource } from "../../host/files.ts";
@@ -11,6 +11,7 @@ import type { Host } from "../../host/host.ts";
 import { operatorForSpelling } from "../../language/syntax/index.ts";
 import { verdictTerms } from "../../output/report/index.ts";
 import { languageWords, meaningsOf } from "../lsp/language/index.ts";
+import { legacyPages, legacySections } from "./legacy-pages.ts";
 
 /** A named text: a section of the language reference, a documentation page, or the skill. */
 interface Page {
@@ -41,16 +42,22 @@ export const skillText = (host: Host): string => packaged(host, "skills/lockstep
 const pageText = (host: Host, path: string): string => packaged(host, path).replace(/<!--.*?-->/gs, "");
 
 const sectionsOf = (host: Host): readonly Page[] =>
-  pageText(host, "docs/language.md")
+  pageText(host, "docs/reference/language.md")
     .split(/^## /m)
     .slice(1)
     .map((text) => ({ name: text.slice(0, text.search(/\r?\n/)).toLowerCase(), text: () => text }));
 
+/** The Markdown files at or below a path in the package. Decision records are not topics. */
+function pagePaths(host: Host, path: string): readonly string[] {
+  const location = join(host.packageFolder, path);
+  const kind = host.kind(location);
+  if (kind === "file") return path.endsWith(".md") ? [path] : [];
+  if (!kind || path === "docs/internals/decisions") return [];
+  return host.list(location).flatMap((name) => pagePaths(host, `${path}/${name}`));
+}
+
 function pagesOf(host: Host): readonly Page[] {
-  const docs = join(host.packageFolder, "docs");
-  const files = host.kind(docs) ? host.list(docs).filter((name) => name.endsWith(".md")) : [];
-  const hasGuide = host.kind(join(host.packageFolder, "CONTRIBUTING.md")) === "file";
-  const paths = [...files.map((file) => `docs/${file}`), ...(hasGuide ? ["CONTRIBUTING.md"] : [])];
+  const paths = [...pagePaths(host, "docs"), ...pagePaths(host, "CONTRIBUTING.md")];
   return [
     { name: "language", text: () => skillText(host) },
     ...sectionsOf(host),
@@ -58,14 +65,14 @@ function pagesOf(host: Host): readonly Page[] {
   ];
 }
 
-/** Other names of pages: their former names, and `compare` for the page about that subcommand. */
-const pageAliases: ReadonlyMap<string, string> = new Map([
-  ["page", "docs/web-ui.md"],
-  ["docs/page.md", "docs/web-ui.md"],
-  ["changing-lockstep", "CONTRIBUTING.md"],
-  ["docs/changing-lockstep.md", "CONTRIBUTING.md"],
-  ["compare", "docs/lockstep.md"],
-]);
+/** Finds a page by its former name, by its file name, or else by any word of its name. */
+function pageForWord(word: string, pages: readonly Page[]): Page | undefined {
+  return (
+    pages.find(({ name }) => name === legacyPages.get(word)) ??
+    pages.find(({ name }) => basename(name, ".md").toLowerCase() === word) ??
+    pages.find(({ name }) => name.toLowerCase().split(/[ /.]/).includes(word))
+  );
+}
 
 /** The names of pages, rules and statistics. */
 export const topicNames = (host: Host): readonly string[] => [
@@ -90,11 +97,9 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const name = word === plain ? Object.keys(entries).find((one) => one === plain) : Object.keys(entries).find(isNamed);
   const rule = name === undefined ? undefined : { name, ...entries[name]! };
   const pages = pagesOf(host);
-  let page = pages.find((one) => isNamed(one.name) || one.name === pageAliases.get(wanted));
-  if (!page && !rule)
-    page = word
-      ? sectionAbout(word, host)
-      : pages.find((one) => one.name.toLowerCase().split(/[ /.]/).includes(wanted));
+  const moved = legacyPages.get(/^docs\/(.+)\.md$/.exec(wanted)?.[1] ?? "") ?? legacySections.get(wanted);
+  let page = pages.find((one) => isNamed(one.name) || one.name === moved);
+  if (!page && !rule) page = word ? sectionAbout(word, host) : pageForWord(wanted, pages);
   return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
 }
 

@@ -161,7 +161,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
         path: z
           .string()
           .min(1)
-          .describe("a module that exports { stores, nodes, faults, always } (`explain` docs/explore.md)"),
+          .describe("a module that exports { stores, nodes, faults, always } (`explain` docs/code/explore.md)"),
         only: word("the export to explore (default: all)"),
         seeds: count("make this many random runs instead"),
         maxStates: count("maximum number of states to explore"),
@@ -178,7 +178,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       runsCode: true,
       input: z.strictObject({
         model: z.string().min(1).describe("the .spec file"),
-        log: z.string().min(1).describe("the log in JSON Lines format (`explain` docs/traces.md)"),
+        log: z.string().min(1).describe("the log in JSON Lines format (`explain` docs/reference/formats.md)"),
         map: word("a module that maps the log's names to the model's; it is executed"),
         set,
         seconds,

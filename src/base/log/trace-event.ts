@@ -1,7 +1,7 @@
 /**
- * The types of the lines of a trace (see `docs/traces.md`). An implementation produces events without `node`, `i` and
- * clocks, and its runtime adds them. Each kind of line is identified by a field that only it has: `trace`, `action`,
- * `fault`, `gap`, `operation` or `end`.
+ * The types of the lines of a trace (see `docs/reference/formats.md`). An implementation produces events without
+ * `node`, `i` and clocks, and its runtime adds them. Each kind of line is identified by a field that only it has:
+ * `trace`, `action`, `fault`, `gap`, `operation` or `end`.
  */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 

@@ -1,7 +1,7 @@
 /**
- * Writes a trace in the format of `docs/traces.md`. It numbers each node's events and maintains vector clocks; the
- * caller decides where the lines go. The runtime attaches `clockOf(sender)` to each outgoing message, and passes that
- * clock to `events` when the message is received.
+ * Writes a trace in the format of `docs/reference/formats.md`. It numbers each node's events and maintains vector
+ * clocks; the caller decides where the lines go. The runtime attaches `clockOf(sender)` to each outgoing message, and
+ * passes that clock to `events` when the message is received.
  */
 import type {
   EventLine,

@@ -10,7 +10,7 @@ export const codeRules = {
   "explore-module": {
     title: "A module has no valid options for `explore`",
     explanation:
-      "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\ndocs/explore.md lists the options.",
+      "`check explore` needs a module that can be loaded, and that exports options or calls `explore` itself.\n\n    export default { stores: { db: new Map() }, nodes: { app: ({ db }) => run(db) } };\n\ndocs/code/explore.md lists the options.",
   },
   "missing-package": {
     title: "A required package is not installed",

@@ -29,7 +29,7 @@ export const rules = {
   deprecated: {
     title: "Deprecated syntax",
     explanation:
-      "This syntax is from an earlier release and still has the same meaning. The warning affects the exit code only under `--strict`. `fmt --write` converts it to the current syntax. docs/deprecated.md lists all deprecated forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
+      "This syntax is from an earlier release and still has the same meaning. The warning affects the exit code only under `--strict`. `fmt --write` converts it to the current syntax. docs/migration/upgrading.md lists all deprecated forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
   },
   "operator-order": {
     title: "An operator needs parentheses here",
@@ -129,7 +129,7 @@ export const rules = {
   queue: {
     title: "The job queue cannot be used",
     explanation:
-      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.\n\ndocs/queue.md describes workers, passwords and time limits.",
+      "With `--queue URL`, a command submits jobs to a Redis server, and processes started with `check worker URL` run them. The server could not be reached, no worker could run the jobs, or a job ended without a result. Nothing is known about the checks that were left. Omit `--queue` to run them on this machine.\n\ndocs/tools/worker.md describes workers, passwords and time limits.",
   },
   "not-text": {
     title: "The file is not text",
@@ -189,7 +189,7 @@ export const rules = {
   "history-operation": {
     title: "An operation does not match the object",
     explanation:
-      "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (docs/histories.md). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
+      "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (docs/code/history.md). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
   },
   "no-operations": {
     title: "A log has no operations",

@@ -1,6 +1,6 @@
 /**
- * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace (`docs/traces.md`),
- * or a map as Jepsen writes it in EDN, JSON and text.
+ * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace
+ * (`docs/reference/formats.md`), or a map as Jepsen writes it in EDN, JSON and text.
  */
 import { envelopeFields, type Interpretation, newerLogProblem, parseTimestamp } from "../input/index.ts";
 import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";

@@ -43,7 +43,7 @@ export function prepareHistory(
   let input: HistoryInput = { ...file, alternatives: [], hasInvalidOperations: false, notes };
   const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
   if (file.history.operations.length === 0 && file.diagnostics.length === 0) {
-    const hint = "a history lists invocations and completions as JSON, EDN or Jepsen's text log (docs/histories.md)";
+    const hint = "a history lists invocations and completions as JSON, EDN or Jepsen's text log (docs/code/history.md)";
     return refused({ rule: "no-operations", message: `\`${path}\` has no operations`, hint });
   }
 

@@ -1,4 +1,7 @@
-/** The input layer for logs and histories (docs/input.md): bytes to lines, lines to JSON records, and a ledger of both. */
+/**
+ * The input layer for logs and histories (docs/reference/formats.md): bytes to lines, lines to JSON records, and a
+ * ledger of both.
+ */
 export { decodeText } from "./decode.ts";
 export { stripDecoration } from "./decoration.ts";
 export { envelopeFields, type Interpretation, type JsonFormat, type JsonRecord } from "./json-format.ts";

@@ -1,4 +1,4 @@
-/** Size limits for logs and histories (docs/input.md), and the errors that abort reading. */
+/** Size limits for logs and histories (docs/reference/formats.md), and the errors that abort reading. */
 import type { Diagnostic, RuleId } from "../../base/source/index.ts";
 
 const mebibyte = 1024 * 1024;

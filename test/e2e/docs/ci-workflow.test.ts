@@ -1,6 +1,6 @@
 /**
- * Runs the commands of the example workflow in `docs/ci.md` verbatim, in a project that has the files they name, and
- * checks that they write the reports that the last steps upload.
+ * Runs the commands of the example workflow in `docs/tools/ci.md` verbatim, in a project that has the files they name,
+ * and checks that they write the reports that the last steps upload.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -10,7 +10,7 @@ import { readXml } from "../../unit/output/report/xml.ts";
 import { createReader } from "./reader.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
-const page = readFileSync(path.join(root, "docs/ci.md"), "utf8");
+const page = readFileSync(path.join(root, "docs/tools/ci.md"), "utf8");
 const workflow = /^```yaml\n([\s\S]*?)^```$/m.exec(page)?.[1] ?? "";
 const commands = [...workflow.matchAll(/^ +run: npx lockstep (.+)$/gm)].map((match) => (match[1] ?? "").split(" "));
 

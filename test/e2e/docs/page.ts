@@ -1,7 +1,8 @@
 /**
  * Parses a documentation page into its examples. A `spec` block is a file, a model, or a fragment that is completed by
  * a hidden frame (`<!-- frame NAME … @@@ … -->`). A `console` block is a sequence of commands with their output. A
- * block in any other language is written as a file if it has `file=NAME`.
+ * block in any other language is written as a file if it has `file=NAME`. With `append` or `line=N`, a block is added
+ * to the previous version of its file, or replaces that line of it.
  */
 import { readFileSync } from "node:fs";
 import { type CommandBlock, shellCommands, tableCommands } from "./commands.ts";
@@ -57,12 +58,15 @@ const foreign = ["tla", "pluscal", "quint", "promela", "yaml", "jsonl", "edn", "
 export function readPage(text: string): Page {
   const blocks: (SpecBlock | FileBlock | ConsoleBlock | CommandBlock)[] = [...importedFiles(text)];
   const unknown: string[] = [];
+  const files = new Map<string, string>();
   for (const match of text.matchAll(/^ *```(\w*)(.*)\n([\s\S]*?)^ *```$/gm)) {
     const [, language = "", info = "", body = ""] = match;
     const line = text.slice(0, match.index).split("\n").length + 1;
-    if (language === "spec") blocks.push(specBlock(info, body, line));
     const file = /\bfile=(\S+)/.exec(info)?.[1];
-    if (language !== "spec" && file !== undefined) blocks.push({ kind: "file", text: body, line, file });
+    const content = edited(files.get(file ?? "") ?? "", info, body);
+    if (file !== undefined) files.set(file, content);
+    if (language === "spec") blocks.push(specBlock(info, content, line));
+    else if (file !== undefined) blocks.push({ kind: "file", text: content, line, file });
     if (language === "sh") blocks.push(...shellCommands(info, body, line));
     if (!ours.includes(language) && !foreign.includes(language) && file === undefined)
       unknown.push(`${line}: ${language}`);
@@ -77,7 +81,20 @@ export function readPage(text: string): Page {
   return { blocks, unknown, frames, links };
 }
 
-/** Files that this page's examples import from another page: `<!-- lock.spec of docs/your-code.md -->`. */
+/** The content of a file after a block. */
+function edited(previous: string, info: string, body: string): string {
+  if (info.split(" ").includes("append")) return `${previous}\n${body}`;
+  const line = /\bline=(\d+)/.exec(info)?.[1];
+  if (line === undefined) return body;
+  return previous
+    .split("\n")
+    .with(Number(line) - 1, body.trimEnd())
+    .join("\n");
+}
+
+/**
+ * Files that this page's examples import from another page: `<!-- lock.spec of docs/tutorials/pure-functions.md -->`.
+ */
 const importedFiles = (text: string): readonly FileBlock[] =>
   [...text.matchAll(/^<!-- (\S+) of (\S+) -->$/gm)].map(([comment, file = "", page = ""]) => {
     const shown = readPage(readFileSync(page, "utf8")).blocks.find((block) => "file" in block && block.file === file);

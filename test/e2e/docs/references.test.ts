@@ -16,7 +16,7 @@ it.each([
   ["docs/README.md", (name: string) => documentation().includes(name) && name !== "README.md"],
   ["models/README.md", (name: string) => /^models\/[^/]+\.spec$/.test(name)],
 ])("%s lists every file", (index, belongs) => {
-  const known = new Set([index, ...linkedFrom(index), ...linkedFrom("docs/decisions/README.md")]);
+  const known = new Set([index, ...linkedFrom(index), ...linkedFrom("docs/internals/decisions/README.md")]);
   const all = [...documentation(), ...readdirSync("models").map((name) => `models/${name}`)];
   expect(all.filter((name) => belongs(name) && !known.has(name))).toEqual([]);
 });
@@ -47,7 +47,7 @@ describe.each(documentation())("%s", (page) => {
 /** Names that look like paths under `src/` but are not: `log/2`, `lockstep/protocols/raft`, `node:timers`. */
 const formatVersion = /\/\d+$/;
 const importSpecifier = /^lockstep\/(protocols|dist)\/|^node$/;
-/** The file that `docs/ci.md` tells readers to create in their own repository. */
+/** The file that `docs/tools/ci.md` tells readers to create in their own repository. */
 const exampleWorkflow = ".github/workflows/models.yml";
 
 /** A path that starts with one of these folders refers to this repository rather than to the reader's project. */

@@ -1,6 +1,6 @@
 /**
- * Tests the minimal use of the library, from `docs/your-code.md`, in a project that has only the installed package:
- * with Vitest and TypeScript, and with `node --test` and CommonJS.
+ * Tests the minimal use of the library, from `docs/tutorials/pure-functions.md`, in a project that has only the
+ * installed package: with Vitest and TypeScript, and with `node --test` and CommonJS.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";

@@ -67,7 +67,7 @@ it.each([
 it("contains every file that its pages link to", () => {
   const folder = path.join(project, home);
   const pages = filesUnder(folder).filter((name) => name.endsWith(".md"));
-  expect(pages).toContain("docs/tutorial.md");
+  expect(pages).toContain("docs/tutorials/model.md");
   const broken = pages.flatMap((name) => {
     const { links } = readPage(readFileSync(path.join(folder, name), "utf8"));
     return links
@@ -161,9 +161,7 @@ it("does not report a verdict when a mapping exits the process", async () => {
 });
 
 it("writes tests that find the protocols in the package", async () => {
-  const { blocks } = readPage(readFileSync("docs/lockstep.md", "utf8"));
-  const patient = blocks.find((block) => block.kind === "spec" && block.file === "patient.spec");
-  const folder = folderWith({ "patient.spec": patient?.kind === "spec" ? patient.text : "" });
+  const folder = folderWith({ "patient.spec": readFileSync("test/e2e/installed/patient.spec", "utf8") });
   const args = ["lockstep", "two-phase-commit", "--config", "default", "--set", "Managers=2"];
   const out = ["--model", "patient.spec", "--test-out", "tests/again.test.mjs"];
   expect((await program.run(folder, [...args, ...out])).code).toBe(12);

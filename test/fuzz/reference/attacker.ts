@@ -1,6 +1,6 @@
 /**
- * Generates `fault attacker` and `fresh`, with their reference semantics from docs/semantics.md. The attacker's knowledge
- * is one list of values, each paired with the name of its type.
+ * Generates `fault attacker` and `fresh`, with their reference semantics from docs/reference/semantics.md. The
+ * attacker's knowledge is one list of values, each paired with the name of its type.
  */
 import { having, includes, named, type State, setOf, type Value } from "./state.ts";
 import type { Made } from "./statements.ts";

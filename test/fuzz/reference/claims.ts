@@ -1,4 +1,7 @@
-/** Generates properties ("claims") and computes their expected verdicts from the definitions in docs/language.md. */
+/**
+ * Generates properties ("claims") and computes their expected verdicts from the definitions in
+ * docs/reference/language.md.
+ */
 
 import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/search/liveness/reference.ts";
 import { hasRefutingPrefix } from "../../unit/checker/search/liveness/reference-prefixes.ts";

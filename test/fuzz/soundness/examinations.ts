@@ -160,7 +160,7 @@ async function fuzzLoops(seed: number, run: number, print = false): Promise<Find
   return findingFor(text, await look(text), look);
 }
 
-/** See docs/soundness.md for what each one tests. */
+/** See docs/internals/testing.md for what each one tests. */
 export const examinations: readonly Examination[] = [
   { name: "walks", share: 18, batchSize: 30, look: fuzzWalk },
   { name: "networks", share: 8, batchSize: 40, look: fuzzNetworks },

@@ -1,6 +1,6 @@
 /**
- * Reference semantics of the operators and functions in docs/language.md, independent of `src/`. Each has a text and a
- * result.
+ * Reference semantics of the operators and functions in docs/reference/language.md, independent of `src/`. Each has a
+ * text and a result.
  */
 
 /** Sets and bags are sorted lists of integers. An option is null or an integer. */

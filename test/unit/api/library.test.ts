@@ -1,5 +1,6 @@
 /**
- * Tests the library functions `check` and `load`. The examples in `docs/library.md` test them in the installed package.
+ * Tests the library functions `check` and `load`. The examples in `docs/reference/library.md` test them in the
+ * installed package.
  */
 import path from "node:path";
 import { describe, expect, it } from "vitest";

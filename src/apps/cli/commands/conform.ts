@@ -1,6 +1,6 @@
 /**
- * `conform MODEL LOG`: checks whether the log of a running system is a behaviour of the model. docs/traces.md defines
- * the log format. The log uses the model's names, unless a mapping translates them.
+ * `conform MODEL LOG`: checks whether the log of a running system is a behaviour of the model.
+ * docs/reference/formats.md defines the log format. The log uses the model's names, unless a mapping translates them.
  */
 
 import { Supervisor } from "../../../checker/driver/index.ts";
@@ -44,9 +44,9 @@ interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
 export const conformCommand: Subcommand = {
   declare(command, call) {
     const offered = command
-      .description("Check the log of a running system against a model (docs/traces.md)")
+      .description("Check the log of a running system against a model (docs/reference/formats.md)")
       .argument("<model>", "the model, a .spec file")
-      .argument("<log>", "the log: a file (plain or gzip), a pipe, or - for stdin (docs/input.md)")
+      .argument("<log>", "the log: a file (plain or gzip), a pipe, or - for stdin (docs/reference/formats.md)")
       .option("--map <file.ts>", "module that maps the log's names to the model's; it is executed")
       .option(
         "-s, --set <parameter=value>",

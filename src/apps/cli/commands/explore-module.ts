@@ -29,7 +29,7 @@ type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scena
 type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
 
 const testRunnerImport = /\b(?:from|require\(|import\()\s*["'](vitest|node:test|@jest\/globals|mocha|ava|bun:test)["']/;
-const exampleExport = "`export default { stores, nodes, always }`; see docs/explore.md";
+const exampleExport = "`export default { stores, nodes, always }`; see docs/code/explore.md";
 
 /**
  * Returns the exported systems. Calls of `explore` during loading are passed to `run`, one at a time. The script goes on

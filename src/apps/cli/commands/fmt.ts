@@ -79,7 +79,7 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
 function syntaxErrorsIn(path: string, text: string): readonly Diagnostic[] {
   const [first] = parse({ path, text }).diagnostics;
   const message = `\`${path}\` was not changed: its deprecated syntax could not be rewritten (${first?.message})`;
-  return first ? [{ rule: "deprecated", message, hint: "docs/deprecated.md lists the replacements" }] : [];
+  return first ? [{ rule: "deprecated", message, hint: "docs/migration/upgrading.md lists the replacements" }] : [];
 }
 
 const renamingNote = ({ path, from, to }: { path: string; from: string; to: string }): Diagnostic => ({

@@ -36,7 +36,10 @@ export const history: Subcommand = {
   declare(command, call) {
     const offered = command
       .description("Check whether a history of operations is linearizable")
-      .argument("<file>", "the history: JSON (docs/traces.md), or Jepsen's EDN, JSON or log format; - for stdin")
+      .argument(
+        "<file>",
+        "the history: JSON (docs/reference/formats.md), or Jepsen's EDN, JSON or log format; - for stdin",
+      )
       .option(
         "-o, --object <name>",
         `sequential specification of the object: a .spec file, or one of ${objectFiles.join(", ")}`,

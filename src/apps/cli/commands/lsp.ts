@@ -5,7 +5,7 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 export const lsp: Subcommand = {
   declare(command, call) {
     command
-      .description("Run the language server for editors (docs/editors.md)")
+      .description("Run the language server for editors (docs/tools/lsp.md)")
       .option("--stdio", "communicate over stdin and stdout (the default)")
       // Accepted because some clients always pass it. It is unused: the server exits when stdin closes.
       .addOption(new Option("--clientProcessId <pid>").hideHelp())

@@ -4,7 +4,7 @@
  *
  * A fingerprint is a sum of word × key, so an image's sum is the total of its parts' sums. A part's sums depend only on
  * its content and the permutation, so they are cached. The image is selected by sums with independent keys. Two orbits
- * therefore collide no more often than two states do (see docs/decisions/0027).
+ * therefore collide no more often than two states do (see docs/internals/decisions/0027).
  */
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import { masksOf } from "../code/packing.ts";

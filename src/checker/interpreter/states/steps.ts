@@ -108,7 +108,7 @@ export interface Expansion {
   readonly cuts: readonly Label[];
   /** The number of branches cut by a bound, or by a capacity with `overflow bound`. */
   readonly cut: number;
-  /** Whether no step that counts as progress is enabled or cut (see docs/semantics.md). */
+  /** Whether no step that counts as progress is enabled or cut (see docs/reference/semantics.md). */
   readonly deadlocked: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Writes client operations to a history file in the order in which they occur, in the format of `docs/traces.md`. When
- * the same system runs again, the file is continued, because later reads return values that were written earlier.
+ * Writes client operations to a history file in the order in which they occur, in the format of
+ * `docs/reference/formats.md`. When the same system runs again, the file is continued, because later reads return
+ * values that were written earlier.
  */
 import type { HeaderLine, OperationLine } from "../../../base/log/index.ts";
 import { openFile } from "../disk/storage.ts";

@@ -1,7 +1,8 @@
 /**
- * Writes the trace of one node, with its transitions, crashes and restarts, in the format of `docs/traces.md`. Lines
- * are written before any message leaves the node, but are not synced, so they survive a process crash but not a machine
- * crash. After a restart, missing lines are restored from the durable log, or marked as a gap.
+ * Writes the trace of one node, with its transitions, crashes and restarts, in the format of
+ * `docs/reference/formats.md`. Lines are written before any message leaves the node, but are not synced, so they
+ * survive a process crash but not a machine crash. After a restart, missing lines are restored from the durable log, or
+ * marked as a gap.
  */
 import { isDeepStrictEqual } from "node:util";
 import {

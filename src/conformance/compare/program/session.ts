@@ -1,6 +1,6 @@
 /**
  * The wire protocol of a stateful program: the greeting, and the requests `boot`, `step` and `drop`. It is specified in
- * `docs/your-code-elsewhere.md`.
+ * `docs/reference/external-programs.md`.
  */
 
 import { canonicalText, isRecord, type Self } from "../../protocol/runtime/index.ts";

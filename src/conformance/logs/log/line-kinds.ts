@@ -1,4 +1,4 @@
-/** The kinds of line in a log and the shapes of their fields, as `docs/traces.md` defines them. */
+/** The kinds of line in a log and the shapes of their fields, as `docs/reference/formats.md` defines them. */
 import type { Json } from "../../../base/log/index.ts";
 import { isBigInteger, isObject, loggerTimeFields, parseTimestamp } from "../../input/index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Parses the lines of a log (`docs/traces.md`) through the input layer. Each line yields either an error or a validated
- * `TraceLine` that has only the format's fields. Parsing does not depend on the model.
+ * Parses the lines of a log (`docs/reference/formats.md`) through the input layer. Each line yields either an error or
+ * a validated `TraceLine` that has only the format's fields. Parsing does not depend on the model.
  */
 import type { HeaderLine, Json, TraceLine } from "../../../base/log/index.ts";
 import {

@@ -105,7 +105,7 @@ function notSynchronous(rule: string, deferred: object): TypeError {
   (deferred as Partial<PromiseLike<unknown>>).then?.(undefined, () => {});
   const what = /Generator/.test(tagOf(deferred)) ? "a generator" : "a promise";
   return new TypeError(
-    `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input; or run async code unchanged with \`explore\` (docs/async.md) or \`asyncProcess\` (docs/async-model.md)`,
+    `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input; or run async code unchanged with \`explore\` (docs/tutorials/async-code.md) or \`asyncProcess\` (docs/code/async-process.md)`,
   );
 }
 

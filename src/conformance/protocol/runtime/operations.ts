@@ -1,6 +1,6 @@
 /**
- * Generates random client operations on an object, named as in `docs/histories.md`. For the built-in objects each value
- * is written only once, so a read identifies the write that it observed.
+ * Generates random client operations on an object, named as in `docs/code/history.md`. For the built-in objects each
+ * value is written only once, so a read identifies the write that it observed.
  */
 import type { Json } from "../../../base/log/index.ts";
 

@@ -69,8 +69,8 @@ export function assertSynchronous(result: unknown, what: string): void {
   throw new ImplementationError(
     `${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`,
     [
-      "instead  run async code unchanged with `explore` (docs/async.md),",
-      "         or check it against the model with `asyncProcess` (docs/async-model.md)",
+      "instead  run async code unchanged with `explore` (docs/tutorials/async-code.md),",
+      "         or check it against the model with `asyncProcess` (docs/code/async-process.md)",
     ],
   );
 }
@@ -158,7 +158,7 @@ function instanceText(data: object, location: DataPath, depth: number): string {
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
   throw new ImplementationError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
     `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
-    "or       run classes unchanged with `explore` (docs/async.md) or `asyncProcess` (docs/async-model.md)",
+    "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md)",
   ]);
 }
 

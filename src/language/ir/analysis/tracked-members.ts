@@ -1,6 +1,6 @@
 /**
  * Determines which members must be tracked (keep their identity) when temporal properties are checked on orbits. See
- * docs/decisions/0028.
+ * docs/internals/decisions/0028.
  * A formula is a conjunction of clauses that each refer to some members: `∀ p: ◇ p.done` has one clause per member. If
  * the formula is invariant under renaming, every clause is the image of a clause about the first few members, and holds
  * for all behaviours if that clause does. So the first members are tracked and the clauses about the others are

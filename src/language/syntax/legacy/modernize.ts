@@ -1,6 +1,6 @@
 /**
  * Rewrites deprecated syntax in a tree and produces a warning for each use. The checker, editors and formatter all see
- * the rewritten tree, so `fmt` writes exactly what is checked. docs/deprecated.md lists the forms.
+ * the rewritten tree, so `fmt` writes exactly what is checked. docs/migration/upgrading.md lists the forms.
  */
 import { type Diagnostic, deprecation, replace, spanAfter, unreachable } from "../../../base/source/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";

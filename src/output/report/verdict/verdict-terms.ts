@@ -10,7 +10,7 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
   orbits: {
     title: "The number of states, counting states that differ only by a renaming of members as one",
     explanation:
-      "A state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows, so only one of them needs to be explored. Checkers without this reduction report more states for the same model. See docs/symmetry.md.\n\n    check FILE --symmetry off      // count every state",
+      "A state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows, so only one of them needs to be explored. Checkers without this reduction report more states for the same model. See docs/models/symmetry.md.\n\n    check FILE --symmetry off      // count every state",
   },
   transitions: {
     title: "The number of steps computed, including initial states",

@@ -56,11 +56,11 @@ it("suggests an `overflow` clause for a full network", async () => {
 });
 
 it("pages an answer that is too long", async () => {
-  const answers = [await agent.ask("explain", { topic: "docs/traces.md" })];
+  const answers = [await agent.ask("explain", { topic: "docs/reference/formats.md" })];
   for (const { omitted } of answers) if (omitted) answers.push(await agent.ask("more", omitted[0]!));
   expect(answers.filter((answer) => Buffer.byteLength(JSON.stringify(answer)) > maxAnswerBytes)).toEqual([]);
   expect(answers.flatMap(({ report }) => report).join("")).toBe(
-    readFileSync("docs/traces.md", "utf8").replace(/<!--.*?-->|\n/gs, ""),
+    readFileSync("docs/reference/formats.md", "utf8").replace(/<!--.*?-->|\n/gs, ""),
   );
 });
 

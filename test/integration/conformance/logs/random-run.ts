@@ -109,7 +109,7 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
   ];
 }
 
-/** Encodes a value as described in `docs/traces.md`. */
+/** Encodes a value as described in `docs/reference/formats.md`. */
 function jsonOf(value: Value, type: Type): Json {
   if (typeof value !== "object") return value;
   if (type.kind === "set" || type.kind === "seq")

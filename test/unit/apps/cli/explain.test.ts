@@ -9,7 +9,7 @@ import { allKeywords } from "../../../../src/language/syntax/lexer/tokens.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const newHost = () =>
-  createFakeHost(new Map([["package/docs/language.md", "# Language\n\n## Faults\n\nAbout faults.\n"]]));
+  createFakeHost(new Map([["package/docs/reference/language.md", "# Language\n\n## Faults\n\nAbout faults.\n"]]));
 
 async function explain(word: string): Promise<{ code: number; text: string }> {
   const host = newHost();
@@ -60,9 +60,10 @@ it("prints a section of the reference, and suggests a keyword for a misspelt one
 });
 
 it.each([
-  ["docs/web-ui.md", ["web-ui", "docs/web-ui.md", "page", "docs/page.md"]],
+  ["docs/tools/view.md", ["view", "web-ui", "docs/web-ui.md", "page", "docs/page.md"]],
   ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md", "changing-lockstep", "docs/changing-lockstep.md"]],
-  ["docs/lockstep.md", ["lockstep", "compare"]],
+  ["docs/code/compare.md", ["lockstep", "compare", "docs/lockstep.md", "code-coverage"]],
+  ["docs/models/large-models.md", ["simulation", "docs/simulation.md"]],
 ])("finds %s under each of its names", async (path, names) => {
   for (const name of names) {
     const host = newHost();

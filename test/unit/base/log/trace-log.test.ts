@@ -1,5 +1,6 @@
 /**
- * Tests the trace writer: event numbers, clocks and gaps, and that its output matches the example in `docs/traces.md`.
+ * Tests the trace writer: event numbers, clocks and gaps, and that its output matches the example in
+ * `docs/reference/formats.md`.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -44,7 +45,7 @@ it("writes the example in the documentation", () => {
     log.events("r1", [{ action: "on Commit", set: { vote: "Committed" }, msg: { received: commit } }], decided);
     log.end();
   });
-  const page = readFileSync(path.resolve(import.meta.dirname, "../../../../docs/traces.md"), "utf8");
+  const page = readFileSync(path.resolve(import.meta.dirname, "../../../../docs/reference/formats.md"), "utf8");
   const example = /^```jsonl\n([\s\S]*?)^```$/m.exec(page)?.[1];
   expect(example).toBe(`${lines.join("\n")}\n`);
 });

@@ -25,7 +25,7 @@ import { lexemesOf } from "../../../../../src/language/syntax/index.ts";
 import type { Sample } from "../../../../sample.ts";
 import { libraryOf, packaged } from "../../../../unit/apps/lsp/language/files.ts";
 
-const examples = [...readFileSync("docs/language.md", "utf8").matchAll(/```spec(.*)\n([^`]*(?:`[^`]+)*)```/g)]
+const examples = [...readFileSync("docs/reference/language.md", "utf8").matchAll(/```spec(.*)\n([^`]*(?:`[^`]+)*)```/g)]
   .filter(([, options = ""]) => !/rejected|fragment|values/.test(options))
   .map(([, options = "", text = ""], at) => ({ path: /file=(\S+)/.exec(options)?.[1] ?? `example-${at}.spec`, text }));
 const library = libraryOf(examples);

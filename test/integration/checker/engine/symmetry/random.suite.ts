@@ -1,7 +1,7 @@
 /**
  * Searches random models with and without symmetry reduction. Most of them refer to their members in several ways. If a
- * result depends on the order of members, the checker falls back to a full search (see docs/symmetry.md), and there is
- * nothing to compare.
+ * result depends on the order of members, the checker falls back to a full search (see docs/models/symmetry.md), and
+ * there is nothing to compare.
  */
 import { expect, it } from "vitest";
 import { compareGenerated } from "../../../../comparisons.ts";
