@@ -4,17 +4,17 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
 
-/**
- * SPIN's options for speed: safety only, no index checks, and no compression of states. Partial-order reduction is off, so that
- * it visits the same states.
- */
-const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOREDUCE", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
+/** SPIN's options for speed: safety only, no index checks, and no compression of states. */
+const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
 
-/** Compiles the verifier, which is not timed, and returns a function that runs it. `depth` must cover its depth-first search. */
-export function spin({ file, defines, depth = 10_000, hashBits = 24 }, folder) {
+/**
+ * Compiles the verifier, which is not timed, and returns a function that runs it. `depth` must cover its depth-first
+ * search. The default `flags` turn partial-order reduction off, so that it visits the same states as Lockstep.
+ */
+export function spin({ file, defines, depth = 10_000, hashBits = 24, flags = ["-DNOREDUCE"] }, folder) {
   const here = { cwd: folder, stdio: "ignore" };
   execFileSync("spin", ["-a", ...defines, join(import.meta.dirname, "spin", `${file}.pml`)], here);
-  execFileSync("gcc", [...spinFlags, "-o", "pan", "pan.c"], here);
+  execFileSync("gcc", [...spinFlags, ...flags, "-o", "pan", "pan.c"], here);
   return () => {
     const result = measure("./pan", [`-m${depth}`, `-w${hashBits}`], { cwd: folder });
     if (!/errors: 0\b/.test(result.stdout) || result.stdout.includes("depth too small"))

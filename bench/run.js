@@ -4,7 +4,7 @@
 // states.
 //   -- --large            add the models that need minutes and gigabytes
 //   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
-//   -- --checkers         only compare with SPIN and TLC, on three models; add WORDs to select among them
+//   -- --checkers         only compare with SPIN and TLC, on three models and the ring; WORDs select among them
 //   -- --startup [FOLDER]  benchmark small checks, optionally against another build in FOLDER
 //   -- --disk             compare searches in memory with searches on disk in a quarter of the memory
 //   -- --liveness         compare temporal properties with the invariant alone
@@ -197,6 +197,20 @@ function compareCheckers(selected) {
   }
 }
 
+/** Compares with SPIN where its partial-order reduction is at its best, so the numbers of states differ. */
+function compareRing() {
+  const medianOfThree = (run) => [run(), run(), run()].sort((left, right) => left.cpu - right.cpu)[1];
+  for (const size of [12, 14]) {
+    console.log(`\nring election, ${size} nodes`);
+    const one = medianOfThree(() => ours({ spec: ["ring", `N=${size}`] }, "--workers", "1"));
+    if (one.status !== 0) throw new Error(`Lockstep did not verify the ring: ${one.json.verdict}`);
+    print("Lockstep", one);
+    if (!has("spin")) continue;
+    const verifier = spin({ file: "ring", defines: [`-DN=${size}`], flags: ["-DVECTORSZ=4096"] }, folder);
+    print("SPIN", medianOfThree(verifier), "with partial-order reduction");
+  }
+}
+
 /**
  * Compares each temporal property with the invariant alone. The targets are at most three times the CPU time and under
  * 2 GiB. All rows run in turn three times, and the fastest run counts, since other load on the machine can only slow
@@ -253,13 +267,16 @@ try {
   else if (process.argv.includes("--explore")) measureExplore();
   else if (isDisk) measureDisk(root, folder, isWanted);
   else if (isStartup) measureStartup(root, words[0], folder);
-  else if (process.argv.includes("--checkers")) compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
-  else if (isCluster) measureCluster(root, words);
+  else if (process.argv.includes("--checkers")) {
+    compareCheckers(rows.filter((row) => row.tlc && isWanted(row.name)));
+    if (isWanted("ring election")) compareRing();
+  } else if (isCluster) measureCluster(root, words);
   else if (isQueue) await (await import("./queue.js")).measureQueue();
   else if (process.argv.includes("--models")) compareBuilds(root, words[0]);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
+    if (isWanted("ring election")) compareRing();
     measureDisk(root, folder, isWanted);
     if (isWanted("explore")) measureExplore();
     if (isWanted("language server")) await measureEditor(root);
