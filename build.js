@@ -61,6 +61,7 @@ async function buildForNode() {
       child: "src/apps/cli/child.ts",
       "job-runner": "src/apps/cli/job-runner.ts",
       "service-host": "src/host/service-host.ts",
+      "database-thread": "src/conformance/databases/database-thread.ts",
       map: "src/conformance/protocol/runtime/persistent-map.ts",
       ...Object.fromEntries(protocols.map((name) => [name, `src/${name}.ts`])),
     },

@@ -3,6 +3,14 @@
 export { type AsyncProcessOptions, asyncProcess } from "./api/async-process.ts";
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";
+export {
+  type PostgresData,
+  postgres,
+  type RedisData,
+  redis,
+  type ServerOptions,
+  type ServerStore,
+} from "./api/database-stores.ts";
 export type { Diagnostic, Mistake } from "./api/diagnostic.ts";
 export {
   type ExploredWorld,

@@ -4,6 +4,7 @@ import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.
 import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
+import type { ServerStore } from "./database-stores.ts";
 import { libraryEnvironment } from "./environment.ts";
 import { concludeExploration, inputsOfCall } from "./exploration-report.ts";
 import { runExploration } from "./internal/exploration.ts";
@@ -13,6 +14,13 @@ import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
 export type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
+
+/** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
+export type ViewOf<Given> = "~data" extends keyof Given
+  ? Given extends ServerStore<infer Data>
+    ? Data
+    : StoreOf<Given>
+  : StoreOf<Given>;
 
 /** What a caller receives for the result of a method: `undefined` for the store itself, and an array for an iterator. */
 export type RemoteResult<Result, Store> = 0 extends 1 & Result
@@ -60,12 +68,14 @@ export type NodeHandles<Stores, Names extends PropertyKey = never> = {
 
 /** The argument of a node's function: the handles with their namespaces, and `load` unless a handle has that name. */
 export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<Stores, Names> & {
-  readonly [Name in keyof Stores]: Namespaces<StoreOf<Stores[Name]>>;
+  readonly [Name in keyof Stores]: Stores[Name] extends ServerStore<unknown>
+    ? Stores[Name]
+    : Namespaces<StoreOf<Stores[Name]>>;
 } & Omit<{ readonly load: Load }, keyof Stores | Names>;
 
 /** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
-  readonly [Name in keyof Stores]: StoreOf<Stores[Name]>;
+  readonly [Name in keyof Stores]: ViewOf<Stores[Name]>;
 } & {
   readonly [Name in keyof Results]: (Name extends keyof Shown ? Shown[Name] : Awaited<Results[Name]>) | undefined;
 };
@@ -76,7 +86,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
    * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
-   * `fetch` calls the method `fetch` of the store `http`.
+   * `postgres` and `redis` create stores that are real servers. `fetch` calls the method `fetch` of the store `http`.
    */
   readonly stores?: Stores;
   /**

@@ -2,6 +2,7 @@
 import type { CheckedSystem } from "./checked-system.ts";
 import { maxSpins } from "./event-loop.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
+import { idleRounds } from "./idle-timers.ts";
 import type { Settings } from "./options.ts";
 import type { UserCode } from "./user-code.ts";
 import { messageOf } from "./violations.ts";
@@ -16,6 +17,8 @@ export class ActivitySummary {
   readonly #made = new Set<string>();
   readonly #merged = new Set<string>();
   readonly #reordered = new Set<string>();
+  readonly #mergedServers = new Set<string>();
+  readonly #idle = new Set<string>();
   readonly #spinning = new Set<string>();
   readonly #drawing = new Set<string>();
   readonly #suspectErrors = new Map<string, unknown>();
@@ -40,6 +43,8 @@ export class ActivitySummary {
       if (hasSpun) this.#spinning.add(name);
       if (hasDrawn) this.#drawing.add(name);
     }
+    for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
+    for (const name of system.idleTimers.assumed) this.#idle.add(name);
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
       if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
@@ -75,9 +80,21 @@ export class ActivitySummary {
     };
   }
 
-  assumptions({ runtime, modules }: UserCode): string[] {
+  assumptions({ runtime, modules, servers }: UserCode): string[] {
     const { random, seeds, replay } = this.#settings;
     const assumptions: string[] = [];
+    if (servers.size > 0)
+      assumptions.push(
+        `in ${[...servers.keys()].join(", ")}, a statement is atomic unless it blocks, and so is a query with several statements`,
+      );
+    if (this.#mergedServers.size > 0)
+      assumptions.push(
+        `states of ${[...this.#mergedServers].join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
+      );
+    if (this.#idle.size > 0)
+      assumptions.push(
+        `the timers of packages in ${[...this.#idle].join(", ")} stay idle after ${idleRounds} idle rounds`,
+      );
     if (this.#merged.size > 0)
       assumptions.push(
         `idle states of ${[...this.#merged].join(", ")} were merged (\`mergeIdle\`): an idle node's behaviour depends only on the data that its result can reach`,

@@ -32,6 +32,8 @@ export interface ClockSetting {
   readonly isRead: boolean;
   /** The last virtual time that a store in this row holds as a deadline. */
   deadlineIn(row: Row, now: number): number;
+  /** The next time at which a blocked request times out on a server. */
+  serverDue(row: Row): number;
   /** Whether rows that differ only in the time count as one. It must not be asked unless the answer is used. */
   shiftsTime(): boolean;
 }
@@ -76,7 +78,10 @@ export class Clock {
   pass(row: Row, move: NodeMove): void {
     const now = this.timeOf(row);
     const values = this.#valuesIn(row);
-    const time = move.kind === "stall" ? now + move.argument : Math.min(...values.map(({ due }) => due));
+    const time =
+      move.kind === "stall"
+        ? now + move.argument
+        : Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
     const isNew = move !== this.furtherAdvance;
     if (move !== this.advance) {
       const { advances, elapsed, horizon } = isNew

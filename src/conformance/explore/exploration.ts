@@ -1,5 +1,6 @@
 /** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
 import type { Machine } from "../../checker/interpreter/index.ts";
+import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import type { Runner } from "../search/index.ts";
 import { conditionWarnings } from "./conditions.ts";
 import { Counts } from "./findings.ts";
@@ -40,8 +41,11 @@ export interface Explored {
   readonly thrown?: unknown;
 }
 
-export const exploreAsyncCode = (input: ExplorationInput): Promise<Explored> =>
-  withRuntime((runtime) => new Exploration(input, runtime).run());
+export function exploreAsyncCode(input: ExplorationInput): Promise<Explored> {
+  // A turn includes the time that servers take.
+  const options = [...input.settings.stores.values()].some(serverOf) ? { turnTimeout: 1500 * maxStepSeconds } : {};
+  return withRuntime((runtime) => new Exploration(input, runtime).run(), options);
+}
 
 const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(", ");
 
@@ -61,7 +65,7 @@ class Exploration {
     this.#runtime = runtime;
     this.#mode = saved ? "replay" : settings.seeds === undefined ? "exhaustive" : "random";
     this.#code = new UserCode(runtime, settings, source);
-    this.#plan = new SearchPlan(settings.reduce);
+    this.#plan = new SearchPlan(settings.reduce, this.#code.servers.size > 0);
     for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
     this.#began = runtime.realNow();
   }
@@ -100,6 +104,9 @@ class Exploration {
         ...(activity?.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive") ?? []),
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
+        ...[...this.#code.servers.values()].flatMap(({ name, unmergeable }) =>
+          unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
+        ),
         ...(holder === undefined
           ? []
           : [
@@ -109,6 +116,7 @@ class Exploration {
       statistics: {
         ...counts,
         nodeStates: activity?.nodeStates ?? 0,
+        ...(this.#code.servers.size > 0 ? { serverRequests: this.#code.serverRequests } : {}),
         ...(this.#mode === "random" ? { runs } : {}),
         ...(search?.priorityRuns ? { priorityRuns: search.priorityRuns } : {}),
       },
@@ -123,19 +131,22 @@ class Exploration {
     const { settings, saved, realTime } = this.#input;
     await testNodeInternals(this.#runtime);
     await this.#code.prepare();
+    for (const server of this.#code.servers.values()) await server.begin(settings.now ?? server.server.now ?? epoch);
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
     );
     const verdict = await this.#searchFrom(first!, runner);
-    const isReproduced = verdict.verdict === "violated" && verdict.counterexample.steps.length === saved?.steps.length;
+    const isReproduced =
+      verdict.verdict === "violated" && verdict.counterexample.replay.steps.length === saved?.steps.length;
     return this.#checkSharedState(second && !isReproduced ? await this.#searchFrom(second, runner) : verdict);
   }
 
-  #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
+  async #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
     const [mode, code, plan] = [this.#mode, this.#code, this.#plan];
     this.#start = start;
     plan.startTime = start.now ?? epoch;
     setStartTime(plan.startTime);
+    for (const server of code.servers.values()) await server.begin(plan.startTime);
     return this.#retrying(() => {
       this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, start, seconds: this.#seconds });
       return this.#attempt.decide(runner);

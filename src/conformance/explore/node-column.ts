@@ -18,17 +18,25 @@ import {
 import { type CallerEdit, Move, type NodeStep, StepCache } from "./moves.ts";
 import {
   abandon,
-  abandoned,
   answer,
   arriving,
   inCanonicalOrder,
+  isFirstOfConnection,
   isNext,
   keyOfCall,
   type NumberedAnswer,
   type PendingCall,
   type PendingCalls,
 } from "./pending-calls.ts";
-import type { NodeInput, NodeState, NodeTable, Transition } from "./runtime/index.ts";
+import {
+  abandoned,
+  type PendingCall as NodeCall,
+  type NodeInput,
+  type NodeState,
+  type NodeTable,
+  type Transition,
+} from "./runtime/index.ts";
+import { isClose } from "./servers/index.ts";
 import { type Answer, type Request, UnexplorableError } from "./stores/index.ts";
 import { assertionIn, type Failure, thrownBy } from "./violations.ts";
 
@@ -60,8 +68,8 @@ interface Moves {
   readonly timer: readonly NodeMove[];
   readonly immediate: readonly NodeMove[];
   readonly crash: readonly NodeMove[];
-  /** Whether a call goes to a node, which may not be ready for it. */
-  readonly callsNodes: boolean;
+  /** Whether a call goes to a node or a server, which may not be ready for it. */
+  readonly mayBeHeld: boolean;
 }
 
 const noMoves: readonly NodeMove[] = [];
@@ -92,7 +100,7 @@ export interface ColumnSetting {
   readonly edits: Interner<CallerEdit>;
   /** What a caller gets when a call fails, or when the node that serves it crashes. */
   readonly failure: NumberedAnswer;
-  requestOf(method: string, args: string): Request;
+  requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
 }
 
@@ -265,22 +273,9 @@ export class NodeColumn {
     let failure: Failure | undefined;
     for (const effect of effects)
       if (effect.kind === "call") {
-        const target = setting.indexes.get(effect.target)!;
-        const request = setting.requestOf(effect.method, effect.args);
-        calls = [
-          ...calls,
-          {
-            call: effect.call,
-            target,
-            request,
-            phase: "sent",
-            slot: 0,
-            answer: undefined,
-            delay: 0,
-            isDeferred: loop.isPolling,
-            isPolled: false,
-          },
-        ];
+        if (effect.call === abandoned)
+          calls = abandon(calls, ({ request }) => request.connection === effect.connection, false);
+        calls = [...calls, this.#sent(effect, loop.isPolling)];
       } else if (effect.kind === "accept") edits.push(this.#acceptEdit(effect.request));
       else if (effect.kind === "reply") {
         edits.push(this.#replyEdit(effect.request, setting.answerOf(effect)));
@@ -290,6 +285,22 @@ export class NodeColumn {
       loop.tasks.length > 0 && loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
     const next = this.#idOf({ ...value, local: transition.state, calls, loop, delay: isDelayed ? value.delay : 0 });
     return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
+  }
+
+  #sent(made: NodeCall, isDeferred: boolean): PendingCall {
+    const target = this.#setting.indexes.get(made.target)!;
+    const request = this.#setting.requestOf(made);
+    return {
+      call: made.call,
+      target,
+      request,
+      phase: "sent",
+      slot: 0,
+      answer: undefined,
+      delay: 0,
+      isDeferred,
+      isPolled: false,
+    };
   }
 
   #isAccepted(slot: number): (call: PendingCall) => boolean {
@@ -317,13 +328,20 @@ export class NodeColumn {
   }
 
   #contentsAfter(value: ColumnValue, move: NodeMove, given: NumberedAnswer | undefined): Contents {
-    const { calls } = value;
+    let { calls } = value;
     if (move.kind === "crash") {
       const incarnation = value.incarnation + 1;
-      const left = abandon(calls, () => true, this.#setting.isOrdered);
+      // Each server notices the crash in a later step, and holds the locks until then.
+      const resets = value.state.resets.map((reset) => this.#sent(reset, false));
+      const left = [...abandon(calls, () => true, this.#setting.isOrdered), ...resets];
       return { local: this.table.initial(incarnation), incarnation, calls: left, loop: emptyLoop, delay: 0 };
     }
     const call = move.call!;
+    const { connection } = call.request;
+    if (connection && isClose(call.request))
+      calls = calls.filter(
+        (other) => other === call || other.phase !== "sent" || other.request.connection !== connection,
+      );
     if (call.call === abandoned) return { ...value, calls: calls.toSpliced(calls.indexOf(call), 1) };
     if (given) return { ...value, calls: answer(calls, (other) => other === call, given) };
     return {
@@ -337,13 +355,14 @@ export class NodeColumn {
     const failures: NodeMove[] = [];
     for (const [at, call] of calls.entries()) {
       const isHeard = loop.checking === 0 && !call.isDeferred;
-      if (call.call !== abandoned && isHeard) failures.push(new Move("fail", this, call));
+      if (call.call !== abandoned && isHeard && isFirstOfConnection(calls, at))
+        failures.push(new Move("fail", this, call));
       if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
       // A call with a callback needs its caller.
       const isFree = call.phase === "sent" && !call.request.hasCallback;
       if (isFree || (isHeard && call.call !== abandoned))
         regular.push(new Move(call.phase === "sent" ? "arrive" : "answer", this, call));
-      if (call.call === abandoned) regular.push(new Move("lose", this, call));
+      if (call.call === abandoned && !call.request.connection) regular.push(new Move("lose", this, call));
     }
     const firing = (kind: NodeMove["kind"], id: number | undefined) =>
       id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
@@ -356,7 +375,7 @@ export class NodeColumn {
       timer: firing("timer", loop.timers[0]?.timer),
       immediate: firing("immediate", loop.immediates[0]),
       crash: mayCrash ? [new Move("crash", this)] : noMoves,
-      callsNodes: calls.some(({ target }) => target >= this.#setting.storeCount),
+      mayBeHeld: calls.some(({ target, request }) => target >= this.#setting.storeCount || request.connection),
     };
   }
 

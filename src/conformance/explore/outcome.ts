@@ -15,6 +15,28 @@ export interface TraceCall {
   readonly method: string;
   readonly args: readonly string[];
   readonly source?: SourceLine;
+  /** Set if it goes to a server. Its `arrive` event then stands for the whole round trip, and has the caller's effects. */
+  readonly statement?: TraceStatement;
+}
+
+/** An SQL statement or a Redis command. */
+export interface TraceStatement {
+  readonly text: string;
+  readonly parameters: readonly string[];
+  /** The node, with the number of the connection if it has several, as in `shop/2`. */
+  readonly session: string;
+}
+
+/** What a server has done with a statement. */
+export interface StatementResult {
+  /** The rows, the reply or the error. It may be empty. */
+  readonly text: string;
+  readonly isError: boolean;
+  /** Whether the statement waits after this step, and whether it has waited before it. */
+  readonly isBlocked: boolean;
+  readonly isResumed: boolean;
+  /** The sessions that hold the locks for which it waits. */
+  readonly waitsFor: readonly string[];
 }
 
 /** How a call ended. `value` is absent if it returned `undefined`. */
@@ -24,7 +46,12 @@ export type TraceAnswer = { readonly value?: string } | { readonly error: string
 export type TraceEvent =
   | { readonly kind: "start"; readonly isRestart: boolean }
   /** A call reaches its store or node. It is abandoned if its caller has crashed or was told that it failed. */
-  | { readonly kind: "arrive"; readonly call: TraceCall; readonly isAbandoned: boolean }
+  | {
+      readonly kind: "arrive";
+      readonly call: TraceCall;
+      readonly isAbandoned: boolean;
+      readonly result?: StatementResult;
+    }
   /** The caller receives the answer. */
   | { readonly kind: "answer"; readonly call: TraceCall; readonly answer: TraceAnswer }
   /** The caller receives an injected error. A call that has not arrived yet may still do so. */
@@ -124,6 +151,8 @@ export interface ExploreStatistics {
   readonly cut: number;
   /** The number of distinct states of single nodes. Each of them ran the code. */
   readonly nodeStates: number;
+  /** The number of distinct requests that real servers have run. Absent without servers. */
+  readonly serverRequests?: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
   /** The number of random runs that were added because the exhaustive search was running out of budget. */

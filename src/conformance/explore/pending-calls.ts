@@ -3,8 +3,10 @@
  *
  * On ordered connections, the calls to one target arrive in the order in which they were made, and their answers return
  * in the order in which they were given. A failure or a crash ends a connection, so a call that it abandons does not
- * hold up the calls that are made afterwards.
+ * hold up the calls that are made afterwards. The calls on one connection to a server are always ordered.
  */
+
+import { abandoned } from "./runtime/index.ts";
 import type { Answer, Request } from "./stores/index.ts";
 
 export interface PendingCall {
@@ -31,9 +33,6 @@ export interface NumberedAnswer extends Answer {
 
 export type PendingCalls = readonly PendingCall[];
 
-/** The number of a call whose caller has crashed or has seen it fail. It may still arrive. */
-export const abandoned = -1;
-
 /** The `slot` of a call that has reached a node, until that node has given it a number. */
 export const arriving = -1;
 
@@ -57,22 +56,27 @@ const compareText = (one: string, other: string): number => (one < other ? -1 : 
 export function inCanonicalOrder(calls: PendingCalls, isOrdered: boolean): PendingCalls {
   if (calls.length < 2) return calls;
   return calls.toSorted((one, other) =>
-    isOrdered
-      ? one.target - other.target ||
-        phases[one.phase] - phases[other.phase] ||
-        (one.phase === "accepted" ? one.slot - other.slot : 0)
-      : one.call - other.call ||
-        one.target - other.target ||
-        compareText(one.request.method, other.request.method) ||
-        compareText(one.request.args, other.request.args) ||
-        one.delay - other.delay ||
-        Number(other.isPolled) - Number(one.isPolled),
+    one.request.connection || other.request.connection
+      ? compareText(one.request.connection ?? "", other.request.connection ?? "") ||
+        phases[one.phase] - phases[other.phase]
+      : isOrdered
+        ? one.target - other.target ||
+          phases[one.phase] - phases[other.phase] ||
+          (one.phase === "accepted" ? one.slot - other.slot : 0)
+        : one.call - other.call ||
+          one.target - other.target ||
+          compareText(one.request.method, other.request.method) ||
+          compareText(one.request.args, other.request.args) ||
+          one.delay - other.delay ||
+          Number(other.isPolled) - Number(one.isPolled),
   );
 }
 
 /** Whether a call may arrive, or its answer be delivered, before the others in the list. */
 export function isNext(calls: PendingCalls, index: number, isOrdered: boolean): boolean {
   const { target, phase, call, request } = calls[index]!;
+  // The server decides which of its calls may arrive.
+  if (request.connection) return phase === "sent" || isFirstOfConnection(calls, index);
   if (!isOrdered) {
     // Of equal abandoned calls, the one that is not delayed arrives first.
     const previous = calls[index - 1];
@@ -88,6 +92,21 @@ export function isNext(calls: PendingCalls, index: number, isOrdered: boolean): 
   return true;
 }
 
+/** True of any call that does not go to a server. */
+export function isFirstOfConnection(calls: PendingCalls, index: number): boolean {
+  const { connection } = calls[index]!.request;
+  return connection === undefined || calls[index - 1]?.request.connection !== connection;
+}
+
+/** Whether an earlier request on a call's connection is still in flight. */
+export const followsRequest = (calls: PendingCalls, call: PendingCall): boolean =>
+  call !==
+  calls.find(
+    (one) =>
+      one === call ||
+      (one.phase === "sent" && one.request.method === "send" && one.request.connection === call.request.connection),
+  );
+
 /** The caller stops waiting for the calls that `isChosen` selects. Those that have not arrived stay in flight. */
 export function abandon(
   calls: PendingCalls,
@@ -96,8 +115,11 @@ export function abandon(
 ): PendingCalls {
   return calls.flatMap((call, at) => {
     if (call.call === abandoned || !isChosen(call)) return call;
-    if (call.phase !== "sent") return [];
-    const later = isOrdered ? calls.slice(at + 1).filter(({ target }) => target === call.target).length : 0;
+    if (call.phase !== "sent" || (call.request.connection && call.request.method !== "send")) return [];
+    const later =
+      isOrdered && !call.request.connection
+        ? calls.slice(at + 1).filter(({ target }) => target === call.target).length
+        : 0;
     return { ...call, call: abandoned, slot: later, isDeferred: false };
   });
 }

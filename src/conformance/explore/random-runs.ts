@@ -79,7 +79,10 @@ export class RandomRuns implements Search {
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
   *#runSeed(seed: number): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
-    const usesRandom = () => this.#run!.checked.system.nodes.some(({ hasUsedRandom }) => hasUsedRandom);
+    const usesRandom = () => {
+      const { nodes, servers } = this.#run!.checked.system;
+      return [...nodes, ...servers].some((one) => one?.hasUsedRandom);
+    };
     if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
       const finding = yield* this.#walk(last, new WeightedScheduler(seed));

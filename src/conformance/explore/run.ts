@@ -7,17 +7,25 @@ import type { CheckedSystem } from "./checked-system.ts";
 import type { NodeStep } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "./outcome.ts";
-import { abandoned, type PendingCall } from "./pending-calls.ts";
+import type { PendingCall } from "./pending-calls.ts";
 import type { Row } from "./rows.ts";
-import { type CallSite, decode, describeValue, encode, type NodeEffect } from "./runtime/index.ts";
-import type { Answer } from "./stores/index.ts";
+import {
+  abandoned,
+  type CallSite,
+  decode,
+  describeValue,
+  encode,
+  type PendingCall as NodeCall,
+  type NodeEffect,
+} from "./runtime/index.ts";
+import type { Answer, StoreStep } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";
 
 interface Call {
   readonly id: number;
   readonly from: string;
-  readonly effect: Extract<NodeEffect, { kind: "call" }>;
+  readonly effect: NodeCall;
   /** Such as `shop > bank.charge #2`. It omits the arguments, which may change when a bug is fixed. */
   readonly label: string;
   readonly chain: number;
@@ -41,6 +49,12 @@ class NodeRecord {
   readonly timers = new Map<number, Timer>();
   /** In the order in which they were made. */
   abandoned: Call[] = [];
+  /** The calls to servers that have no answer yet. */
+  readonly unanswered = new Set<Call>();
+
+  abandon(calls: readonly Call[]): void {
+    this.abandoned = [...new Set([...this.abandoned, ...calls])].sort((one, other) => one.id - other.id);
+  }
 }
 
 export interface RunStep {
@@ -49,6 +63,11 @@ export interface RunStep {
   readonly after: Row;
   /** The index of the store or node that takes the step, or -1. */
   readonly actor: number;
+  /** The call that the move is about, and the store's step if it has arrived at one. */
+  readonly call: NodeCall | undefined;
+  readonly storeStep: StoreStep | undefined;
+  /** Whether it runs an immediate, a task or a timeout of 0 that a package has started. */
+  readonly isPackageTask: boolean;
   /** Formatting values is slow, and most runs are never shown. */
   describe(): Pick<TraceStep, "event" | "effects">;
 }
@@ -214,6 +233,8 @@ export class Run {
     const call = pending && this.#callOf(owner!, pending);
     const actor = kind === "arrive" || kind === "lose" ? pending!.target : (owner?.index ?? -1);
     const event = owner ? this.#eventOf(move, owner, call) : this.#timeEventOf(move, after);
+    const timer = kind === "timer" || kind === "immediate" || kind === "task" ? this.#timerOf(move) : undefined;
+    const isPackageTask = timer?.delay === 0 && timer.site.isInPackage === true;
     const effects: (() => TraceEffect)[] = [];
     if (lastStoreStep)
       effects.push(() => ({ kind: "reply", call: traceCall(call!), answer: traceAnswer(lastStoreStep.answer) }));
@@ -223,7 +244,16 @@ export class Run {
       if (described) effects.push(described);
     }
     const describe = () => ({ event: event(), effects: effects.map((effect) => effect()) });
-    this.steps.push({ label, before: this.row, after, actor, describe });
+    this.steps.push({
+      label,
+      before: this.row,
+      after,
+      actor,
+      call: call?.effect,
+      storeStep: lastStoreStep,
+      isPackageTask,
+      describe,
+    });
     this.row = after;
   }
 
@@ -238,14 +268,14 @@ export class Run {
     const value = this.#system.valueOf(this.row, owner);
     const abandon = (calls: readonly PendingCall[]) => {
       const unsent = calls.filter((one) => one.phase === "sent" && one.call !== abandoned);
-      record.abandoned.push(...unsent.map((one) => record.calls.get(one.call)!));
-      record.abandoned.sort((one, other) => one.id - other.id);
+      record.abandon(unsent.map((one) => record.calls.get(one.call)!));
     };
     switch (kind) {
       case "start":
         return () => ({ kind, isRestart: value.incarnation > 0 });
       case "crash":
         abandon(value.calls);
+        for (const reset of value.state.resets) this.#addCall(owner, reset);
         return () => ({ kind });
       case "timer":
       case "immediate":
@@ -261,21 +291,33 @@ export class Run {
         return () => ({ kind, call: traceCall(call!), hasArrived, error: valueText(this.#system.failure.value) });
       }
       default:
-        record.abandoned = record.abandoned.filter((other) => other !== call);
+        if (!this.#system.lastStoreStep?.isBlocked) {
+          record.abandoned = record.abandoned.filter((other) => other !== call);
+          record.unanswered.delete(call!);
+        }
         if (kind === "lose") return () => ({ kind, call: traceCall(call!) });
         return () => ({ kind: "arrive", call: traceCall(call!), isAbandoned: pending!.call === abandoned });
     }
   }
 
-  /** `arrived` is the call that the step delivers. */
+  #addCall(node: NodeColumn, effect: NodeCall): Call {
+    const record = this.#records.get(node)!;
+    const route = `${node.name} > ${effect.target}.${effect.method}`;
+    const call = { id: ++this.#calls, from: node.name, effect, ...this.#identify(route) };
+    record.calls.set(effect.call, call);
+    if (effect.connection) record.unanswered.add(call);
+    if (effect.call === abandoned)
+      record.abandon([...record.unanswered].filter((one) => one.effect.connection === effect.connection));
+    return call;
+  }
+
+  /** `arrived` is the call that the step delivers. Requests to servers and the timers of drivers are not shown as effects. */
   #effectOf(node: NodeColumn, effect: NodeEffect, arrived: Call | undefined): (() => TraceEffect) | undefined {
     const record = this.#records.get(node)!;
     switch (effect.kind) {
       case "call": {
-        const route = `${node.name} > ${effect.target}.${effect.method}`;
-        const call = { id: ++this.#calls, from: node.name, effect, ...this.#identify(route) };
-        record.calls.set(effect.call, call);
-        return () => ({ kind: "call", call: traceCall(call) });
+        const call = this.#addCall(node, effect);
+        return effect.connection ? undefined : () => ({ kind: "call", call: traceCall(call) });
       }
       case "accept":
         record.requests.set(effect.request, arrived!);
@@ -290,10 +332,10 @@ export class Run {
           id: ++this.#timers,
           ...this.#identify(`${node.name} > ${effect.task}`),
         });
-        return () => ({ kind: "setTimer", ...traceTimer(effect) });
+        return effect.site.isInPackage ? undefined : () => ({ kind: "setTimer", ...traceTimer(effect) });
       case "clearTimer": {
         const timer = record.timers.get(effect.timer)!;
-        return () => ({ kind: "clearTimer", ...traceTimer(timer) });
+        return timer.site.isInPackage ? undefined : () => ({ kind: "clearTimer", ...traceTimer(timer) });
       }
       case "return":
         return () => ({ kind: "return" });

@@ -75,11 +75,15 @@ export class SearchAttempt {
   }
 
   async #search(runner: Runner): Promise<Verdict> {
-    const progress = () => ({ states: this.search?.counts.states ?? 0 });
+    const { code } = this.#input;
+    const progress = () => ({
+      states: this.search?.counts.states ?? 0,
+      ...(code.servers.size > 0 && { "server requests": code.serverRequests }),
+    });
     const result = await runner.run(this.#find(), progress, (slice) => this.#runtime.turn(slice));
     this.#hasSearchEnded = true;
     for (const checked of [this.#reduced, this.#exact]) checked?.system.verify();
-    this.#input.code.verify();
+    code.verify();
     const finding = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
     // A slow call must last longer if the code may have a deadline that no timer shows.
     if (!finding && Number.isFinite(this.#reduced?.system.clock.cutDelay))
@@ -122,36 +126,42 @@ export class SearchAttempt {
     }
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();
-    return finding && "failure" in finding && finding.run.checked.system.reductions.hasMerged
-      ? yield* this.#confirm(finding)
-      : finding;
+    if (!finding || !("failure" in finding)) return finding;
+    const { reductions, hasServers } = finding.run.checked.system;
+    return reductions.hasMerged || hasServers ? yield* this.#confirm(finding) : finding;
   }
 
-  #newSystem(seed: number, isReduced: boolean): CheckedSystem {
+  #newSystem(seed: number, isReduced: boolean, findsLines = false): CheckedSystem {
     const { settings, code, plan, saved } = this.#input;
     const options = {
       code,
       plan,
       seed,
       isReduced,
+      findsLines,
       isTested: this.activity.nodeStates > 0,
       minDelay: isFirstFormat(saved) ? 0 : 1,
     };
     return new CheckedSystem(settings, options, this.#follower);
   }
 
-  /** Takes the steps of a counterexample again without merging. */
-  *#confirm({ run }: Violated): Pausable<Finding> {
-    const finding = yield* new Replay(this.#newSystem(0, false), run.labels).run();
+  /** Takes the steps of a counterexample again, without merging, and finds the lines of its statements. */
+  *#confirm(violated: Violated): Pausable<Finding> {
+    const { run } = violated;
+    const { seed, system } = run.checked;
+    const finding = yield* new Replay(this.#newSystem(seed, false, system.hasServers), run.labels).run();
     if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length)
-      return { ...finding, isShortest: true };
+      return { ...violated, ...finding };
     return this.#unsoundMerge("a failure that was found with merged states does not happen without merging");
   }
 
   /** A reduction that the user has not asked for is dropped instead. */
   #unsoundMerge(reason: string): Inconclusive {
     const { plan, settings } = this.#input;
-    if (plan.mergesRequests === "now" || this.#reduced?.system.reductions.orders.hasMerged) {
+    const merging =
+      this.#reduced?.system.servers.flatMap((server) => (server?.isExact === false ? server.search : [])) ?? [];
+    for (const server of merging) server.isExact = true;
+    if (merging.length > 0 || plan.mergesRequests === "now" || this.#reduced?.system.reductions.orders.hasMerged) {
       this.#input.code.warnings.push(
         "states that looked equivalent were not, so the search was repeated without merging orders",
       );

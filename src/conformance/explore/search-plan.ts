@@ -9,7 +9,7 @@ export class SearchPlan {
   /** The stores in which something has observed the order of a `Map` or a `Set`. */
   readonly orderedStores = new Set<string>();
   /** Whether the code is known to read the clock. If not, only the distances to the timers matter. */
-  isClockRead = false;
+  isClockRead: boolean;
   /** Whether a model is searched for every state that fits, and not only for the nearest ones. */
   searchesWholeModel = false;
   /** The booleans and falsy values that each condition has returned. */
@@ -17,8 +17,9 @@ export class SearchPlan {
   /** What `Date.now()` returns at the start. */
   startTime = 0;
 
-  /** `reduce` is the option of that name. */
-  constructor(reduce: boolean | undefined) {
-    this.mergesRequests = reduce === undefined ? "later" : reduce ? "now" : "never";
+  /** `reduce` is the option of that name. Servers read the clock, and requests that share a pool are not independent. */
+  constructor(reduce: boolean | undefined, hasServers: boolean) {
+    this.isClockRead = hasServers;
+    this.mergesRequests = hasServers || reduce === false ? "never" : reduce ? "now" : "later";
   }
 }

@@ -25,14 +25,21 @@ const nearby = 400 * 24 * 3_600_000;
  */
 export function startTimesOf(
   code: UserCode,
-  { now, stores, nodes, always, atEnd }: Settings,
+  { now: chosen, stores, nodes, always, atEnd }: Settings,
   saved: SavedFailure | undefined,
   realTime: number,
 ): StartTime[] {
+  const now = chosen ?? [...code.servers.values()].find(({ server }) => server.now !== undefined)?.server.now;
   if (saved && saved.dataTime === undefined) return [{ now: saved.now ?? now }];
   if (!saved && now !== undefined) return [{ now }];
   const { runtime, atomic } = code;
   const ofStores = Array.from(stores, ([name, given]) => {
+    const server = code.servers.get(name);
+    if (server) {
+      // During `setup`, the server's own clock has shown the default.
+      const times = timesIn(runtime, server.view(server.initial(true), 0), false);
+      return [name, times.some((time) => Math.abs(time - epoch) < nearby) ? [] : times] as const;
+    }
     const call = {
       who: `the function that creates the store \`${name}\``,
       now: 0,

@@ -6,15 +6,17 @@ import { Interner } from "../search/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
 import { emptyLoop } from "./event-loop.ts";
+import { IdleTimers } from "./idle-timers.ts";
 import { type CallerEdit, Move, type NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
-import type { NumberedAnswer } from "./pending-calls.ts";
+import { followsRequest, type NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
-import { encode, hasCallback, NodeTable } from "./runtime/index.ts";
+import { abandoned, encode, hasCallback, NodeTable } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
-import { type Answer, type Request, type StoreStep, StoreTable } from "./stores/index.ts";
+import { isClose, ServerTable } from "./servers/index.ts";
+import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "./stores/index.ts";
 import type { UserCode } from "./user-code.ts";
 import { assertionIn, type Failure, Violations } from "./violations.ts";
 
@@ -44,6 +46,8 @@ export interface SystemOptions {
   readonly minDelay: number;
   /** Whether an earlier system has already tested the nodes for nondeterminism. Their steps are then only sampled. */
   readonly isTested: boolean;
+  /** Whether to find the user's line for each statement, for a trace. */
+  readonly findsLines: boolean;
   /** Selects the random values of the nodes. */
   readonly seed: number;
 }
@@ -51,7 +55,11 @@ export interface SystemOptions {
 export class System {
   /** The stores, followed by the nodes. */
   readonly names: readonly string[];
-  readonly stores: readonly StoreTable[];
+  readonly stores: readonly (StoreTable | ServerTable)[];
+  /** The stores that are servers, at the same indexes. */
+  readonly servers: readonly (ServerTable | undefined)[];
+  readonly hasServers: boolean;
+  readonly idleTimers = new IdleTimers();
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly reductions: Reductions;
@@ -91,10 +99,18 @@ export class System {
       orders: reductions.orders,
       prototypeOf: (key: string) => code.classes?.prototypeOf(key),
     };
-    this.stores = [...stores].map(([name, store]) => new StoreTable(name, store, code.storeScopes.get(name)!, context));
-    this.#directory = new MemberDirectory(this.stores);
-    for (const [at, store] of this.stores.entries())
-      for (const other of this.stores.slice(0, at)) store.checkDisjointFrom(other);
+    this.stores = [...stores].map(([name, store]) => {
+      const server = code.servers.get(name);
+      return server
+        ? new ServerTable(server, options.isReduced, seed, code.runtime)
+        : new StoreTable(name, store, code.storeScopes.get(name)!, context);
+    });
+    this.servers = this.stores.map((store) => (store instanceof ServerTable ? store : undefined));
+    this.hasServers = code.servers.size > 0;
+    const objects = this.stores.filter((store) => store instanceof StoreTable);
+    this.#directory = new MemberDirectory(objects);
+    for (const [at, store] of objects.entries())
+      for (const other of objects.slice(0, at)) store.checkDisjointFrom(other);
     const setting: ColumnSetting = {
       isOrdered: ordered,
       storeCount: stores.size,
@@ -103,8 +119,14 @@ export class System {
       indexes: new Map(this.names.map((name, index) => [name, index])),
       edits: new Interner<CallerEdit>(),
       failure: this.failure,
-      requestOf: (method, args) =>
-        this.#requests.intern(`${args}${method}`, (id) => ({ id, method, args, hasCallback: hasCallback(args) })),
+      requestOf: ({ method, args, connection }) =>
+        this.#requests.intern(`${args}${method}`, (id) => ({
+          id,
+          method,
+          args,
+          connection,
+          hasCallback: !connection && hasCallback(args),
+        })),
       answerOf: (answer) => this.#answerOf(answer),
     };
     const afterStep = () => {
@@ -112,7 +134,14 @@ export class System {
       if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
       reductions.afterStep(this.nodes);
     };
-    const common = { targets: this.names, directory: this.#directory, seed, repeatedSteps, afterStep };
+    const common = {
+      targets: this.names,
+      directory: this.#directory,
+      seed,
+      repeatedSteps,
+      afterStep,
+      findsLines: options.findsLines,
+    };
     this.nodes = [...nodes.keys()].map((name) => {
       const table = new NodeTable(code.runtime, {
         name,
@@ -127,6 +156,7 @@ export class System {
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
       isRead: plan.isClockRead,
       shiftsTime: () => reductions.shiftsTime(),
+      serverDue: (row) => this.#serverDue(row),
       deadlineIn: (row, now) =>
         this.stores
           .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
@@ -165,13 +195,16 @@ export class System {
   viewOf(row: Row, index: number): unknown {
     const node = this.nodeAt(index);
     if (node) return node.table.viewSync(this.valueOf(row, node).local).value;
-    return this.stores[index]!.view(row[columns.actors + index]!);
+    return this.stores[index]!.view(row[columns.actors + index]!, this.timeOf(row));
   }
 
   /** Equal for two rows only if their views are. */
   viewIdOf(row: Row, index: number): number {
     const node = this.nodeAt(index);
-    if (!node) return row[columns.actors + index]!;
+    if (!node)
+      return (
+        this.servers[index]?.viewId(row[columns.actors + index]!, this.timeOf(row)) ?? row[columns.actors + index]!
+      );
     const value = this.valueOf(row, node);
     if (value.view < 0) value.view = node.table.viewSync(value.local).id;
     return value.view;
@@ -187,14 +220,14 @@ export class System {
     const { nodes } = this;
     const { faults } = this.#settings;
     const now = this.timeOf(row);
-    let due = Number.POSITIVE_INFINITY;
+    let due = this.hasServers ? this.#serverDue(row) : Number.POSITIVE_INFINITY;
     let promptDue = Number.POSITIVE_INFINITY;
     let promptCount = 0;
     this.moveCount = 0;
     for (let at = 0; at < nodes.length; at++) {
       const value = this.valueOf(row, nodes[at]!);
-      const { regular, timer, immediate, callsNodes } = nodes[at]!.movesOf(value);
-      this.#enable(callsNodes ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
+      const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
+      this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
       if (value.loop === emptyLoop) continue;
       if (value.timerAt <= now) this.#enable(timer);
       if (value.loop.resumesAt <= now) this.#enable(immediate);
@@ -203,6 +236,7 @@ export class System {
       promptCount++;
       promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
     }
+    if (this.hasServers && this.#keepOnlyInvisibleClose(row)) return "running";
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
@@ -221,9 +255,45 @@ export class System {
     for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
   }
 
+  /** If nothing can notice that a connection ends, the order of that step does not matter, and it is taken at once. */
+  #keepOnlyInvisibleClose(row: Row): boolean {
+    for (let at = 0; at < this.moveCount; at++) {
+      const { call, owner } = this.moves[at]!;
+      if (call?.call !== abandoned || !call.request.connection || !isClose(call.request)) continue;
+      const session = this.servers[call.target]!.sessionOf(row[columns.actors + call.target]!, call.request.connection);
+      if (session?.closing === "visible" || followsRequest(this.valueOf(row, owner!).calls, call)) continue;
+      this.moves[0] = this.moves[at]!;
+      [this.moveCount, this.regularCount] = [1, 1];
+      return true;
+    }
+    return false;
+  }
+
+  #serverDue(row: Row): number {
+    const now = this.timeOf(row);
+    return this.servers.reduce(
+      (due, server, at) => Math.min(due, server?.dueAfter(row[columns.actors + at]!, now) ?? due),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** Whether time would only let pools close connections for which no request waits. */
+  #hasOnlyIdleTimers(row: Row): boolean {
+    if (!this.hasServers) return false;
+    const isBlocked = this.servers.some((server, at) =>
+      server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
+    );
+    return this.nodes.every((node) => {
+      const outlook = this.idleTimers.outlookOf(node, this.valueOf(row, node));
+      return outlook === "nothing" || (outlook === "closes" && !isBlocked);
+    });
+  }
+
   /** With nothing else to do, time moves to the next timer. */
   #wait(row: Row, due: number): Progress {
-    if (due === Number.POSITIVE_INFINITY || !this.#isKeptAlive(row)) return "end";
+    if (due === Number.POSITIVE_INFINITY) return "end";
+    if (!Number.isFinite(this.#serverDue(row)) && (!this.#isKeptAlive(row) || this.#hasOnlyIdleTimers(row)))
+      return "end";
     return due > this.#settings.until ? "cut" : "running";
   }
 
@@ -262,7 +332,8 @@ export class System {
         const receiver = this.nodeAt(move.call!.target);
         const { request } = move.call!;
         if (request.hasCallback) return this.#callStoreWithCallback(value, move, target);
-        target[column] = owner.after(value, move, receiver ? undefined : this.#callStore(request, move, target).answer);
+        const entry = receiver ? undefined : this.#callStore(request, move, target);
+        if (!entry?.isBlocked) target[column] = owner.after(value, move, entry?.answer);
         return receiver ? this.#run(receiver, move, branch, target) : 1;
       }
       case "lose":
@@ -320,8 +391,14 @@ export class System {
   }
 
   /** A node takes calls once its function has returned, and in the poll phase of its event loop. */
-  #isDeliverable(row: Row, { kind, call }: NodeMove): boolean {
-    const node = kind === "arrive" ? this.nodeAt(call!.target) : undefined;
+  #isDeliverable(row: Row, { kind, call, owner }: NodeMove): boolean {
+    if (kind !== "arrive") return true;
+    const { target, request } = call!;
+    if (request.connection) {
+      const isBehind = followsRequest(this.valueOf(row, owner!).calls, call!);
+      return this.servers[target]!.accepts(row[columns.actors + target]!, request, isBehind, this.timeOf(row));
+    }
+    const node = this.nodeAt(target);
     if (!node) return true;
     const { state, loop } = this.valueOf(row, node);
     return state.status === "returned" && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
@@ -339,7 +416,7 @@ export class System {
   #callStoreWithCallback(value: ColumnValue, move: NodeMove, target: Row): number {
     const { owner } = move as NodeMove & { readonly owner: NodeColumn };
     const { target: index, call, request: given } = move.call!;
-    const store = this.stores[index]!;
+    const store = this.stores[index] as StoreTable;
     const state = target[columns.actors + index]!;
     const now = this.timeOf(target);
     const input = {
@@ -363,7 +440,14 @@ export class System {
     const store = this.stores[index]!;
     const state = target[columns.actors + index]!;
     const now = this.timeOf(target);
-    const step = store.step(state, request, now);
+    let step: StoreStep;
+    try {
+      step = store.step(state, request, now);
+    } catch (problem) {
+      if (!request.connection || !(problem instanceof UnexplorableError)) throw problem;
+      const made = this.valueOf(target, move.owner!).state.calls.find(({ call }) => call === move.call!.call);
+      throw new UnexplorableError(problem.message, made?.site);
+    }
     const entry = this.#storeEntries.get(step) ?? this.#entryOf(store, request, step);
     target[columns.actors + index] = entry.state;
     target[columns.violation] = entry.violation;
@@ -371,7 +455,7 @@ export class System {
     return entry;
   }
 
-  #entryOf(store: StoreTable, { method }: Request, step: StoreStep): StoreEntry {
+  #entryOf(store: StoreTable | ServerTable, { method }: Request, step: StoreStep): StoreEntry {
     const assertion = assertionIn(store.name, step.error);
     const violation = assertion ? this.violations.idOf(assertion) : 0;
     const entry = { ...step, answer: this.#answerOf(step.answer), violation };

@@ -2,9 +2,10 @@
 import { inspect, types } from "node:util";
 import { type Inspector, isModule } from "../interception/index.ts";
 import type { TraceChange, TraceStep } from "./outcome.ts";
-import type { Row } from "./rows.ts";
+import { columns, type Row } from "./rows.ts";
 import type { Run } from "./run.ts";
 import { describeValue, encode, NodeError } from "./runtime/index.ts";
+import { changedEntries, StatementTrace } from "./statement-trace.ts";
 import type { System } from "./system.ts";
 
 const maxValueLength = 2000;
@@ -78,11 +79,17 @@ export function* traceOf(
   inspector: Inspector | undefined,
 ): Generator<void, TraceStep[]> {
   const trace: TraceStep[] = [];
-  for (const { actor, before, after, describe } of steps) {
+  const statements = system.hasServers ? new StatementTrace(system, steps) : undefined;
+  for (const step of steps) {
+    const { actor, before, after, describe } = step;
     const { event, effects } = describe();
     const name = system.names[actor];
-    const isShown = name !== undefined && hasView(system, before, actor) && hasView(system, after, actor);
-    const isChanged = isShown && system.viewIdOf(before, actor) !== system.viewIdOf(after, actor);
+    const changesIn = (index: number) =>
+      hasView(system, before, index) &&
+      hasView(system, after, index) &&
+      system.viewIdOf(before, index) !== system.viewIdOf(after, index)
+        ? changesOf(system.names[index]!, system.viewOf(before, index), system.viewOf(after, index), inspector)
+        : [];
     const result = effects.some(({ kind }) => kind === "return") ? system.viewOf(after, actor) : undefined;
     trace.push({
       ...(name === undefined ? {} : { actor: name }),
@@ -91,11 +98,14 @@ export function* traceOf(
       effects: effects.map((effect) =>
         effect.kind === "return" && result !== undefined ? { ...effect, value: summaryOf(result, inspector) } : effect,
       ),
-      changes: isChanged ? changesOf(name, system.viewOf(before, actor), system.viewOf(after, actor), inspector) : [],
+      // Keys may expire when time passes.
+      changes:
+        actor < 0 ? system.servers.flatMap((server, index) => (server ? changesIn(index) : [])) : changesIn(actor),
     });
+    statements?.add(step, trace.at(-1)!);
     yield;
   }
-  return trace;
+  return statements?.steps ?? trace;
 }
 
 export const finalStateOf = (
@@ -104,6 +114,11 @@ export const finalStateOf = (
 ): Record<string, string> =>
   Object.fromEntries(
     system.names.flatMap((name, index) => {
+      const server = system.servers[index];
+      if (server)
+        return [
+          [name, textOf(Object.fromEntries(changedEntries(server, row[columns.actors + index]!, system.timeOf(row))))],
+        ];
       const view = hasView(system, row, index) ? system.viewOf(row, index) : undefined;
       return view === undefined ? [] : [[name, summaryOf(view, inspector)]];
     }),

@@ -1,9 +1,11 @@
 /** Prepares the user's functions for a search: their modules, their imports, and the state that they must not share. */
 import path from "node:path";
+import { serverOf } from "../databases/index.ts";
 import { isModule } from "../interception/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "./modules/index.ts";
 import type { Settings } from "./options.ts";
 import { type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";
+import { ServerSearch } from "./servers/index.ts";
 import { hookCompiledImports, preloadNativeImports, preloadRequiredFiles } from "./sharing/dynamic-imports.ts";
 import { OuterClasses } from "./sharing/outer-classes.ts";
 import { SharedState } from "./sharing/shared-state.ts";
@@ -22,6 +24,8 @@ export class UserCode {
   readonly atomic: AtomicCalls;
   /** What each store can reach outside itself. */
   readonly storeScopes = new Map<string, StoreScope>();
+  /** The stores that are servers. */
+  readonly servers = new Map<string, ServerSearch>();
   readonly sharedState: SharedState;
   readonly warnings: string[] = [];
   /** Both are undefined until a node needs a module. */
@@ -39,10 +43,19 @@ export class UserCode {
     this.sharedState = new SharedState(runtime);
     this.#settings = settings;
     this.#source = source;
+    for (const [name, store] of settings.stores) {
+      const server = serverOf(store);
+      if (server) this.servers.set(name, new ServerSearch(name, store, server, settings.reduce === false));
+    }
   }
 
   get copiesScenario(): boolean {
     return this.#scenario !== undefined;
+  }
+
+  /** The number of distinct requests that the servers have run. */
+  get serverRequests(): number {
+    return [...this.servers.values()].reduce((sum, { stepCount }) => sum + stepCount, 0);
   }
 
   async prepare(): Promise<void> {
@@ -58,7 +71,8 @@ export class UserCode {
       this.runtime.prepare(outer);
       await this.#loadModuleSystem();
     } else this.#useGivenNodes(outer);
-    for (const [name, store] of stores) this.storeScopes.set(name, new StoreScope(this.runtime, name, store));
+    for (const [name, store] of stores)
+      if (!this.servers.has(name)) this.storeScopes.set(name, new StoreScope(this.runtime, name, store));
   }
 
   /** Call it before each attempt: an imported module may contain further imports. */
@@ -75,7 +89,7 @@ export class UserCode {
     }
   }
 
-  optionsOf(name: string): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "loadCode"> {
+  optionsOf(name: string): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "loadCode" | "routes"> {
     const { nodes, shows, env } = this.#settings;
     const scenario = this.#scenario;
     const createModules = () => {
@@ -83,7 +97,15 @@ export class UserCode {
       return this.modules.createRegistry();
     };
     const loadCode: NodeOptions["loadCode"] = scenario && ((process) => scenario.codeOf(name, process));
-    return { main: nodes.get(name)!, show: shows.get(name), env, createModules, loadCode };
+    const routes = new Map(Array.from(this.servers.values(), ({ server, route }) => [server.port, route]));
+    return {
+      main: nodes.get(name)!,
+      show: shows.get(name),
+      env,
+      createModules,
+      loadCode,
+      routes: routes.size > 0 ? routes : undefined,
+    };
   }
 
   /** Throws `Restart` if a refusal comes from the top level of the scenario. The nodes then use its first evaluation. */
@@ -100,11 +122,13 @@ export class UserCode {
   /** Throws `UnexplorableError` if a store depends on something outside it that has changed. */
   verify(): void {
     for (const scope of this.storeScopes.values()) scope.check();
+    for (const server of this.servers.values()) server.verify();
   }
 
-  close(): void {
+  async close(): Promise<void> {
     this.classes?.close();
     this.modules?.packages.close();
+    for (const server of this.servers.values()) await server.end();
   }
 
   /** `outer` is prepared in the same traversal, which is faster. */

@@ -4,6 +4,8 @@ import { builtin } from "./builtins.ts";
 export interface CallSite {
   readonly file?: string;
   readonly line?: number;
+  /** Whether a package has made the call, on behalf of that line. */
+  readonly isInPackage?: boolean;
 }
 
 /** The stack depth to capture: enough to reach the step from inside a logging library. */

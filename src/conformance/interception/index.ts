@@ -18,6 +18,7 @@ export {
 } from "./interception.ts";
 export {
   bindingOf,
+  destinationOf,
   ioFunctions,
   isSourceRead,
   isStandardOutput,

@@ -90,3 +90,17 @@ function listIoFunctions(): readonly IoFunction[] {
   add(globalThis.process, ["send", "_send"], "sends a message to the parent process");
   return functions;
 }
+
+/** Reads the arguments of `Socket.prototype.connect`. `localPort` is set if the host is this machine. */
+export function destinationOf(given: readonly unknown[]): {
+  readonly localPort: number | undefined;
+  readonly text: string;
+} {
+  const [first, second] = given.flat();
+  const positional =
+    typeof first === "string" && !/^\d+$/.test(first) ? { path: first } : { port: first, host: second };
+  const { path, port, host } = Object(typeof first === "object" ? first : positional);
+  const name = (typeof host === "string" && host) || "localhost";
+  const isLocal = !path && (name === "localhost" || name === "127.0.0.1");
+  return { localPort: isLocal ? Number(port) : undefined, text: path || `${name}:${port}` };
+}

@@ -6,6 +6,7 @@
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
+import { createdStores } from "../../../conformance/databases/index.ts";
 import type { ExploreOutcome, ScenarioSource } from "../../../conformance/explore/index.ts";
 import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
@@ -44,9 +45,11 @@ export async function loadSystems(
   const refusal = refusalOf(path, host);
   if (refusal) return { diagnostic: refusal };
   const knownGlobals = new Set(Reflect.ownKeys(globalThis));
+  const knownStores = createdStores.length;
   const originOf: Origin = (position) => {
     const globals = Reflect.ownKeys(globalThis).filter((key) => !knownGlobals.has(key));
-    return { scenario: { file: resolve(path), position, globals }, realTime: Date.now() };
+    const servers = createdStores.slice(knownStores).map(({ store }) => store);
+    return { scenario: { file: resolve(path), position, globals, servers }, realTime: Date.now() };
   };
   const passed: ExploreOutcome[] = [];
   let calls = 0;

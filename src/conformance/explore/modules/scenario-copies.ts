@@ -26,6 +26,8 @@ export interface ScenarioSource {
   readonly position: string | readonly unknown[];
   /** The global variables that the first evaluation has created. */
   readonly globals: readonly (string | symbol)[];
+  /** The results of its calls of `postgres` and `redis`, in order. */
+  readonly servers: readonly (object | undefined)[];
 }
 
 interface Options {
@@ -101,7 +103,15 @@ export class ScenarioCopies {
     const { graph } = this.#system;
     const { file, position } = this.#source;
     const record = graph.recordOf(file);
+    const servers = [...this.#source.servers];
+    const nextServer = async () =>
+      servers.shift() ?? Promise.reject(new Error("a second evaluation starts another server"));
+    const useLibrary = (own: Record<string, object>) => {
+      registry.library = { ...graph.tools.library, postgres: nextServer, redis: nextServer, ...own };
+      for (const part of [registry.library, nextServer, ...Object.values(own)]) heldValues.set(part, () => []);
+    };
     if (typeof position === "string") {
+      if (servers.length > 0) useLibrary({});
       const select = (exports: unknown): Options => {
         const all = Object(exports);
         return all[position] ?? all.default?.[position] ?? all;
@@ -116,8 +126,7 @@ export class ScenarioCopies {
         if (at === position.length) resolve(options);
         return at < position.length ? Promise.resolve(position[at]) : new Promise(() => {});
       };
-      registry.library = { ...graph.tools.library, explore };
-      for (const own of [explore, registry.library]) heldValues.set(own, () => []);
+      useLibrary({ explore });
       Promise.resolve(registry.exportsOf(record)).catch(reject);
     }).finally(() => registry.endLoading()) as Promise<Options>;
   }

@@ -81,6 +81,7 @@ export function handlesOf(node: NodeServices, directory: Directory | undefined, 
   }
 
   const handles = realm.Object.fromEntries(targets.map((name) => [name, handleOf(name, "", new realm.Object())]));
+  for (const { target, store } of node.connections?.routes.values() ?? []) handles[target] = store;
   const load = (specifier: unknown) => loadModule(specifier);
   if (canLoad && !targets.includes("load"))
     Object.defineProperty(handles, "load", { value: load, writable: true, configurable: true });

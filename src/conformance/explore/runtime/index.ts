@@ -15,9 +15,12 @@ export { OuterScope } from "./outer-scope.ts";
 export { type Runtime, withRuntime } from "./runtime.ts";
 export type { Change } from "./scope-changes.ts";
 export { testNodeInternals } from "./self-test.ts";
+export { partsOfConnection } from "./sockets/open-connections.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
+export type { ConnectionAnswer, Route } from "./step/connections.ts";
 export type { NodeModules, NodeProcess } from "./step/node-process.ts";
 export {
+  abandoned,
   type Directory,
   immediate,
   type Member,
@@ -33,4 +36,4 @@ export { classNameOf, keyOfClass, prototypeOf } from "./values/classes.ts";
 export { decode } from "./values/decode.ts";
 export { describeArguments, describeValue } from "./values/describe.ts";
 export { type Encoded, encode, encodeData, encodeThrown, hasCallback, heldValues } from "./values/encode.ts";
-export { userRealm } from "./values/realm.ts";
+export { realmOf, userRealm } from "./values/realm.ts";

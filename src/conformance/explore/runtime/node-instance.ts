@@ -5,10 +5,12 @@ import { inspect } from "node:util";
 import { cached } from "../../../base/source/index.ts";
 import type { CallSite } from "../../interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
-import { callerSite, errorSite } from "./errors/source-lines.ts";
+import { callerSite, errorSite, timerSite } from "./errors/source-lines.ts";
 import { handlesOf } from "./handles.ts";
 import { hasMethods, hasNestedMethods, memberAt } from "./members.ts";
 import type { Runtime } from "./runtime.ts";
+import { OpenConnections } from "./sockets/open-connections.ts";
+import { StatementLines } from "./sockets/statement-lines.ts";
 import {
   Activity,
   type Attempt,
@@ -67,6 +69,8 @@ export class NodeInstance {
   readonly #who: string;
   readonly #stream: RandomStream;
   readonly #services: NodeServices;
+  readonly #connections: OpenConnections | undefined;
+  readonly #lines: StatementLines | undefined;
   readonly #calls = new Numbered<OpenCall>();
   readonly #requests = new Numbered<string>();
   /** The call with which each error arrived. A copied error has no stack of its own. */
@@ -91,13 +95,23 @@ export class NodeInstance {
     this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
     this.#code = { main, show };
     this.process = new NodeProcess(options);
+    this.#lines = options.findsLines ? new StatementLines() : undefined;
+    this.#connections =
+      options.routes &&
+      new OpenConnections(options.routes, {
+        id: `${name}.${incarnation}`,
+        lines: this.#lines,
+        await: (call) => this.#await(call, undefined),
+        hangUp: (call) => this.#hangUp(call),
+      });
     this.#services = {
+      connections: this.#connections,
       process: this.process,
       targets,
       timers: new VirtualTimers({
         checkRunning: () => this.#running(),
         emit: (effect) => this.#effects.push(effect),
-        site: () => this.#site(),
+        site: () => this.#site(options.routes && timerSite),
         lane: () => this.lane,
       }),
       call: (target, method, args) => this.#call(target, method, args),
@@ -140,7 +154,17 @@ export class NodeInstance {
       calls.length > 0 ||
       timers.some(({ hasRef }) => hasRef) ||
       (timers.length > 0 && hasNestedMethods(this.#result));
-    return { status, hasMethods: isService, isAlive, calls, timers, requests, isIdle, shown: this.#shown };
+    return {
+      status,
+      hasMethods: isService,
+      isAlive,
+      calls,
+      resets: this.#connections?.resets ?? [],
+      timers,
+      requests,
+      isIdle,
+      shown: this.#shown,
+    };
   }
 
   /** Takes one step at the virtual time `now`. Rejects with a `NodeError` if the code cannot be explored. */
@@ -164,6 +188,7 @@ export class NodeInstance {
     this.lane = this.#laneOf(input);
     const method = input.kind === "callback" ? input.prepare() : undefined;
     this.process.enter();
+    if (this.#lines) activity.deferred.push(this.#lines.watch(answered[0]?.connection ? answered[0].site : undefined));
     setActivity(activity);
     const taken = attempt(() => this.#take(input, method));
     if (!taken.ok) this.#threw("callback", taken.error);
@@ -295,13 +320,22 @@ export class NodeInstance {
       : undefined;
     const data = callbacks ? given.map((one) => (isFunction(one) ? callbackMarker : one)) : given;
     const args = this.#copy(data, `passes to ${target}.${method}`);
+    return this.#await({ target, method, args, site: this.#site() }, callbacks);
+  }
+
+  #hangUp(call: PendingCall): void {
+    this.#running();
+    for (const [id, { effect }] of this.#calls) if (effect.connection === call.connection) this.#calls.delete(id);
+    this.#effects.push({ kind: "call", ...call });
+  }
+
+  #await(call: Omit<PendingCall, "call">, callbacks: OpenCall["callbacks"]): Promise<unknown> {
+    this.#running();
     const effect = {
       kind: "call",
+      ...call,
       call: this.#calls.firstFree(this.lane),
-      target,
-      method,
-      args,
-      site: this.#site(),
+      site: this.#site(() => call.site),
     } as const;
     this.#effects.push(effect);
     return new (userRealm().Promise)((resolve, reject) =>
@@ -336,9 +370,9 @@ export class NodeInstance {
     if (attempt(() => this.#running()).ok) this.#effects.push(effect);
   }
 
-  #site(): CallSite {
+  #site(find: () => CallSite = callerSite): CallSite {
     const recorded = this.#recorded?.[this.#effects.length];
-    return recorded && "site" in recorded ? recorded.site : outsideActivity(callerSite);
+    return recorded && "site" in recorded ? recorded.site : outsideActivity(find);
   }
 
   #threw(origin: ThrowOrigin, error: unknown): void {

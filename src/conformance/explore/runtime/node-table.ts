@@ -160,11 +160,20 @@ export class NodeTable {
   view(id: number): NodeView | undefined {
     const state = this.#states[id]!;
     if (state.view) return state.view;
-    const { facts, data } = state.history;
-    const text = facts.shown ?? data;
-    if (facts.status === "returned" && text === undefined) return undefined;
+    const text = this.#dataOf(id);
+    if (state.history.facts.status === "returned" && text === undefined) return undefined;
     state.view = cached(this.#dataViews, text, () => ({ id: this.#viewCount++, value: text && decode(text) }));
     return state.view;
+  }
+
+  /** Whether two states have the same result, as far as it is plain data. */
+  showsSameData(one: number, other: number): boolean {
+    return this.#dataOf(one) === this.#dataOf(other);
+  }
+
+  #dataOf(id: number): Encoded | undefined {
+    const { facts, data } = this.#states[id]!.history;
+    return facts.shown ?? data;
   }
 
   loadView(id: number): Promise<NodeView> {

@@ -14,6 +14,7 @@ import { hookRealIo } from "./globals/real-io.ts";
 import { hookThreadPool, hookWebAssembly } from "./globals/thread-pool.ts";
 import { hookTimers } from "./globals/timers.ts";
 import { OuterScope } from "./outer-scope.ts";
+import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
@@ -62,7 +63,7 @@ export class Runtime {
 
   constructor({ turnTimeout }: RuntimeOptions) {
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
-    this.#turnTimeout = turnTimeout ?? (isDebugged ? undefined : 10_000);
+    this.#turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
     forgetSites();
     setStartTime(epoch);
     setUserRealm(globalThis);
@@ -135,6 +136,7 @@ export class Runtime {
   #install(): void {
     const patches = new Patches();
     this.#patches = patches;
+    hookSockets(patches);
     hookRealIo(patches);
     hookThreadPool(patches, this.#crypto);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.

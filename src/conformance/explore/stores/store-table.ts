@@ -28,6 +28,8 @@ export interface Request {
   readonly id: number;
   readonly method: string;
   readonly args: Encoded;
+  /** Set if it goes to a server. */
+  readonly connection: string | undefined;
   /** Whether a function is among the arguments. */
   readonly hasCallback: boolean;
   /** Calls a method with those arguments, in a new instance of the caller. `settled` is undefined if it has to wait. */
@@ -55,6 +57,8 @@ export interface StoreStep {
   /** What the method threw, if it did. */
   readonly error: unknown;
   readonly readsClock: boolean;
+  /** Whether the call stays in flight, without an answer. */
+  readonly isBlocked?: boolean | undefined;
 }
 
 interface Origin {

@@ -1,7 +1,15 @@
 /** Finds the line of the user's code that made a call or created an error. */
 import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
-import { type CallSite, fileOf, framesAbove, shortPath, siteOf, userFrame } from "../../../interception/index.ts";
+import {
+  type CallSite,
+  fileOf,
+  framesAbove,
+  packageOf,
+  shortPath,
+  siteOf,
+  userFrame,
+} from "../../../interception/index.ts";
 
 /** Mapping a position through a source map is slow. Positions change when a test runner reloads a file. */
 const sites = new Map<string, CallSite>();
@@ -26,6 +34,13 @@ export function callerSite(frames = currentFrames()): CallSite {
   const frame = userFrame(frames.filter((one) => !isOwn(fileOf(one))));
   if (!frame) return {};
   return cached(sites, `${fileOf(frame)}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, () => siteOf(frame));
+}
+
+/** Like `callerSite`, with `isInPackage`. */
+export function timerSite(): CallSite {
+  const frames = currentFrames();
+  const file = frames.map(fileOf).find((one) => !/^(?:node:|$)/.test(one) && !isOwn(one));
+  return { ...callerSite(frames), isInPackage: file === undefined || packageOf(file) !== undefined };
 }
 
 /** The file whose code has called Lockstep. It may be one of Node's, and is empty for a built-in function. */

@@ -17,6 +17,8 @@ const storeAdvice = "Put it behind a store, and pass the store's handle to the c
 const callerAdvice: readonly (readonly [RegExp, string])[] = [
   [/[\\/]axios[\\/]/, 'Give axios the option `adapter: "fetch"`, and answer its requests in a store named `http`.'],
   [/^node:_http_client/, "Use `fetch`, and answer its requests in a store named `http`."],
+  [/[\\/](?:pg|postgres)[\\/]/, "Add `await postgres({ setup })` to the stores, and give the client its `url`."],
+  [/[\\/](?:io|@)?(?:redis|valkey)[\\/]/, "Add `await redis()` to the stores, and give the client its `url`."],
   [/[\\/](?:thread-stream|sonic-boom)[\\/]/, "Log to the standard output, without a transport or a file."],
 ];
 

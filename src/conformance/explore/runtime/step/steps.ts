@@ -1,6 +1,7 @@
 /** The inputs that a node takes, the effects that it has, and what is known about it in between. */
 import type { CallSite } from "../../../interception/index.ts";
 import type { Encoded } from "../values/encode.ts";
+import type { Route } from "./connections.ts";
 import type { NodeProcess, ProcessOptions } from "./node-process.ts";
 
 export type NodeInput = (
@@ -22,12 +23,17 @@ export type NodeInput = (
 
 export const immediate = "immediate";
 
+/** The number of a call that its caller does not await, because it has crashed or given up. The call may still arrive. */
+export const abandoned = -1;
+
 export interface PendingCall {
   readonly call: number;
   readonly target: string;
   readonly method: string;
   readonly args: Encoded;
   readonly site: CallSite;
+  /** Set if it goes to a server (see `connections.ts`). An `abandoned` call ends its connection. */
+  readonly connection?: string;
 }
 
 /** Where an exception came from: the node's function, a timer or tick callback, or a promise without a handler. */
@@ -83,6 +89,8 @@ export interface NodeState {
   readonly isAlive: boolean;
   /** The calls that have no answer yet. */
   readonly calls: readonly PendingCall[];
+  /** The calls with which a crash would end its connections. */
+  readonly resets: readonly PendingCall[];
   /** The running timers. One without `hasRef` would not keep a real process alive. */
   readonly timers: readonly { readonly timer: number; readonly hasRef: boolean; readonly site: CallSite }[];
   /** The requests that have no reply yet. */
@@ -116,6 +124,10 @@ export interface NodeCode extends Pick<NodeOptions, "main" | "show"> {
 export interface NodeOptions extends ProcessOptions {
   /** Without it, a handle has every method, and a name that is not among `targets` is `undefined`. */
   readonly directory?: Directory | undefined;
+  /** The servers by port, if there are any. */
+  readonly routes?: ReadonlyMap<number, Route> | undefined;
+  /** Whether to find the user's line for each statement, which is slow. */
+  readonly findsLines?: boolean | undefined;
   /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */
   readonly loadCode?: ((process: NodeProcess) => NodeCode | Promise<NodeCode>) | undefined;
   /** Numbers the lanes of requests from 1. If it is set, a table merges the orders of independent requests. */

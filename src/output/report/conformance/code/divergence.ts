@@ -23,6 +23,8 @@ interface DivergenceOptions {
   readonly isUndecided?: boolean;
   /** The heading of the column that shows the rows' `actions`. Defaults to `model`. */
   readonly actionsHeading?: string;
+  /** The maximum width of the column that says what happens. */
+  readonly eventWidth?: number | undefined;
 }
 
 export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortest"): string =>
@@ -34,7 +36,7 @@ export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<st
 
 export function formatDivergence(
   explanation: PrintedTrace,
-  { again, origin, isUndecided, actionsHeading }: DivergenceOptions,
+  { again, origin, isUndecided, actionsHeading, eventWidth }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -46,7 +48,7 @@ export function formatDivergence(
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
-      : stepTable(rows, !calm, paint, width, actionsHeading)),
+      : stepTable(rows, !calm, paint, width, actionsHeading, eventWidth)),
     ...(calm
       ? [
           ...note("then", calm.start),
@@ -68,6 +70,7 @@ export function stepTable(
   paint: Paint,
   width: number,
   actionsHeading = "model",
+  eventWidth = width < 110 ? 26 : 60,
 ): readonly string[] {
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [
@@ -82,7 +85,7 @@ export function stepTable(
     return [
       { pieces: [String(row.number)], paint: paint.faint },
       { pieces: [row.who] },
-      { pieces: [row.what], paint: paint.strong, maxWidth: width < 110 ? 26 : 60 },
+      { pieces: [row.what], paint: paint.strong, maxWidth: eventWidth },
       { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined },
       { pieces: [...row.changes, ...row.sent], stacked: true },
     ];

@@ -14,6 +14,7 @@ import type {
 import { count } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
+import { statementRow } from "./statement-text.ts";
 
 export interface ExploredTrace extends PrintedTrace {
   /** The data behind `rows`. */
@@ -22,6 +23,7 @@ export interface ExploredTrace extends PrintedTrace {
   readonly origin: string;
   /** The line that threw, or that could not be run. */
   readonly source?: SourceLine;
+  readonly hasStatements: boolean;
   /** The lines of the error message. */
   readonly reasons: readonly string[];
   /** The value of each store and node after the last step. */
@@ -76,21 +78,31 @@ interface Style {
 function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, style: Style) {
   const { showPath, namesCallers } = style;
   const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
+  const servers = new Set(steps.flatMap(({ event }) => ("call" in event && event.call.statement ? event.call.to : [])));
   const rows = steps.map((step, at) => {
     const { actor = "clock", event, effects, changes } = step;
     // The lines at which the step left off matter more than the line at which it resumed.
     const issued = effects.flatMap(sourceOfEffect);
-    const lines = issued.length > 0 ? issued : sourceOfEvent(event);
+    const statement = statementRow(event, servers.size > 1, valueText);
+    const lines = issued.length > 0 && !statement ? issued : sourceOfEvent(event);
     return {
       number: at + 1,
-      who: actor,
-      what: eventText(event, step.time, namesCallers),
+      who: statement?.who ?? actor,
+      what: statement?.what ?? eventText(event, step.time, namesCallers),
       actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
-      changes: changes.map(changeText),
+      changes: [...(statement?.results ?? []), ...changes.map(changeText)],
       sent: effects.flatMap((effect) => effectText(effect, event) ?? []),
     };
   });
-  return { steps, rows, source, reasons: messageLines(message), notes: [], differences: [] };
+  return {
+    steps,
+    rows,
+    source,
+    reasons: messageLines(message),
+    notes: [],
+    differences: [],
+    hasStatements: servers.size > 0,
+  };
 }
 
 export function violationTitle({ kind, node = "a node" }: Violation): string {
@@ -252,6 +264,7 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
 }
 
 function changeText({ path, before, after }: TraceChange): string {
+  if (before === after) return `${valueText(path)} stays ${valueText(after!)}`;
   if (after === undefined) return `${valueText(path)} is removed`;
   return `${valueText(path)}${before === undefined ? " =" : `: ${valueText(before)} →`} ${valueText(after)}`;
 }

@@ -55,7 +55,7 @@ function boundsOf({ faults, stalls, until, ordered }: ExploreBounds): string {
 }
 
 const statisticsOf = ({
-  statistics: { runs, priorityRuns, states, transitions, depth },
+  statistics: { runs, priorityRuns, serverRequests, states, transitions, depth },
   mode,
   seconds,
 }: ExploreOutcome): string =>
@@ -65,6 +65,7 @@ const statisticsOf = ({
       ? [plural(states, "state"), plural(transitions, "transition")]
       : [plural(transitions, "step")]),
     `depth ${count(depth)}`,
+    ...(serverRequests === undefined ? [] : [plural(serverRequests, "server request")]),
     ...(priorityRuns === undefined ? [] : [plural(priorityRuns, "random run")]),
     duration(seconds),
   ].join(" · ");
@@ -102,6 +103,7 @@ function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint
     origin: trace.origin,
     isUndecided: exploration.outcome.verdict !== "violated",
     actionsHeading: "source",
+    eventWidth: trace.hasStatements ? Math.floor(width / 2.2) : undefined,
   };
   const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>
     lines.flatMap((line, at) =>

@@ -1,0 +1,154 @@
+/** `postgres` and `redis`: stores for `explore` that are real, private servers. */
+import { join, resolve } from "node:path";
+import { types } from "node:util";
+import { closest } from "../base/source/index.ts";
+import {
+  createdStores,
+  DatabaseThread,
+  runSetup,
+  ServerError,
+  type ServerKind,
+  servers,
+} from "../conformance/databases/index.ts";
+import { currentActivity, epoch, heldValues, realmOf } from "../conformance/explore/runtime/index.ts";
+import { type Caller, callerOf, errorAt } from "./caller.ts";
+import { files } from "./model-file.ts";
+
+/** Options of {@link postgres} and {@link redis}. */
+export interface ServerOptions {
+  /**
+   * Creates the initial data, once. It is SQL (for Redis, one command per line), or a function that gets the store's URL and
+   * does real I/O. While the function runs, `DATABASE_URL` or `REDIS_URL` and their relatives point at the store.
+   */
+  readonly setup?: string | ((url: string) => unknown);
+  /** The folder of the server's programs (default: PATH, and the folders of conda, Debian and Homebrew). */
+  readonly bin?: string;
+  /** Whether every order of statements is run, without merging states that look alike (default false). It is much slower. */
+  readonly exact?: boolean;
+  /** The server's time during `setup`, and the default for the option `now` of `explore` (default: 1 January 2030). */
+  readonly now?: Date | number | string;
+}
+
+/** A private server. Nodes connect to it with their own clients, and conditions see its committed `Data`. */
+export interface ServerStore<Data> {
+  readonly url: string;
+  /** The parts of `url`. */
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+  /** Deletes the data. That also happens when the process ends. */
+  close(): Promise<void>;
+  /** Only carries the type. */
+  readonly "~data"?: Data;
+}
+
+/** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
+// biome-ignore lint/suspicious/noExplicitAny: the types of columns cannot be derived from `setup`
+export type PostgresData = Record<string, any>;
+
+/** By key, the value. */
+// biome-ignore lint/suspicious/noExplicitAny: a key can hold any of Redis's types
+export type RedisData = Record<string, any>;
+
+/**
+ * Creates a PostgreSQL database for `explore`, on a server that runs in a temporary folder until the process ends.
+ *
+ * @example
+ * const db = await postgres({ setup: (url) => migrate(url) });
+ * const buyer = ({ load }) => load("./shop.js").buy("seat 1");
+ * await explore({
+ *   stores: { db },
+ *   env: { DATABASE_URL: db.url },
+ *   nodes: { a: buyer, b: buyer },
+ *   atEnd: ({ db }) => db.bookings.length === 1,
+ * });
+ */
+export function postgres<Data = PostgresData>(options: ServerOptions = {}): Promise<ServerStore<Data>> {
+  return enqueue("postgres", options, callerOf(postgres));
+}
+
+/** Like {@link postgres}, for Redis or Valkey. */
+export function redis<Data = RedisData>(options: ServerOptions = {}): Promise<ServerStore<Data>> {
+  return enqueue("redis", options, callerOf(redis));
+}
+
+const optionRules: Readonly<Record<string, readonly [expected: string, isValid: (value: unknown) => boolean]>> = {
+  setup: ["text or a function", (value) => typeof value === "string" || typeof value === "function"],
+  bin: ["the path of a folder", (value) => typeof value === "string"],
+  exact: ["true or false", (value) => typeof value === "boolean"],
+  now: [
+    "a time",
+    (value) => (typeof value !== "object" || types.isDate(value)) && new Date(value as Date).getTime() >= 0,
+  ],
+};
+
+/** Never quotes a value, which may hold a password. */
+function problemWith(options: unknown): string | undefined {
+  const noUrl = "Lockstep starts a private server, and never connects to an existing one; create the data with `setup`";
+  if (Object.prototype.toString.call(options) !== "[object Object]")
+    return `expected options such as \`{ setup }\`. ${noUrl}`;
+  const names = Object.keys(optionRules);
+  for (const [name, value] of Object.entries(options as object)) {
+    if (/^(?:url|uri|connection\w*|host|port|database|socket)$/.test(name))
+      return `there is no option \`${name}\`. ${noUrl}`;
+    const near = closest(name, names);
+    if (!names.includes(name))
+      return `unknown option \`${name}\`; ${near ? `did you mean \`${near}\`?` : `the options are ${names.join(", ")}`}`;
+    if (value !== undefined && !optionRules[name]![1](value)) return `\`${name}\` must be ${optionRules[name]![0]}`;
+  }
+  return undefined;
+}
+
+let sharedThread: DatabaseThread | undefined;
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Each `setup` has the environment to itself. */
+async function enqueue<Data>(kind: ServerKind, options: ServerOptions, caller: Caller): Promise<ServerStore<Data>> {
+  const activity = currentActivity();
+  if (activity)
+    throw activity.refuse("usage", `calls \`${kind}()\``, `Call it before the search: \`const db = await ${kind}()\`.`);
+  const problem = problemWith(options);
+  if (problem) throw errorAt(caller, `${kind}(): ${problem}`);
+  const entry: { store?: ServerStore<Data> } = {};
+  createdStores.push(entry);
+  const created = queue.then(() => createStore<Data>(kind, options));
+  queue = created.catch(() => {});
+  try {
+    entry.store = await created;
+    return entry.store;
+  } catch (error) {
+    throw error instanceof ServerError ? errorAt(caller, error.message) : error;
+  }
+}
+
+async function createStore<Data>(
+  kind: ServerKind,
+  { setup, bin, exact = false, now: time }: ServerOptions,
+): Promise<ServerStore<Data>> {
+  if (!sharedThread || sharedThread.failure)
+    sharedThread = new DatabaseThread(join(files.packageFolder, "dist", "database-thread.js"));
+  const thread = sharedThread;
+  const now = time === undefined ? undefined : new Date(time).getTime();
+  const { port, url } = await thread.call("create", kind, {
+    bin: bin && resolve(bin),
+    env: { ...process.env },
+    now: now ?? epoch,
+  });
+  // A node's copy of a script passes the `close` of an earlier search.
+  const close = async () => void (currentActivity() || (await thread.call("close", port)));
+  try {
+    if (typeof setup === "string") await thread.call("runScript", port, setup);
+    else if (setup) await runSetup(kind, url, setup, realmOf(setup).process.env);
+    await thread.call("snapshot", port);
+  } catch (error) {
+    await close();
+    throw error instanceof ServerError ? new ServerError(`the \`setup\` of ${kind}() fails: ${error.message}`) : error;
+  }
+  const { hostname: host, username: user, password, pathname } = new URL(url);
+  const store = Object.freeze({ url, host, port, user, password, database: pathname.slice(1), close });
+  for (const constant of [store, close]) heldValues.set(constant, () => []);
+  servers.set(store, { kind, port, thread, isExact: exact, now });
+  return store;
+}

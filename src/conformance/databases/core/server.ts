@@ -1,0 +1,146 @@
+/**
+ * What `explore` needs from a kind of database server. Bytes are latin1 strings, so that they can be compared and used as
+ * keys. Times are virtual milliseconds since 1970.
+ */
+
+export type ServerKind = "postgres" | "redis";
+
+/** The server cannot be started, or a request does something that the search cannot control. The message is for users. */
+export class ServerError extends Error {}
+
+/** A request depends on something that the key of a state leaves out. The search starts again without merging. */
+export class UnmergeableError extends Error {}
+
+/** One request at the start of what a client has written. */
+export interface Frame {
+  readonly length: number;
+  /** Set if the answer does not depend on the server's state, as in a handshake. It then takes no step of the search. */
+  readonly reply?: string;
+  /** Whether the server closes the connection afterwards. */
+  readonly ends?: boolean;
+  /** Set if the client does something unsupported: a predicate, such as `cancels a query`, and a sentence of advice. */
+  readonly refusal?: readonly [what: string, advice: string];
+}
+
+/** Splits the output of one connection into requests. It runs inside a node, so it must be deterministic. */
+export interface Framer {
+  /** What the handshake has chosen for the session. */
+  readonly settings: string;
+  /** Undefined if the first request is incomplete. */
+  next(bytes: string): Frame | undefined;
+}
+
+export interface WireProtocol {
+  /** `greeting` is the result of `Machine.begin`. */
+  createFramer(greeting: string): Framer;
+  /** `earlier` are the previous requests of the connection, which may have prepared the statement. */
+  describe(bytes: string, earlier: readonly string[]): StatementText;
+}
+
+export interface StatementText {
+  readonly text: string;
+  readonly parameters: readonly string[];
+  /** Whether it only prepares a statement, so that a trace can leave it out. */
+  readonly isPreparation?: boolean;
+}
+
+export interface ServerRequest {
+  /**
+   * `send` runs `bytes`, and opens the session if it is unknown. `resume` continues a blocked request, or ends it as the
+   * victim of a deadlock or at its deadline. `receive` takes the messages that the server has pushed to the session.
+   */
+  readonly kind: "send" | "resume" | "receive" | "close";
+  readonly session: number;
+  readonly settings: string;
+  readonly bytes: string;
+  readonly now: number;
+  /** Selects random values. */
+  readonly seed: number;
+}
+
+/** A changed row or key. `before` is absent if it was added, and `after` if it was removed. */
+export interface DataChange {
+  readonly path: string;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+/** The same history must give the same reply. */
+export interface Reply {
+  /** All output for the session so far, including pushed messages. Empty if the request is blocked. */
+  readonly bytes: string;
+  readonly isBlocked?: boolean;
+  /** Whether the server may push messages to the session from now on. */
+  readonly listens?: boolean;
+  readonly usesRandom?: boolean;
+  /** The answer in a few words, for traces. Empty if it says nothing new. */
+  readonly summary: string;
+  readonly isError?: boolean;
+  /** What the request has written. Without it, a trace shows how the entries have changed. */
+  readonly changes?: readonly DataChange[];
+}
+
+export interface SessionFacts {
+  readonly session: number;
+  /** If a request is blocked, the time from which it can be resumed: `-Infinity` at once, and `Infinity` not in this state. */
+  readonly resumesAt: number | undefined;
+  /** The sessions that hold the locks for which it waits. */
+  readonly waitsFor: readonly number[];
+  readonly hasOutput: boolean;
+  /** `invisible` if no other session could notice its end, and `deferred` if the server would not notice it yet. */
+  readonly closing: "invisible" | "visible" | "deferred";
+}
+
+/** A table or a key, as conditions see it. */
+export interface Entry {
+  readonly name: string;
+  readonly json: string;
+  /** The first time at which it is gone. */
+  readonly expiresAt?: number;
+}
+
+export interface Observation {
+  /** Equal for states that behave alike, with their sessions in this order. A state without a key is never merged. */
+  readonly key: string | undefined;
+  /** The sessions that the machine still holds. One that is not listed is like a new one, and its number is not used again. */
+  readonly sessions: readonly SessionFacts[];
+  /** The committed data. */
+  readonly entries: readonly Entry[];
+}
+
+/** One store on a real server, as a deterministic machine. No two methods run at once. */
+export interface Machine<Seen extends Observation = Observation> {
+  /** The Unix socket to which `setup` is connected. Machines with the same one never have sessions at the same time. */
+  readonly socketPath: string;
+  /** The URL of the store, if its connections arrive at this port of 127.0.0.1. */
+  urlAt(port: number): string;
+  /** Returns a function that rewrites the output of one connection of `setup`. It may hold back an incomplete request. */
+  createSetupFilter?(): (bytes: string) => string;
+  /** Runs a `setup` that is text. */
+  runScript(text: string): Promise<void>;
+  /** Takes the present data as the initial state. It is called after `setup`, and after other use outside a search. */
+  snapshot(): Promise<void>;
+  /** Prepares a search whose clock starts at this time. Returns what a `Framer` needs to answer handshakes. */
+  begin(startTime: number): Promise<string>;
+  /** Closes all sessions and restores the initial state. If `isExact`, no key is needed, and sessions are held until they close. */
+  reset(isExact: boolean): Promise<void>;
+  /** A replay passes the `expected` reply, and does not call `observe` afterwards. */
+  apply(request: ServerRequest, expected?: Reply): Promise<Reply>;
+  /** Describes the state after `reset`, or after the step from `before`. */
+  observe(step?: { readonly before: Seen; readonly request: ServerRequest; readonly reply: Reply }): Promise<Seen>;
+  /** Releases all sessions, because another machine needs the server. `reset` precedes the next request. */
+  suspend(): Promise<void>;
+  /** Ends a search, also after an error. A connection from outside then sees the initial state. */
+  end(): Promise<void>;
+  /** Deletes the store. */
+  close(): Promise<void>;
+}
+
+export interface MachineOptions {
+  /** The option of that name: a folder of programs, or the server's program. */
+  readonly bin: string | undefined;
+  /** The environment variables of the caller. */
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** What the server's clock shows during `setup`. */
+  readonly now: number;
+}

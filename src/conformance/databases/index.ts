@@ -1,0 +1,17 @@
+/** Real, private PostgreSQL and Redis servers, as deterministic machines for `explore`. */
+
+export {
+  type Entry,
+  type Framer,
+  type Reply,
+  ServerError,
+  type ServerKind,
+  type ServerRequest,
+  type StatementText,
+  UnmergeableError,
+} from "./core/server.ts";
+export type { ServerStep, StateFacts } from "./core/server-states.ts";
+export { runSetup } from "./run-setup.ts";
+export { createdStores, type Server, serverOf, servers } from "./stores.ts";
+export { DatabaseThread, maxStepSeconds } from "./thread-client.ts";
+export { wireProtocols } from "./wire-protocols.ts";

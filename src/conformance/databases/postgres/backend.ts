@@ -1,0 +1,65 @@
+/** A connection to a private PostgreSQL server, and the process that serves it. */
+import { bytesOf } from "../core/bytes.ts";
+import { Connection } from "../core/connection.ts";
+import type { PrivateServer } from "../core/private-server.ts";
+import { ServerError } from "../core/server.ts";
+import { decodeAll, int32, int32At, joined, type Message, message, messagesIn } from "./messages.ts";
+
+export class SqlError extends ServerError {
+  code = "";
+  /** The offset in the SQL, counted in characters from 1. */
+  position: number | undefined;
+}
+
+export const socketPathOf = ({ folder }: PrivateServer): string => `${folder}/.s.PGSQL.5432`;
+export const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+export const isReady = (input: string): boolean =>
+  input.includes("Z\0\0\0\x05") && messagesIn(input).some(({ type }) => type === "Z");
+
+export class Backend extends Connection {
+  pid = 0;
+  /** The server's answer to a login, without the process id. */
+  greeting = "";
+
+  /** `settings` are the pairs of a startup message. */
+  static async open(server: PrivateServer, database: string, settings = ""): Promise<Backend> {
+    const backend = new Backend(socketPathOf(server));
+    const startup = message("", `${int32(3 << 16)}${settings}user\0postgres\0database\0${database}\0\0`);
+    const [, ...messages] = await backend.exchange(startup + message("p", `${server.password}\0`));
+    backend.pid = int32At(messages.find(({ type }) => type === "K")!.body, 0);
+    backend.greeting = joined(messages.map((one) => (one.type === "K" ? { ...one, body: int32(1) + int32(1) } : one)));
+    return backend;
+  }
+
+  /** Sends a request that ends with a Query or a Sync. */
+  async exchange(bytes: string): Promise<Message[]> {
+    this.write(bytes);
+    await this.until(isReady);
+    return this.takeMessages();
+  }
+
+  takeMessages(): Message[] {
+    const messages = messagesIn(this.input);
+    this.take(messages.at(-1)?.end ?? 0);
+    return messages;
+  }
+
+  /** Returns the rows of all statements. NULL is the empty string. */
+  async query(sql: string): Promise<string[][]> {
+    return rowsOf(await this.exchange(message("Q", `${bytesOf(sql)}\0`)));
+  }
+
+  protected override closeReason(): string {
+    return decodeAll("E", messagesIn(this.input)).at(-1)?.message ?? super.closeReason();
+  }
+}
+
+export function rowsOf(messages: readonly Message[]): string[][] {
+  const [error] = decodeAll("E", messages);
+  if (error)
+    throw Object.assign(new SqlError(error.message), {
+      code: error.code,
+      position: Number(error.position) || undefined,
+    });
+  return decodeAll("D", messages).map(({ fields }) => fields.map((field) => field ?? ""));
+}

@@ -1,0 +1,113 @@
+/** A private PostgreSQL server. Each store has its own databases on it. */
+import { realpathSync } from "node:fs";
+import { PrivateServer } from "../core/private-server.ts";
+import { findProgram } from "../core/programs.ts";
+import { type MachineOptions, ServerError } from "../core/server.ts";
+import { Backend } from "./backend.ts";
+import { instrumentation } from "./instrumentation.ts";
+import { timeoutNames } from "./sql-text.ts";
+
+const product = "PostgreSQL";
+const minVersion = 14;
+const packages = { apt: "postgresql", brew: "postgresql@17", conda: "postgresql" };
+
+const settings = {
+  listen_addresses: "",
+  unix_socket_directories: '"$FOLDER"',
+  timezone: "UTC",
+  log_min_messages: "log",
+  log_checkpoints: "off",
+  // The data is thrown away.
+  fsync: "off",
+  full_page_writes: "off",
+  wal_level: "minimal",
+  max_wal_senders: 0,
+  min_wal_size: "4MB",
+  max_wal_size: "32MB",
+  shared_buffers: "16MB",
+  dynamic_shared_memory_type: "mmap",
+  // Nothing may depend on timing. The search chooses the victims of deadlocks.
+  autovacuum: "off",
+  jit: "off",
+  max_parallel_workers_per_gather: 0,
+  synchronize_seqscans: "off",
+  deadlock_timeout: "20d",
+  "lockstep.searching": "off",
+  "lockstep.draws": 0,
+  "lockstep.deadlock_timeout": "1s",
+  ...Object.fromEntries(timeoutNames.map((name) => [`lockstep.${name}`, 0])),
+};
+
+const prepare = `echo "$PASSWORD" >password && "$(dirname "$PROGRAM")/initdb" -D data -U postgres -A password \
+  --pwfile=password -E UTF8 --no-locale --no-sync --wal-segsize=2 >/dev/null`;
+const run = `"$PROGRAM" -D data ${Object.entries(settings)
+  .map(([name, value]) => `-c ${name}=${value}`)
+  .join(" ")}`;
+
+const clusters = new Map<string, Cluster>();
+
+export class Cluster {
+  readonly server: PrivateServer;
+  readonly #admin: Backend;
+  #databases = 0;
+
+  /** Returns a running server, and starts one if necessary. */
+  static async of(options: MachineOptions): Promise<Cluster> {
+    const search = { product, names: ["postgres"], folders: /^(?:\d+|postgresql(?:@\d+)?|pgsql-\d+)$/, packages };
+    const program = realpathSync(findProgram(search, options));
+    const known = clusters.get(program);
+    if (known && (await known.#isUnchanged())) return known;
+    const server = new PrivateServer(
+      { product, program, prepare, run, stopSignal: "QUIT", refusesRoot: true },
+      options,
+    );
+    await server.ready;
+    const template = await Backend.open(server, "template1");
+    const version = Number.parseInt(String(await template.query("show server_version")), 10);
+    if (version < minVersion) {
+      await server.stop();
+      throw new ServerError(
+        `\`${program}\` is ${product} ${version}; install version ${minVersion} or later, or set \`bin\``,
+      );
+    }
+    await template.query(instrumentation).finally(() => template.close());
+    const cluster = new Cluster(server, await Backend.open(server, "postgres"));
+    clusters.set(program, cluster);
+    return cluster;
+  }
+
+  private constructor(server: PrivateServer, admin: Backend) {
+    this.server = server;
+    this.#admin = admin;
+  }
+
+  /** Copies a database together with its settings, and returns the name of the copy. */
+  async copy(template: string, name = `lockstep${++this.#databases}`): Promise<string> {
+    const oidOf = (database: string) => `(select oid from pg_database where datname = '${database}')`;
+    await this.#disconnect(template);
+    await this.#admin.query(`create database ${name} template ${template}`);
+    await this.#admin.query(
+      `insert into pg_db_role_setting select ${oidOf(name)}, setrole, setconfig from pg_db_role_setting where setdatabase = ${oidOf(template)}`,
+    );
+    return name;
+  }
+
+  async drop(database: string): Promise<void> {
+    await this.#disconnect(database);
+    await this.#admin.query(`drop database ${database}`);
+  }
+
+  /** The server would itself wait for sessions to end, but in steps of 100 ms. */
+  async #disconnect(database: string): Promise<void> {
+    const terminate = `select pg_terminate_backend(pid), pg_sleep(0.001) from pg_stat_activity where datname = '${database}'`;
+    while ((await this.#admin.query(terminate)).length > 0);
+  }
+
+  /** Roles and further databases belong to the whole server, so a store that has created some keeps it for itself. */
+  async #isUnchanged(): Promise<boolean> {
+    const changes = await this.#admin.query(`select from pg_roles where oid >= 16384
+      union select from pg_db_role_setting where setdatabase = 0
+      union select from pg_database where oid >= 16384 and datname !~ '^lockstep'`);
+    return changes.length === 0;
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * The SQL that makes a database deterministic and observable. It runs before `setup`, so that the user's schema binds to the
+ * replaced functions. Clocks and the random source are sequences, which no transaction can roll back or lock.
+ *
+ * The sessions of a search have `lockstep.searching` on, and report events as INFO messages, which nodes never see.
+ */
+import { clockKeywords } from "./sql-text.ts";
+
+/** The SQLSTATE of those messages. */
+export const eventCode = "LS001";
+
+export type ServerEvent =
+  /** A statement is about to write to a table. */
+  | readonly [kind: "table", oid: string]
+  /** A row has changed. Its versions are JSON, and `position` is the new one's `ctid`. */
+  | readonly [
+      kind: "row",
+      oid: string,
+      name: string,
+      before: string | null,
+      after: string | null,
+      position: string | null,
+    ]
+  | readonly [kind: "ddl"]
+  | readonly [kind: "random", isReadOnly: boolean]
+  | readonly [kind: "refused", name: string];
+
+export const clockSequences = ["clock", "statement_start", "transaction_start", "seed"] as const;
+
+const isSearching = "current_setting('lockstep.searching') = 'on'";
+const report = (parts: string): string =>
+  `raise info using errcode = '${eventCode}', message = json_build_array(${parts})::text`;
+const valueIn = (sequence: string): string => `pg_sequence_last_value('lockstep.${sequence}')`;
+const timeIn = (sequence: string): string => `(timestamptz 'epoch' + ${valueIn(sequence)} * interval '1 ms')`;
+const uuid = (version: number, hex = "lockstep.draw()"): string =>
+  `overlay(overlay(${hex} placing '${version}' from 13) placing '8' from 17)::uuid`;
+const fraction = "(('x' || left(lockstep.draw(), 13))::bit(52)::int8 / 2::float8 ^ 52)";
+const timedUuid = `lpad(to_hex(${valueIn("clock")}), 12, '0') || '7' || lpad(to_hex(${valueIn("draws")} % 4096), 3, '0') || left(lockstep.draw(), 16)`;
+
+/** Patterns of signatures, and the expressions that replace those functions. The first match counts. Null refuses a call. */
+const replacements: readonly (readonly [RegExp, string | null])[] = [
+  [/(now|transaction_timestamp)\(\)/, timeIn("transaction_start")],
+  [/statement_timestamp\(\)/, timeIn("statement_start")],
+  [/clock_timestamp\(\)/, timeIn("clock")],
+  [/timeofday\(\)/, `to_char(${timeIn("clock")}, 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`],
+  [/age\(timestamp[^,]*\)/, `age(${timeIn("transaction_start")}::date, $1)`],
+  [/random\(\)/, fraction],
+  [/random\((integer|bigint), .*/, `$1 + floor(${fraction}::numeric * ($2::numeric - $1 + 1))`],
+  [/(gen_random_uuid|uuidv4|uuid_generate_v4)\(\)/, uuid(4)],
+  [/uuid_generate_v1(mc)?\(\)/, uuid(1)],
+  [/uuidv7\(\)/, uuid(7, timedUuid)],
+  [
+    /gen_random_bytes\(.*/,
+    "(select substr(decode(string_agg(lockstep.draw(), ''), 'hex'), 1, $1) from generate_series(0, $1 / 16))",
+  ],
+  [
+    /(random|random_normal|setseed|uuidv7|array_shuffle|array_sample|gen_salt|pgp_\w+_encrypt\w*|dblink_(connect|exec))\(.*/,
+    null,
+  ],
+  [/(pg_sleep\w*|pg_(cancel|terminate)_backend|pg_backend_pid|pg_export_snapshot|pg_postmaster_start_time)\(.*/, null],
+  [
+    /(txid_current\w*|pg_current_(xact_id\w*|snapshot|wal_\w+)|lo_(creat|create|from_bytea|import|put|unlink|open))\(.*/,
+    null,
+  ],
+];
+
+const replacementRows = replacements.map(
+  ([{ source }, sql], at) => `(${at}, '^${source}$', ${sql && `$e$ ${sql} $e$`})`,
+);
+
+export const instrumentation = `
+create schema lockstep;
+grant usage on schema lockstep to public;
+${[...clockSequences, "draws"].map((name) => `create sequence lockstep.${name} minvalue ${Number.MIN_SAFE_INTEGER}; select setval('lockstep.${name}', 0);`).join("")}
+grant all on all sequences in schema lockstep to public;
+
+-- 32 hexadecimal digits. nextval would change lastval, and a read-only transaction must count in a setting.
+create function lockstep.draw() returns text language plpgsql as $$
+declare
+  read_only bool := current_setting('transaction_read_only');
+begin
+  if ${isSearching} then ${report("'random', read_only")}; end if;
+  if read_only then perform set_config('lockstep.draws', (current_setting('lockstep.draws')::int + 1)::text, true);
+  elsif ${isSearching} then perform setval('lockstep.draws', ${valueIn("draws")} + 1);
+  else return md5(nextval('lockstep.draws')::text);
+  end if;
+  return md5(concat_ws(' ', ${valueIn("seed")}, ${valueIn("draws")}, current_setting('lockstep.draws')));
+end $$;
+
+-- A built-in function cannot be redefined, so it is renamed, and a new one takes its name.
+create function lockstep.replace_functions() returns void language plpgsql as $$
+declare
+  f record;
+begin
+  for f in
+    select distinct on (p.oid) p.oid, proname, pronamespace::regnamespace::text as schema, provolatile, expression,
+      (select string_agg('$' || n, ',') from generate_series(1, pronargs) n) as arguments
+    from pg_proc p join (values ${replacementRows}) r (rank, pattern, expression)
+      on proname || '(' || oidvectortypes(proargtypes) || ')' ~ pattern
+    where proname ~ '^(now|age|.*time|.*random|uuid|setseed|array_s|gen_|pgp_|dblink|pg_|txid|lo_)'
+      and (p.oid < 16384 or prolang = (select oid from pg_language where lanname = 'c'))
+    order by p.oid, rank
+  loop
+    execute format('alter function %s rename to %I', f.oid::regprocedure, 'real_' || f.proname);
+    execute format('create function %s.%I(%s) returns %s %s language plpgsql as %L',
+      f.schema, f.proname, pg_get_function_arguments(f.oid), pg_get_function_result(f.oid),
+      case f.provolatile when 'v' then 'volatile' else 'stable' end,
+      coalesce('begin return ' || f.expression || '; end', format(
+        $b$begin if ${isSearching} then ${report("'refused', %L")}; raise 'refused'; end if; %s %s.%I(%s); end$b$,
+        f.proname, case pg_get_function_result(f.oid) when 'void' then 'perform' else 'return' end,
+        f.schema, 'real_' || f.proname, f.arguments)));
+  end loop;
+end $$;
+select lockstep.replace_functions();
+
+${Object.entries(clockKeywords)
+  .map(
+    ([name, type]) => `create function pg_catalog."${name}"(digits int default 6) returns ${type} stable language sql
+      as $$ select to_timestamp(round(${valueIn("transaction_start")} / 1000.0, digits))::${type} $$;`,
+  )
+  .join("\n")}
+
+create function lockstep.report_write() returns trigger language plpgsql as $$
+begin
+  if tg_level = 'STATEMENT' then ${report("'table', tg_relid")};
+  else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end")};
+  end if;
+  return null;
+end $$;
+
+create function lockstep.watch(t regclass) returns void language plpgsql as $$
+declare
+  create_trigger text := $t$create trigger %1$s %2$s on %3$s for each %4$s when (${isSearching})
+    execute function lockstep.report_write(); alter table only %3$s enable always trigger %1$s$t$;
+begin
+  execute format(create_trigger, 'lockstep_table', 'before insert or update or delete or truncate', t, 'statement');
+  if (select relkind = 'r' from pg_class where oid = t) then
+    execute format(create_trigger, 'lockstep_row', 'after insert or update or delete', t, 'row');
+  end if;
+end $$;
+
+create function lockstep.report_ddl() returns event_trigger language plpgsql as $$
+begin
+  if tg_tag = 'CREATE EXTENSION' then perform lockstep.replace_functions(); end if;
+  if not ${isSearching} then return; end if;
+  if tg_event = 'sql_drop' then ${report("'ddl'")};
+  elsif exists (select from pg_event_trigger_ddl_commands()) then
+    ${report("'ddl'")};
+    perform lockstep.watch(objid) from pg_event_trigger_ddl_commands() where object_type = 'table' and command_tag ~ '^(CREATE|SELECT)';
+  end if;
+end $$;
+create event trigger lockstep_ddl on ddl_command_end execute function lockstep.report_ddl();
+create event trigger lockstep_drop on sql_drop execute function lockstep.report_ddl();
+alter event trigger lockstep_ddl enable always;
+alter event trigger lockstep_drop enable always;`;

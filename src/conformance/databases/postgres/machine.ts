@@ -1,0 +1,102 @@
+/** A PostgreSQL store: the database that `setup` fills, and the working copy of it in which searches run. */
+import { bytesOf, textOf } from "../core/bytes.ts";
+import { type Machine, type MachineOptions, type Reply, ServerError, type ServerRequest } from "../core/server.ts";
+import { Backend, SqlError, socketPathOf } from "./backend.ts";
+import { Cluster } from "./cluster.ts";
+import { clockSequences } from "./instrumentation.ts";
+import { type ObservedStep, observe, type PostgresObservation } from "./observe.ts";
+import { Sessions } from "./sessions.ts";
+import { codeOf, createSetupFilter, withVirtualClock } from "./sql-text.ts";
+import { WorkingCopy } from "./working-copy.ts";
+
+export async function createPostgresMachine(options: MachineOptions): Promise<Machine<PostgresObservation>> {
+  const cluster = await Cluster.of(options);
+  const machine = new PostgresMachine(cluster, await cluster.copy("template1"));
+  await machine.runScript(`select ${clockSequences.map((name) => `setval('lockstep.${name}', ${options.now})`)}`);
+  return machine;
+}
+
+class PostgresMachine implements Machine<PostgresObservation> {
+  readonly socketPath: string;
+  readonly createSetupFilter = createSetupFilter;
+  readonly #cluster: Cluster;
+  readonly #database: string;
+  /** Exists during a search. */
+  #sessions: Sessions | undefined;
+
+  constructor(cluster: Cluster, database: string) {
+    this.#cluster = cluster;
+    this.#database = database;
+    this.socketPath = socketPathOf(cluster.server);
+  }
+
+  urlAt(port: number): string {
+    return `postgresql://postgres:${this.#cluster.server.password}@127.0.0.1:${port}/${this.#database}`;
+  }
+
+  async runScript(text: string): Promise<void> {
+    if (/(?:^|;) ?copy [^;]*\bstdin\b/.test(codeOf(text)))
+      throw new ServerError(
+        "`COPY … FROM stdin` needs psql; run psql in a `setup` function, or use `pg_dump --inserts`",
+      );
+    const sql = textOf(withVirtualClock(bytesOf(text.replace(/^\uFEFF/, "").replace(/^\\(?:un)?restrict \w+/gm, ""))));
+    const backend = await Backend.open(this.#cluster.server, this.#database);
+    try {
+      await backend.query(sql);
+    } catch (problem) {
+      if (!(problem instanceof SqlError) || problem.position === undefined) throw problem;
+      const line = [...sql].slice(0, problem.position - 1).filter((character) => character === "\n").length + 1;
+      throw new ServerError(`${problem.message} (line ${line})`);
+    } finally {
+      backend.close();
+    }
+  }
+
+  /** A search never changes the database of `setup`. */
+  async snapshot(): Promise<void> {}
+
+  async begin(): Promise<string> {
+    await this.reset(false);
+    const backend = await Backend.open(this.#cluster.server, this.#sessions!.copy.database);
+    backend.close();
+    return backend.greeting;
+  }
+
+  async reset(isExact: boolean): Promise<void> {
+    await this.suspend();
+    if (this.#sessions?.copy.hasDdl) await this.end();
+    await this.#sessions?.copy.reset();
+    this.#sessions ??= new Sessions(
+      this.#cluster.server,
+      await WorkingCopy.of(this.#cluster, this.#database),
+      this.#database,
+    );
+    this.#sessions.isExact = isExact;
+  }
+
+  apply(request: ServerRequest, expected?: Reply): Promise<Reply> {
+    return this.#sessions!.apply(request, expected);
+  }
+
+  observe(step?: ObservedStep): Promise<PostgresObservation> {
+    return observe(this.#sessions!, step);
+  }
+
+  async suspend(): Promise<void> {
+    await this.#sessions?.releaseAll();
+  }
+
+  async end(): Promise<void> {
+    const sessions = this.#sessions;
+    this.#sessions = undefined;
+    if (!sessions) return;
+    // A paused process would not end.
+    for (const { running, backend } of sessions.open.values()) if (running) process.kill(backend.pid, "SIGCONT");
+    await this.#cluster.drop(sessions.copy.database);
+  }
+
+  async close(): Promise<void> {
+    await this.end();
+    await this.#cluster.drop(this.#database);
+  }
+}

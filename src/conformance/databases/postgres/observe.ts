@@ -1,0 +1,122 @@
+/** Describes the state of a PostgreSQL store after a request: its committed rows, its sessions, and its key. */
+import { digest } from "../core/bytes.ts";
+import type { Observation, Reply, ServerRequest, SessionFacts } from "../core/server.ts";
+import { endOfWait, expiryOf, refuseQueueCycles, type Waits, waitsOf } from "./lock-waits.ts";
+import { joined } from "./messages.ts";
+import type { Session } from "./session.ts";
+import type { Sessions } from "./sessions.ts";
+import { type KeyStep, noPast, type Past, pastAfter, ranksOf, rowsKey, type Sensitivity } from "./state-key.ts";
+import type { CommittedData } from "./working-copy.ts";
+
+export interface PostgresObservation extends Observation {
+  readonly data: CommittedData;
+  readonly past: Past;
+}
+
+export interface ObservedStep {
+  readonly before: PostgresObservation;
+  readonly request: ServerRequest;
+  readonly reply: Reply;
+}
+
+export async function observe(sessions: Sessions, step: ObservedStep | undefined): Promise<PostgresObservation> {
+  const { copy, open } = sessions;
+  const data = await copy.read(step?.before.data);
+  const waits = await waitsOf(copy, open.values());
+  await refuseQueueCycles(copy, open.values(), waits);
+  const facts = Array.from(open.keys(), (id) => factsOf(id, open, waits));
+  if (sessions.isExact) return { key: undefined, sessions: facts, entries: data.tables, data, past: noPast };
+  const isStep = step && step.request.kind !== "receive";
+  const past = isStep
+    ? pastAfter(step.before.past, await keyStepOf(sessions, step, data))
+    : (step?.before.past ?? noPast);
+  const allWrites = [...open.values()].flatMap(({ writes }) => writes);
+  const keyed = facts.map((one) => {
+    const session = open.get(one.session)!;
+    const { settings, statements, outbox, writes } = session;
+    const remembered = [past.transactions.get(one.session), past.customizations.get(one.session)];
+    const prepared = Array.from(statements.values(), ({ body }) => body).sort();
+    const key = digest(
+      remembered,
+      settings,
+      prepared,
+      joined(outbox),
+      ranksOf(writes, allWrites, data),
+      expiryOf(session),
+    );
+    return { ...one, key };
+  });
+  keyed.sort((one, other) => (one.key < other.key ? -1 : Number(one.key > other.key)));
+  const positionOf = (id: number) => keyed.findIndex(({ session }) => session === id);
+  const parts = keyed.map(({ key, waitsFor, resumesAt }) => [key, waitsFor.map(positionOf).sort(), String(resumesAt)]);
+  return {
+    key: digest(rowsKey(data), data.sequences, past.schema, parts),
+    sessions: keyed,
+    entries: data.tables,
+    data,
+    past,
+  };
+}
+
+function factsOf(id: number, open: ReadonlyMap<number, Session>, waits: Waits): SessionFacts {
+  const session = open.get(id)!;
+  const { running, backend, outbox, isInTransaction, mayHoldLocks } = session;
+  const holders = [...open].filter(([, other]) => waits.get(backend.pid)?.includes(other.backend.pid));
+  return {
+    session: id,
+    // The timeout of a holder would end the wait too. Resuming at that time reports it.
+    resumesAt:
+      running &&
+      Math.min(
+        endOfWait(session, waits).at,
+        ...[session, ...holders.map(([, other]) => other)].map((one) => expiryOf(one)[0]),
+      ),
+    waitsFor: holders.map(([other]) => other),
+    hasOutput: outbox.length > 0,
+    closing: running ? "deferred" : isInTransaction || mayHoldLocks ? "visible" : "invisible",
+  };
+}
+
+async function keyStepOf(
+  { open, effects }: Sessions,
+  { before, request, reply }: ObservedStep,
+  after: CommittedData,
+): Promise<KeyStep> {
+  const { code, tags, events, customizes } = effects;
+  const session = open.get(request.session);
+  const isOpen = session?.isInTransaction ?? false;
+  const earlier = before.past.transactions.get(request.session)?.sensitivity ?? "none";
+  const isFinished = tags.length > 0 && !reply.isBlocked && !reply.isError && !session?.pipeline;
+  const isBegin =
+    isFinished &&
+    earlier === "none" &&
+    !session?.listens &&
+    tags.every((tag) => /^(?:BEGIN|START TRANSACTION|SET)$/.test(tag));
+  const writes = events.flatMap((event) => (event[0] === "row" ? [event.slice(2, 5)] : []));
+  return {
+    session: request.session,
+    exchange: [request.kind, request.settings, request.bytes, request.now, reply.bytes, writes],
+    sensitivity: !isOpen || isBegin ? "none" : await sensitivityOf(session!),
+    customizes,
+    hasDdl: events.some(([kind]) => kind === "ddl"),
+    isPrivate:
+      isBegin ||
+      (request.kind === "close" &&
+        before.sessions.some((one) => one.session === request.session && one.closing === "invisible")),
+    testsLocks: /skip locked|nowait|try_advisory/.test(code),
+    mayCommit:
+      request.kind !== "close" &&
+      (!isOpen || tags.includes("COMMIT") || (Boolean(reply.isBlocked) && /\b(?:commit|end)\b/.test(code))),
+    isOpen,
+    isClosed: request.kind === "close",
+    before: before.data,
+    after,
+  };
+}
+
+/** A listener collects notifications while it is in a transaction, and an open cursor is in the middle of a request. */
+async function sensitivityOf(session: Session): Promise<Sensitivity> {
+  if (!session.canBeAsked || session.listens || session.mayHaveCursor) return "all";
+  const [level] = await session.show(["transaction_isolation"]);
+  return level === "serializable" ? "all" : level === "repeatable read" ? "commits" : "none";
+}

@@ -1,0 +1,99 @@
+/** Splits what a PostgreSQL client writes into requests, and describes requests and answers for traces. */
+import { isUtf8 } from "node:buffer";
+import { textOf } from "../core/bytes.ts";
+import type { Frame, Framer, StatementText, WireProtocol } from "../core/server.ts";
+import { decodeAll, type Message, messagesIn, openingIn, parametersOf, sqlOf, statementNameOf } from "./messages.ts";
+
+class PostgresFramer implements Framer {
+  /** The parameters of the startup message. */
+  settings = "";
+  readonly #greeting: string;
+
+  constructor(greeting: string) {
+    this.#greeting = greeting;
+  }
+
+  /** A request ends where the client waits: at a Query, at a Sync, or at a Flush that nothing follows. */
+  next(bytes: string): Frame | undefined {
+    if (this.settings === "") return this.#open(bytes);
+    for (const { type, end: length } of messagesIn(bytes)) {
+      if (type === "X") return { length, reply: "", ends: true };
+      if (type === "F")
+        return { length, refusal: ["uses PostgreSQL's fast-path calls", "Call the function with SELECT."] };
+      if (type === "Q" || type === "S" || (type === "H" && length === bytes.length)) return { length };
+    }
+    return undefined;
+  }
+
+  #open(bytes: string): Frame | undefined {
+    const opening = openingIn(bytes);
+    if (!opening) return undefined;
+    const { length, kind } = opening;
+    if (kind === "encrypt") return { length, reply: "N" };
+    if (kind === "cancel")
+      return { length, refusal: ["cancels a PostgreSQL query", "Use `statement_timeout` or `lock_timeout` instead."] };
+    this.settings = bytes.slice(8, length);
+    return { length, reply: this.#greeting };
+  }
+}
+
+/** A value in the text format, as an SQL literal. */
+const literal = (text: string | null): string =>
+  text === null ? "null" : /^-?\d+(?:\.\d+)?$/.test(text) ? text : `'${text.replaceAll("'", "''")}'`;
+
+function parameterText(bytes: string | null): string {
+  const buffer = Buffer.from(bytes ?? "", "latin1");
+  return literal(bytes && (isUtf8(buffer) && !buffer.includes(0) ? String(buffer) : `\\x${buffer.toString("hex")}`));
+}
+
+function describe(bytes: string, earlier: readonly string[]): StatementText {
+  const messages = messagesIn(bytes);
+  const statements = new Map<string, string>();
+  let texts: string[] = [];
+  for (const one of [...earlier.flatMap(messagesIn), ...messages]) {
+    if (one === messages[0]) texts = [];
+    if (one.type === "P") statements.set(statementNameOf(one), sqlOf(one)!);
+    else if (one.type === "Q" || one.type === "B") texts.push(sqlOf(one) ?? statements.get(statementNameOf(one)) ?? "");
+  }
+  const isPreparation = !messages.some(({ type }) => "QBE".includes(type));
+  const sql = (texts.length > 0 ? texts : messages.flatMap((one) => sqlOf(one) ?? [])).join("; ");
+  return {
+    text:
+      textOf(sql)
+        .replace(/^\s*--.*/gm, "")
+        .replace(/\s+/g, " ")
+        .trim() || (isPreparation ? "(sync)" : "(next rows)"),
+    parameters: messages.flatMap((one) => (one.type === "B" ? parametersOf(one).map(parameterText) : [])),
+    isPreparation,
+  };
+}
+
+export const postgresProtocol: WireProtocol = { createFramer: (greeting) => new PostgresFramer(greeting), describe };
+
+const maxRows = 5;
+const booleanType = 16;
+
+/** The error, rows or notifications in an answer. */
+export function summaryOf(messages: readonly Message[]): string {
+  const [error] = decodeAll("E", messages);
+  if (error) return `${error.message} (${error.code})`;
+  const last = messages.slice(
+    Math.max(
+      0,
+      messages.findLastIndex(({ type }) => type === "T"),
+    ),
+  );
+  const columns = decodeAll("T", last)[0]?.fields ?? [];
+  const rows = last.filter(({ type }) => type === "D");
+  const fieldText = (field: string | null, at: number) => {
+    const { name = "?column?", dataTypeID } = columns[at] ?? {};
+    const value = dataTypeID === booleanType && field !== null ? String(field === "t") : literal(field);
+    return name === "?column?" ? value : `${name}: ${value}`;
+  };
+  return [
+    ...decodeAll("D", rows.slice(0, maxRows)).map(({ fields }) => `(${fields.map(fieldText).join(", ")})`),
+    ...(rows.length > maxRows ? [`… ${rows.length} rows`] : []),
+    ...(rows.length === 0 && decodeAll("C", last).at(-1)?.text.endsWith(" 0") ? ["no rows"] : []),
+    ...decodeAll("A", messages).map(({ channel, payload }) => `notification ${channel} ${literal(payload)}`),
+  ].join(", ");
+}

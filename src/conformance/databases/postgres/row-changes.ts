@@ -1,0 +1,32 @@
+/** Describes the rows that a statement has written, by their primary keys. */
+import { parse, stringify } from "lossless-json";
+import type { DataChange } from "../core/server.ts";
+import type { ServerEvent } from "./instrumentation.ts";
+import type { Schema } from "./schema.ts";
+
+type Row = ReadonlyMap<string, string>;
+
+function rowOf(json: string | null): Row | undefined {
+  if (json === null) return undefined;
+  const fields = Object.entries(parse(json, null, { onDuplicateKey: ({ newValue }) => newValue }) as object);
+  return new Map(fields.map(([column, value]) => [column, stringify(value)!]));
+}
+
+/** An update gives one change for each column, such as `account[id 1].balance`. */
+export function changesOf(event: ServerEvent, { tables }: Schema): DataChange[] {
+  if (event[0] !== "row") return [];
+  const { name = event[2], primaryKey = [] } = tables.get(event[1]) ?? {};
+  const [before, after] = [rowOf(event[3]), rowOf(event[4])];
+  const textOf = (fields: Row) => {
+    const parts = [...fields].flatMap(([column, value]) => (primaryKey.includes(column) ? [] : `${column}: ${value}`));
+    return parts.length > 0 ? `{ ${parts.join(", ")} }` : "{}";
+  };
+  const row = (before ?? after)!;
+  const path = `${name}[${primaryKey.map((column) => `${column} ${row.get(column)}`).join(", ")}]`;
+  if (event[3] === event[4]) return [{ path, before: textOf(row), after: textOf(row) }];
+  if (before && after)
+    return [...after].flatMap(([column, value]) =>
+      value === before.get(column) ? [] : { path: `${path}.${column}`, before: before.get(column)!, after: value },
+    );
+  return [{ path, [before ? "before" : "after"]: textOf(row) }];
+}

@@ -1,0 +1,106 @@
+/** What the machine knows about the user's schema: its tables and sequences, and the code that a statement may run. */
+import { cached } from "../../../base/source/index.ts";
+import type { Backend } from "./backend.ts";
+import { codeOf } from "./sql-text.ts";
+
+export interface Table {
+  readonly oid: string;
+  /** The name for conditions, with its schema unless that is `public`. */
+  readonly name: string;
+  readonly sqlName: string;
+  /** False for a partitioned table, whose rows are in other tables. */
+  readonly hasStorage: boolean;
+  readonly isReferenced: boolean;
+  /** The columns that are not generated, as SQL. */
+  readonly columns: string | null;
+  readonly primaryKey: readonly string[];
+  readonly parents: readonly string[];
+}
+
+const isUsers = (namespace: string): string =>
+  `${namespace}::regnamespace::text !~ '^(pg_|(lockstep|information_schema)$)'`;
+
+const tablesSql = `select json_build_object(
+    'oid', oid, 'sqlName', oid::regclass, 'hasStorage', relkind = 'r',
+    'name', (select concat_ws('.', nullif(nspname, 'public'), relname) from pg_namespace where oid = relnamespace),
+    'isReferenced', oid in (select confrelid from pg_constraint),
+    'columns', (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
+      where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
+    'primaryKey', array(select attname from pg_index join pg_attribute on attrelid = indrelid and attnum = any (indkey)
+      where indrelid = c.oid and indisprimary order by array_position(indkey, attnum)),
+    'parents', array(select inhparent from pg_inherits where inhrelid = c.oid))
+  from pg_class c where relkind in ('r', 'p') and ${isUsers("relnamespace")} order by oid::regclass::text`;
+
+const sequencesSql = `select oid::regclass::text from pg_class
+  where relkind = 'S' and (${isUsers("relnamespace")} or oid = 'lockstep.draws'::regclass) order by 1`;
+
+/** Code, and the name by which a statement reaches it. Triggers, rules, policies and defaults run without being named. */
+const codeSql = `select proname, prosrc || coalesce(pg_get_function_sqlbody(oid), '') || ' ' || coalesce(proconfig::text, '')
+    from pg_proc where ${isUsers("pronamespace")}
+  union select case ev_type when '1' then relname else '' end, pg_get_ruledef(r.oid)
+    from pg_rewrite r join pg_class c on c.oid = ev_class where ${isUsers("relnamespace")}
+  union select '', proname from pg_depend join pg_proc on refobjid = oid and refclassid = 'pg_proc'::regclass
+    where classid not in ('pg_proc'::regclass, 'pg_rewrite'::regclass) and ${isUsers("pronamespace")}`;
+
+const unsupportedSql = `select 'the foreign table ' || ftrelid::regclass from pg_foreign_table
+  union select 'the CACHE of the sequence ' || seqrelid::regclass from pg_sequence where seqcache > 1`;
+
+export interface ReachableCode {
+  /** The result of `codeOf` for a request, followed by that of the functions and views that it names, directly or not. */
+  readonly named: string;
+  /** Also includes what may run without being named, and all strings, which may be dynamic SQL. */
+  readonly all: string;
+}
+
+export class Schema {
+  readonly tables: ReadonlyMap<string, Table>;
+  readonly sequences: readonly string[];
+  /** Names the first object that the search cannot control. */
+  readonly unsupported: string | undefined;
+  readonly #code: readonly (readonly string[])[];
+  readonly #reachable = new Map<string, ReachableCode>();
+
+  static async read(admin: Backend): Promise<Schema> {
+    const results: string[][][] = [];
+    for (const sql of [tablesSql, sequencesSql, codeSql, unsupportedSql]) results.push(await admin.query(sql));
+    return new Schema(results);
+  }
+
+  private constructor([tables, sequences, code, unsupported]: string[][][]) {
+    this.tables = new Map(tables!.map(([json]) => JSON.parse(json!) as Table).map((table) => [table.oid, table]));
+    this.sequences = sequences!.flat();
+    this.unsupported = unsupported![0]?.[0];
+    this.#code = code!;
+  }
+
+  /** The tables whose rows may change with those of this one: itself, and its relatives by inheritance or partitioning. */
+  familyOf(oid: string): readonly Table[] {
+    const family = new Set([oid]);
+    for (const one of family)
+      for (const { oid: other, parents } of this.tables.values())
+        if (other === one || parents.includes(one)) for (const member of [other, ...parents]) family.add(member);
+    return [...family].flatMap((one) => this.tables.get(one) ?? []);
+  }
+
+  codeReachedBy(sql: string): ReachableCode {
+    return cached(this.#reachable, sql, () => {
+      const unnamed = this.#code.flatMap(([name, source]) => (name === "" ? source! : []));
+      const all = this.#withNamedCode([sql, ...unnamed]).flatMap((text) => [codeOf(text), text]);
+      return {
+        named: this.#withNamedCode([sql]).map(codeOf).join(";"),
+        all: all.join(";").replace(/\s+/g, " ").toLowerCase(),
+      };
+    });
+  }
+
+  #withNamedCode(roots: readonly string[]): string[] {
+    const texts = new Set(roots);
+    const wordsOf = (text: string) => text.toLowerCase().match(/\w+/g) ?? [];
+    for (const text of texts) {
+      const words = new Set<string>(wordsOf(text));
+      for (const [name, source] of this.#code)
+        if (name && wordsOf(name).every((word) => words.has(word))) texts.add(source!);
+    }
+    return [...texts];
+  }
+}

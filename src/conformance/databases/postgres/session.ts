@@ -1,0 +1,205 @@
+/** One client's session on a real backend: its running request, and the state that outlasts a request. */
+import { ServerError } from "../core/server.ts";
+import { type Backend, isReady, rowsOf } from "./backend.ts";
+import { eventCode, type ServerEvent } from "./instrumentation.ts";
+import { decodeAll, int32, joined, type Message, message, messagesIn, sqlOf, statementNameOf } from "./messages.ts";
+import { refusalText, rewriteMessage, timeoutNames } from "./sql-text.ts";
+import type { Write } from "./state-key.ts";
+
+type Timeouts = Readonly<Record<(typeof timeoutNames)[number], number>>;
+
+/** A backend without a session, and the timeouts with which its sessions start. */
+export interface Spare {
+  readonly backend: Backend;
+  timeouts?: Timeouts;
+}
+
+export interface RunningRequest {
+  readonly messages: readonly Message[];
+  /** `ReachableCode.all` of its SQL. */
+  readonly code: string;
+  readonly start: number;
+  /** When it last began to wait for a lock. */
+  waitStart: number;
+  isDone(input: string): boolean;
+}
+
+const units: Readonly<Record<string, number>> = { us: 0.001, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** A timeout of 0 never ends. */
+const millisecondsOf = (text: string): number =>
+  Number.parseFloat(text) * (units[/[a-z]+/.exec(text)?.[0] ?? ""] ?? 1) || Number.POSITIVE_INFINITY;
+
+const isEvent = ({ type, body }: Message): boolean => type === "N" && body.includes(`\0C${eventCode}\0`);
+
+export const eventsIn = (messages: readonly Message[]): ServerEvent[] =>
+  decodeAll("N", messages.filter(isEvent)).map((notice) => JSON.parse(notice.message));
+
+/** Removes what differs between two runs of one history: the ids of processes, transactions and new tables. */
+function normalized(one: Message, hasDdl: boolean): Message {
+  const { type, body } = one;
+  if (type === "A") return { ...one, body: int32(2) + body.slice(4) };
+  if (type === "E" && body.includes("\0C40001\0"))
+    return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/ \d+/g, "")) };
+  if (type !== "T" || !hasDdl) return one;
+  return { ...one, body: body.slice(0, 2) + body.slice(2).replace(/([^\0]*\0).{4}(.{14})/gs, "$1\0\0\0\0$2") };
+}
+
+export class Session {
+  readonly backend: Backend;
+  readonly spare: Spare;
+  readonly settings: string;
+  /** As the server reports it: idle, in a transaction, or in a failed one. */
+  status: "I" | "T" | "E" = "I";
+  /** Set between a Flush and the next Sync. After an error, the server skips all messages until then. */
+  pipeline: "open" | "failed" | undefined;
+  running: RunningRequest | undefined;
+  /** The Parse messages by name. The unnamed one is kept only until it has run. */
+  readonly statements = new Map<string, Message>();
+  /** The SQL of PREPARE and DECLARE, which later requests may run. */
+  storedSql = "";
+  /** The notifications that the client has not received. */
+  outbox: Message[] = [];
+  /** Whether a request may have changed its settings, taken a lock that outlasts a transaction, or run LISTEN or DDL. */
+  isCustomized = false;
+  mayHoldLocks = false;
+  listens = false;
+  hasRunDdl = false;
+  /** What its open transaction has written, and whether it may have a query whose rows are still being fetched. */
+  writes: Write[] = [];
+  mayHaveCursor = false;
+  transactionStart = 0;
+  /** When its last request ended. */
+  idleStart = 0;
+  timeouts!: Timeouts;
+  #setsTimeouts = false;
+
+  constructor(spare: Spare, settings: string) {
+    this.spare = spare;
+    this.backend = spare.backend;
+    this.settings = settings;
+  }
+
+  async open(): Promise<void> {
+    this.spare.timeouts ??= await this.#readTimeouts();
+    this.timeouts = this.spare.timeouts;
+  }
+
+  get isInTransaction(): boolean {
+    return this.status !== "I" || this.pipeline !== undefined || this.running !== undefined;
+  }
+
+  /** Whether it may behave differently from a new session. */
+  get hasState(): boolean {
+    return (
+      this.isInTransaction ||
+      this.isCustomized ||
+      this.statements.size > 0 ||
+      Number.isFinite(this.timeouts.idle_session_timeout)
+    );
+  }
+
+  /** The SQL that a request may run. `isKnown` is false if it uses a statement that has been forgotten. */
+  sqlIn(messages: readonly Message[]): { readonly sql: string; readonly isKnown: boolean } {
+    const texts = messages.flatMap((one) => sqlOf(one) ?? []);
+    const parsed = messages.flatMap((one) => (one.type === "P" ? statementNameOf(one) : []));
+    const bound = messages.flatMap((one) => (one.type === "B" ? statementNameOf(one) : []));
+    const isFetch = bound.length === 0 && messages.some(({ type }) => type === "E");
+    for (const [name, statement] of this.statements) if (isFetch || bound.includes(name)) texts.push(sqlOf(statement)!);
+    const isKnown = !bound.includes("") || parsed.includes("") || this.statements.has("");
+    return { sql: [...texts, ...(this.storedSql ? [this.storedSql] : [])].join("\n;"), isKnown };
+  }
+
+  start(messages: readonly Message[], code: string, now: number): void {
+    // After a Flush, each message has exactly one final answer.
+    const expected = this.pipeline === "failed" ? 0 : messages.filter(({ type }) => "PBDEC".includes(type)).length;
+    const isFlushed = (input: string) => {
+      const types = messagesIn(input).map(({ type }) => type);
+      return types.includes("E") || types.filter((type) => "123TnCsI".includes(type)).length >= expected;
+    };
+    this.running = {
+      messages,
+      code,
+      start: now,
+      waitStart: now,
+      isDone: messages.at(-1)!.type === "H" ? isFlushed : isReady,
+    };
+    const bytes = joined(messages.map(rewriteMessage));
+    this.#setsTimeouts ||= /_timeout/i.test(bytes + code);
+    // If the request blocks, the server cannot be asked what it has set.
+    for (const [, name, value] of bytes.matchAll(/\blockstep\.(\w+)"?\s*(?:=|to)\s*'?([\w. ]+)/gi))
+      this.timeouts = { ...this.timeouts, [name!.toLowerCase()]: millisecondsOf(value!) };
+    this.backend.write(bytes);
+  }
+
+  /** Ends the running request with the server's answer, and returns what the client gets. */
+  async finish(answer: readonly Message[], hasDdl: boolean, now: number): Promise<Message[]> {
+    const { messages, code } = this.running!;
+    this.running = undefined;
+    this.idleStart = now;
+    const ready = answer.findLast(({ type }) => type === "Z");
+    if (ready) this.status = ready.body as Session["status"];
+    this.pipeline = ready ? undefined : answer.some(({ type }) => type === "E") ? "failed" : (this.pipeline ?? "open");
+    const [binds, executions] = ["B", "E"].map((kind) => messages.filter(({ type }) => type === kind).length);
+    const isSuspended = binds! > executions! || answer.some(({ type }) => type === "s");
+    this.mayHaveCursor =
+      this.isInTransaction && (this.mayHaveCursor || isSuspended || /cursor|\bopen \S+ for\b/.test(code));
+    let parsed = answer.filter(({ type }) => type === "1").length;
+    for (const one of messages) {
+      if (one.type === "P" && parsed-- > 0) this.statements.set(statementNameOf(one), one);
+      else if (one.type === "Q" || (one.type === "E" && ready && !isSuspended)) this.statements.delete("");
+      if (/(?:^|;)\s*(?:prepare|declare)\b/i.test(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
+    }
+    const output = [
+      ...this.outbox.splice(0),
+      ...answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, hasDdl))),
+    ];
+    if (this.#setsTimeouts && this.canBeAsked) this.timeouts = await this.#readTimeouts();
+    return output;
+  }
+
+  /** Interrupts the running request, whose backend may be paused, and returns its answer. */
+  async cancel(): Promise<Message[]> {
+    const { backend } = this;
+    // An idle backend ignores the signal, and PL/pgSQL may catch it.
+    do for (const signal of ["SIGINT", "SIGCONT"]) process.kill(backend.pid, signal);
+    while (!(await backend.until(this.running!.isDone, 1000)));
+    return backend.takeMessages();
+  }
+
+  /** Makes the backend ready for another session. No request may be running on it. */
+  async rollBack(discards: boolean): Promise<void> {
+    const { backend, running } = this;
+    // A Sync alone would commit, so it follows the execution of a portal that does not exist.
+    if (running ? running.messages.at(-1)!.type === "H" : this.pipeline)
+      await backend.exchange(message("E", `lockstep\0${int32(0)}`) + message("S"));
+    if (this.isInTransaction) await backend.query("rollback");
+    if (discards || running || this.isCustomized || this.statements.size > 0) await backend.query("discard all");
+  }
+
+  get canBeAsked(): boolean {
+    return this.status !== "E" && !this.pipeline && !this.running;
+  }
+
+  /** Reads settings without taking a snapshot or replacing the unnamed statement. It also collects notifications. */
+  async show(names: readonly string[]): Promise<string[]> {
+    const requests = names.flatMap((name) => [
+      message("P", `lockstep\0show ${name}\0\0\0`),
+      message("B", "lockstep\0lockstep\0\0\0\0\0\0\0"),
+      message("E", `lockstep\0${int32(0)}`),
+      message("C", "Plockstep\0"),
+      message("C", "Slockstep\0"),
+    ]);
+    const answer = await this.backend.exchange(requests.join("") + message("S"));
+    this.outbox.push(...answer.flatMap((one) => (one.type === "A" ? normalized(one, false) : [])));
+    return rowsOf(answer).flat();
+  }
+
+  async #readTimeouts(): Promise<Timeouts> {
+    const real = timeoutNames.slice(0, 3);
+    const values = await this.show([...timeoutNames.map((name) => `lockstep.${name}`), ...real]);
+    const escaped = real.find((_, at) => values[timeoutNames.length + at] !== "0");
+    if (escaped) throw new ServerError(refusalText(`\`${escaped}\` if its name is computed`, "set it with SET"));
+    return Object.fromEntries(timeoutNames.map((name, at) => [name, millisecondsOf(values[at]!)])) as Timeouts;
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * Runs the requests of all sessions on one working copy. Only one backend runs at a time: one that waits for a lock is
+ * paused until the search resumes it, because waiters would otherwise race inside the server.
+ */
+import { setImmediate } from "node:timers/promises";
+import { cached } from "../../../base/source/index.ts";
+import type { PrivateServer } from "../core/private-server.ts";
+import { type Reply, ServerError, type ServerRequest, UnmergeableError } from "../core/server.ts";
+import { Backend } from "./backend.ts";
+import type { ServerEvent } from "./instrumentation.ts";
+import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
+import { decodeAll, joined, type Message, messagesIn } from "./messages.ts";
+import { summaryOf } from "./protocol.ts";
+import { changesOf } from "./row-changes.ts";
+import { eventsIn, Session, type Spare } from "./session.ts";
+import { refusalOf, refusalText, rewriteSettings } from "./sql-text.ts";
+import { positionOf, type WorkingCopy } from "./working-copy.ts";
+
+/** What is known about the latest request, apart from its reply. */
+export interface Effects {
+  readonly code: string;
+  readonly tags: readonly string[];
+  readonly events: readonly ServerEvent[];
+  readonly customizes: boolean;
+}
+
+const noEffects: Effects = { code: "", tags: [], events: [], customizes: false };
+
+/** Matches code that may change a session beyond its transaction. */
+const sessionChange =
+  /(?:^|[;'$]|\b(?:begin|then|else|loop)) ?(?:set (?!local |transaction |constraints )|(?:reset|listen|unlisten|prepare|deallocate|discard|load) )|\bwith hold\b|advisory_(?:un)?lock|set_config(?! ?\([^()]*, ?true ?\))/;
+/** These change files or statistics, but fire no event trigger. */
+const maintenance = /^(?:VACUUM|ANALYZE|CLUSTER|REINDEX)/;
+
+export class Sessions {
+  readonly copy: WorkingCopy;
+  readonly open = new Map<number, Session>();
+  effects = noEffects;
+  isExact = false;
+  readonly #server: PrivateServer;
+  readonly #database: string;
+  readonly #spares = new Map<string, Spare[]>();
+
+  /** `database` is the name that clients know. */
+  constructor(server: PrivateServer, copy: WorkingCopy, database: string) {
+    this.#server = server;
+    this.copy = copy;
+    this.#database = database;
+  }
+
+  async apply(request: ServerRequest, expected: Reply | undefined): Promise<Reply> {
+    const { kind, session: id, now } = request;
+    this.effects = noEffects;
+    for (const [time, name] of Array.from(this.open.values(), expiryOf))
+      if (time <= now)
+        throw new ServerError(refusalText(`the end of a session by \`${name}\``, "raise that timeout, or set it to 0"));
+    const session = this.open.get(id) ?? (await this.#openSession(request));
+    let output: Message[] = [];
+    if (kind === "receive") output = session.outbox.splice(0);
+    else if (kind !== "close") output = await this.#run(session, request, expected);
+    if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
+    for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
+    const { events, tags, code } = this.effects;
+    const isRolledBack = tags.at(-1) === "ROLLBACK" && /^ ?commit/.test(code);
+    return {
+      bytes: joined(output),
+      isBlocked: kind !== "receive" && session.running !== undefined,
+      listens: session.listens,
+      usesRandom: events.some(([event]) => event === "random"),
+      summary: isRolledBack ? "rolled back" : summaryOf(output),
+      isError: output.some(({ type }) => type === "E"),
+      changes: session.running ? [] : events.flatMap((event) => changesOf(event, this.copy.schema)),
+    };
+  }
+
+  async releaseAll(): Promise<void> {
+    for (const session of this.open.values())
+      if (session.running) for (const event of eventsIn(await session.cancel())) this.copy.note(event);
+    await Promise.all(Array.from(this.open.keys(), (id) => this.#release(id)));
+  }
+
+  async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {
+    const session = new Session(
+      this.#spares.get(settings)?.pop() ?? { backend: await this.#connect(settings) },
+      settings,
+    );
+    session.idleStart = now;
+    await session.open();
+    this.open.set(id, session);
+    return session;
+  }
+
+  #connect(settings: string): Promise<Backend> {
+    const { user, database, replication, ...others } = Object.fromEntries(
+      Array.from(settings.matchAll(/([^\0]+)\0([^\0]*)\0/g), ([, name, value]) => [name!, value!]),
+    );
+    if (replication) throw new ServerError(refusalText("replication", "poll a table, or use LISTEN"));
+    if (database !== this.#database)
+      throw new ServerError(`a client asks for the database \`${database}\`; use the store's \`url\` or \`database\``);
+    const all = { ...others, ...(user !== "postgres" && { role: user }), "lockstep.searching": "on" };
+    return Backend.open(
+      this.#server,
+      this.copy.database,
+      rewriteSettings(`${Object.entries(all).flat().join("\0")}\0`),
+    );
+  }
+
+  async #release(id: number): Promise<void> {
+    const session = this.open.get(id)!;
+    this.open.delete(id);
+    await session.rollBack(this.isExact);
+    cached(this.#spares, session.settings, () => []).push(session.spare);
+  }
+
+  /** Runs a request until it ends or waits for a lock. */
+  async #run(
+    session: Session,
+    { kind, bytes, now, seed }: ServerRequest,
+    expected: Reply | undefined,
+  ): Promise<Message[]> {
+    const { copy } = this;
+    const { backend } = session;
+    if (!session.isInTransaction) session.transactionStart = now;
+    await copy.setClocks([now, session.running?.start ?? now, session.transactionStart, seed]);
+    if (kind === "send") this.#start(session, messagesIn(bytes), now);
+    else {
+      const { error } = endOfWait(session, await waitsOf(copy, this.open.values()));
+      if (error) return this.#finish(session, await failWait(session, error), now);
+      process.kill(backend.pid, "SIGCONT");
+    }
+    const running = session.running!;
+    const isBlocked = async () => (await waitsOf(copy, [session])).get(backend.pid)!.length > 0;
+    const patience = expected ? 20 : 1;
+    while (!(expected?.isBlocked ? running.isDone(backend.input) : await backend.until(running.isDone, patience)))
+      if (await isBlocked()) {
+        this.#server.pause(backend.pid);
+        running.waitStart = now;
+        // What it has sent before it began to wait arrives in this turn of the event loop or the next.
+        for (let turn = 0; turn < 2; turn++) await setImmediate();
+        await this.#noteEffects(session, messagesIn(backend.input));
+        return [];
+      }
+    return this.#finish(session, backend.takeMessages(), now);
+  }
+
+  #start(session: Session, messages: readonly Message[], now: number): void {
+    const { sql, isKnown } = session.sqlIn(messages);
+    const { named, all } = this.copy.schema.codeReachedBy(sql);
+    const refusal = refusalOf(named);
+    if (refusal) throw new ServerError(refusal);
+    const hidden = isKnown ? /\b(?:currval|lastval|ctid)\b/.exec(all)?.[0] : "a reused unnamed statement";
+    if (hidden && !this.isExact) throw new UnmergeableError(hidden);
+    session.start(messages, all, now);
+  }
+
+  async #finish(session: Session, answer: readonly Message[], now: number): Promise<Message[]> {
+    await this.#noteEffects(session, answer);
+    const output = await session.finish(answer, this.copy.hasDdl, now);
+    for (const event of this.effects.events)
+      if (event[0] === "row" && event[5] !== null)
+        session.writes.push({ oid: event[1], position: positionOf(event[5]) });
+    if (!session.isInTransaction) session.writes = [];
+    return output;
+  }
+
+  async #noteEffects(session: Session, answer: readonly Message[]): Promise<void> {
+    const { copy } = this;
+    const { code, messages } = session.running!;
+    const tags = decodeAll("C", answer).map(({ text }) => text);
+    const events = eventsIn(answer);
+    if (tags.some((tag) => maintenance.test(tag)) || /\bsetval\b|\brestart identity\b/.test(code)) events.push(["ddl"]);
+    for (const event of events) copy.note(event);
+    // A session that has run DDL may have temporary tables, which no other can read.
+    session.hasRunDdl ||= events.some(([kind]) => kind === "ddl");
+    const closesStatement = messages.some(({ type, body }) => type === "C" && body.startsWith("S"));
+    const customizes = session.hasRunDdl || closesStatement || sessionChange.test(code);
+    this.effects = { code, tags, events, customizes };
+    session.isCustomized ||= customizes;
+    session.mayHoldLocks ||= code.includes("advisory_lock");
+    session.listens ||= customizes && /\blisten /.test(code);
+    for (const [kind, name] of events)
+      if (kind === "refused")
+        throw new ServerError(
+          refusalText(
+            `\`${name}()\``,
+            name.startsWith("pg_sleep")
+              ? "wait with a timer in the client"
+              : "leave it out, or compute the value in the client",
+          ),
+        );
+    if (events.some(([kind, isReadOnly]) => kind === "random" && isReadOnly))
+      await copy.query("select nextval('lockstep.draws')");
+    if (session.hasRunDdl) await copy.refreshSchema();
+  }
+}

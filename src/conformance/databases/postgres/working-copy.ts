@@ -1,0 +1,207 @@
+/**
+ * The database in which a search runs: a copy of the one that `setup` has filled. Only the tables that were written are read
+ * again and restored, so the size of the schema hardly matters. After DDL, the copy must be replaced.
+ */
+import { digest } from "../core/bytes.ts";
+import { type Entry, ServerError } from "../core/server.ts";
+import { Backend, quoted, SqlError } from "./backend.ts";
+import type { Cluster } from "./cluster.ts";
+import { clockSequences, type ServerEvent } from "./instrumentation.ts";
+import { Schema, type Table } from "./schema.ts";
+import { refusalText } from "./sql-text.ts";
+
+export interface TableData extends Entry {
+  readonly oid: string;
+  /** Identifies the rows and their physical order. */
+  readonly digest: string;
+  /** The result of `positionOf` for each row, unless the table has no storage. */
+  readonly positions: readonly number[];
+}
+
+export interface CommittedData {
+  readonly tables: readonly TableData[];
+  readonly sequences: string;
+}
+
+/** Converts a `ctid` to a number with the same order. */
+export function positionOf(ctid: string): number {
+  const [page, offset] = ctid.slice(1, -1).split(",");
+  return Number(page) * 2 ** 16 + Number(offset);
+}
+
+const adminSettings = Object.entries({
+  session_replication_role: "replica",
+  default_transaction_isolation: "read committed",
+  default_transaction_read_only: "off",
+  search_path: "pg_catalog",
+  client_min_messages: "error",
+  // A table that a session has locked exclusively cannot be read.
+  lock_timeout: "1",
+})
+  .map((pair) => `${pair.join("\0")}\0`)
+  .join("");
+
+/** TRUNCATE leaves dead rows in the catalog. */
+const resetsPerVacuum = 100;
+
+export class WorkingCopy {
+  readonly database: string;
+  readonly admin: Backend;
+  schema: Schema;
+  hasDdl = false;
+  readonly #written = new Map<string, Table>();
+  readonly #initial = new Map<string, TableData>();
+  readonly #prepared = new Map<string, string>();
+  /** By table, the statement that inserts its initial rows. */
+  readonly #refills = new Map<string, string>();
+  #resetSequences = "";
+  #clocks = "";
+  #resets = 0;
+
+  static async of(cluster: Cluster, template: string): Promise<WorkingCopy> {
+    const database = await cluster.copy(template, `${template}_search`);
+    const admin = await Backend.open(cluster.server, database, adminSettings);
+    const copy = new WorkingCopy(database, admin, await Schema.read(admin));
+    await copy.#prepare().catch(async (problem: unknown) => {
+      await cluster.drop(database);
+      throw problem;
+    });
+    return copy;
+  }
+
+  private constructor(database: string, admin: Backend, schema: Schema) {
+    this.database = database;
+    this.admin = admin;
+    this.schema = schema;
+  }
+
+  note(event: ServerEvent): void {
+    this.hasDdl ||= event[0] === "ddl";
+    if (event[0] === "table" && !this.#written.has(event[1]))
+      for (const table of this.schema.familyOf(event[1])) this.#written.set(table.oid, table);
+  }
+
+  /** `values` are those of `clockSequences`. */
+  async setClocks(values: readonly number[]): Promise<void> {
+    const sql = `select ${clockSequences.map((name, at) => `setval('lockstep.${name}', ${Math.floor(values[at]!)})`)}`;
+    if (sql !== this.#clocks) await this.admin.query(sql);
+    this.#clocks = sql;
+  }
+
+  /** Restores the initial rows. No transaction may be open. DELETE would be faster, but makes the order of later rows vary. */
+  async reset(): Promise<void> {
+    const tables = [...this.#written.values()].filter(({ hasStorage }) => hasStorage);
+    this.#written.clear();
+    // TRUNCATE insists on the tables that refer to one, unless it appears to have no triggers.
+    const referenced = tables.flatMap(({ isReferenced, oid }) => (isReferenced ? oid : []));
+    const setTriggers = (value: boolean) =>
+      referenced.map((oid) => `update pg_class set relhastriggers = ${value} where oid = ${oid}`);
+    const truncate = tables.length > 0 ? `truncate ${tables.map(({ sqlName }) => `only ${sqlName}`)}` : "";
+    const refills = tables.map(({ oid }) => this.#refills.get(oid));
+    await this.admin.query(
+      [...setTriggers(false), truncate, ...setTriggers(true), ...refills, this.#resetSequences].join(";"),
+    );
+    if (++this.#resets % resetsPerVacuum === 0) await this.admin.query("vacuum pg_class");
+  }
+
+  /** Call it after each request once `hasDdl` is set. */
+  async refreshSchema(): Promise<void> {
+    this.schema = (await unlessLocked(Schema.read(this.admin))) ?? this.schema;
+    this.#refuseUnsupported();
+  }
+
+  /** What an exclusive lock hides is taken from `before`, since no other transaction can have changed it. */
+  async read(before: CommittedData | undefined): Promise<CommittedData> {
+    const tables: TableData[] = [];
+    for (const table of this.schema.tables.values()) {
+      const isInitial = !this.hasDdl && !this.#written.has(table.oid);
+      const data = isInitial ? this.#initial.get(table.oid) : await unlessLocked(this.#readTable(table));
+      const known = data ?? before?.tables.find(({ name }) => name === table.name);
+      if (known) tables.push(known);
+    }
+    const values = this.schema.sequences.map((name) => `pg_sequence_last_value(${quoted(name)})`);
+    const sequences = await unlessLocked(this.query(`select array[${values}]`));
+    return { tables, sequences: String(sequences ?? before?.sequences) };
+  }
+
+  /** Runs a frequent statement. */
+  async query(sql: string, parameter?: string): Promise<string[][]> {
+    return this.admin.query(
+      `${await this.#statementFor(sql)}${parameter === undefined ? "" : `(${quoted(parameter)})`}`,
+    );
+  }
+
+  async #statementFor(sql: string): Promise<string> {
+    if (!this.#prepared.has(sql)) {
+      const name = `s${this.#prepared.size}`;
+      await this.admin.query(`prepare ${name} as ${sql}`);
+      this.#prepared.set(sql, `execute ${name}`);
+    }
+    return this.#prepared.get(sql)!;
+  }
+
+  async #readTable({ oid, name, sqlName, primaryKey, hasStorage }: Table): Promise<TableData> {
+    const order = [
+      ...primaryKey.map((column) => `"row$"."${column.replaceAll('"', '""')}"`),
+      '"row$".tableoid',
+      '"row$".ctid',
+    ];
+    const rows = await this.query(
+      `select ctid, "row$"::text, to_json("row$") from ${sqlName} "row$" order by ${order}`,
+    );
+    const stored = (hasStorage ? rows : []).map(([ctid, text]) => ({ position: positionOf(ctid!), text }));
+    stored.sort((one, other) => one.position - other.position);
+    return {
+      oid,
+      name,
+      json: `[${rows.map(([, , json]) => json)}]`,
+      digest: digest(
+        name,
+        stored.map(({ text }) => text),
+      ),
+      positions: stored.map(({ position }) => position),
+    };
+  }
+
+  #refuseUnsupported(): void {
+    if (this.schema.unsupported) throw new ServerError(refusalText(this.schema.unsupported, "remove it in `setup`"));
+  }
+
+  /** The first run must find the same files and statistics as later ones, so every table that has any is reset. */
+  async #prepare(): Promise<void> {
+    const { admin, schema } = this;
+    this.#refuseUnsupported();
+    const used = (
+      await admin.query(
+        "select oid from pg_class where relkind = 'r' and oid >= 16384 and (reltuples >= 0 or pg_relation_size(oid) > 0)",
+      )
+    ).flat();
+    for (const table of schema.tables.values()) {
+      const { oid, sqlName, columns } = table;
+      await admin.query(`select lockstep.watch(${oid})`);
+      if (!used.includes(oid)) continue;
+      await admin.query(`create table lockstep.t${oid} as select ${columns ?? ""} from only ${sqlName}`);
+      this.#refills.set(
+        oid,
+        `insert into ${sqlName} ${columns ? `(${columns})` : ""} overriding system value table lockstep.t${oid}`,
+      );
+      this.#written.set(oid, table);
+    }
+    const sequences = await admin.query(
+      schema.sequences
+        .map((name) => `select ${quoted(name)}::regclass::oid, last_value, is_called from ${name};`)
+        .join(""),
+    );
+    this.#resetSequences = await this.#statementFor(`select setval(oid, value, is_called)
+      from (values ${sequences.map(([oid, value, isCalled]) => `(${oid}, ${value}, ${isCalled === "t"})`)}) s (oid, value, is_called)
+      where pg_sequence_last_value(oid) is distinct from case when is_called then value end`);
+    await this.reset();
+    for (const table of schema.tables.values()) this.#initial.set(table.oid, await this.#readTable(table));
+  }
+}
+
+const unlessLocked = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
+  work.catch((problem: unknown) => {
+    if (problem instanceof SqlError && problem.code === "55P03") return undefined;
+    throw problem;
+  });

@@ -1,0 +1,46 @@
+/**
+ * Recognizes the timers with which a connection pool closes idle connections. Waiting for them would let every key expire
+ * before `atEnd`, and some never stop. They are known by what they do: a node's timers are fired ahead of time.
+ */
+import { cached } from "../../base/source/index.ts";
+import type { ColumnValue, NodeColumn } from "./node-column.ts";
+import { abandoned } from "./runtime/index.ts";
+
+/** What a node's timers will do, if it gets no other input. */
+export type TimerOutlook = "nothing" | "closes" | "work";
+
+/** Periodic timers count as idle after this many rounds without an effect. */
+export const idleRounds = 40;
+
+export class IdleTimers {
+  /** The nodes whose periodic timers were assumed to stay idle. */
+  readonly assumed = new Set<string>();
+  readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
+
+  outlookOf(node: NodeColumn, value: ColumnValue): TimerOutlook {
+    return cached(this.#outlooks, value, () => this.#lookAhead(node, value));
+  }
+
+  #lookAhead(node: NodeColumn, start: ColumnValue): TimerOutlook {
+    let outlook: TimerOutlook = "nothing";
+    let now = Number.NEGATIVE_INFINITY;
+    for (let [value, fired] = [start, 0]; ; fired++) {
+      const { timers, immediates, tasks } = value.loop;
+      if (timers.length + immediates.length + tasks.length === 0) return outlook;
+      const isPackages = value.state.timers.every(({ site }) => site.isInPackage);
+      if (!isPackages || tasks.length > 0 || start.loop.immediates.length > 0 || fired > 10 * idleRounds) return "work";
+      if (immediates.length === 0 && timers.every(({ delay }) => now - start.due >= idleRounds * (delay || 1))) {
+        this.assumed.add(node.name);
+        return outlook;
+      }
+      const { immediate, timer } = node.movesOf(value);
+      if (immediates.length === 0) now = timers[0]!.due;
+      const [step, ...others] = node.stepsOf(value, immediate[0] ?? timer[0]!, now);
+      const effects = step!.effects.filter(({ kind }) => kind !== "setTimer" && kind !== "clearTimer");
+      value = node.values[step!.value]!;
+      const isIdle = effects.every((effect) => effect.kind === "call" && effect.call === abandoned);
+      if (!isIdle || others.length > 0 || !node.table.showsSameData(start.local, value.local)) return "work";
+      if (effects.length > 0) outlook = "closes";
+    }
+  }
+}

@@ -1,0 +1,184 @@
+/** Turns a `net.Socket` that a node connects to a store's port into calls of that store. No real socket is opened. */
+import { Socket } from "node:net";
+import { Duplex } from "node:stream";
+import type { Framer } from "../../../databases/index.ts";
+import { type CallSite, destinationOf } from "../../../interception/index.ts";
+import type { Patches } from "../globals/patches.ts";
+import { realNextTick, realQueueMicrotask } from "../globals/real-functions.ts";
+import { refuseIo } from "../globals/real-io.ts";
+import { currentActivity, type NodeServices } from "../step/activity.ts";
+import type { ConnectionAnswer, NodeConnection, Route } from "../step/connections.ts";
+import type { VirtualTimer } from "../step/virtual-timers.ts";
+
+type Done = (error?: Error | null) => void;
+
+/** The answer to a request, or the place for it. `null` ends the stream. */
+interface Slot {
+  bytes?: string | null | undefined;
+}
+
+/** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
+const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
+
+class VirtualSocket {
+  readonly #socket: Socket;
+  readonly #node: NodeServices;
+  readonly #framer: Framer;
+  readonly #connection: NodeConnection;
+  /** In the order of the requests. */
+  readonly #slots: Slot[] = [];
+  /** What has been written and is not yet a request, and the line that began it. */
+  #written = "";
+  #site: CallSite = {};
+  #state: "open" | "ending" | "closed" = "open";
+  #isReceiving = false;
+  #idleTimer: VirtualTimer | undefined;
+
+  constructor(socket: Socket, node: NodeServices, route: Route) {
+    this.#socket = socket;
+    this.#node = node;
+    this.#framer = route.createFramer();
+    this.#connection = node.connections!.open(route.target);
+  }
+
+  connect(): void {
+    const socket = this.#socket;
+    if (socket.destroyed) (socket as Socket & { _undestroy(): void })._undestroy();
+    const { timeout } = socket;
+    socket.setTimeout(0);
+    const ignore = () => socket;
+    Object.assign(socket, {
+      connecting: true,
+      read: Duplex.prototype.read,
+      _read: ignore,
+      _writev: null,
+      _write: (chunk: string, encoding: BufferEncoding, done: Done) => done(this.#write(Buffer.from(chunk, encoding))),
+      _final: (done: Done) => done(this.#end()),
+      _destroy: (error: Error | null, done: Done) => {
+        this.#close("close");
+        done(error);
+        soon(() => socket.emit("close", Boolean(error)));
+      },
+      setTimeout: (ms: number, listener?: () => void) => this.#setTimeout(ms, listener),
+      resetAndDestroy: () => socket.destroy(),
+      ref: ignore,
+      unref: ignore,
+    });
+    if (timeout) this.#setTimeout(timeout);
+    soon(() => {
+      Object.assign(socket, { connecting: false });
+      for (const event of ["connect", "ready"]) if (this.#state !== "closed") socket.emit(event);
+    });
+  }
+
+  #setTimeout(delay: number, listener?: () => void): Socket {
+    const callback = () => this.#socket.emit("timeout");
+    this.#idleTimer?.close();
+    this.#idleTimer =
+      delay > 0 && this.#state !== "closed"
+        ? this.#node.timers.create({ callback, delay, repeats: false }).unref()
+        : undefined;
+    if (listener) this.#socket[delay > 0 ? "once" : "off"]("timeout", listener);
+    return Object.assign(this.#socket, { timeout: delay });
+  }
+
+  #write(chunk: Buffer): undefined {
+    if (this.#written === "") this.#site = this.#node.connections!.site();
+    this.#written += chunk.toString("latin1");
+    this.#idleTimer?.refresh();
+    soon(() => this.#sendRequests());
+  }
+
+  #sendRequests(): void {
+    while (this.#state === "open") {
+      const frame = this.#framer.next(this.#written);
+      if (!frame) break;
+      if (frame.refusal) throw currentActivity()!.refuse("io", ...frame.refusal, this.#site);
+      const bytes = this.#written.slice(0, frame.length);
+      this.#written = this.#written.slice(frame.length);
+      const slot: Slot = { bytes: frame.reply };
+      this.#slots.push(slot, ...(frame.ends ? [{ bytes: null }] : []));
+      if (frame.ends) this.#state = "ending";
+      if (frame.reply !== undefined) realNextTick(() => this.#deliver());
+      else
+        this.#await(
+          this.#connection.call("send", [this.#framer.settings, bytes], this.#site),
+          (answer) => (slot.bytes = answer),
+        );
+    }
+  }
+
+  /** A failed call is a reset of the connection. As in Node, listeners run in a tick, where an exception is uncaught. */
+  #await(call: Promise<ConnectionAnswer>, onAnswer: (bytes: string) => unknown): void {
+    call.then(
+      ([bytes, listens]) => {
+        onAnswer(bytes);
+        if (listens && !this.#isReceiving) this.#receive();
+        realNextTick(() => this.#deliver());
+      },
+      (error: Error) => {
+        this.#close("reset");
+        this.#socket.destroy(Object.assign(error, { message: "read ECONNRESET", errno: -104, syscall: "read" }));
+      },
+    );
+  }
+
+  #receive(): void {
+    this.#isReceiving = true;
+    this.#await(this.#connection.call("receive", [], this.#site), (bytes) => {
+      this.#isReceiving = false;
+      this.#slots.unshift({ bytes });
+    });
+  }
+
+  #deliver(): void {
+    while (this.#state !== "closed" && this.#slots[0]?.bytes !== undefined) {
+      const { bytes } = this.#slots.shift()!;
+      this.#idleTimer?.refresh();
+      if (bytes === null) this.#close("close");
+      if (bytes !== "") this.#socket.push(bytes && Buffer.from(bytes, "latin1"));
+    }
+  }
+
+  /** The server closes its side after the last answer, or earlier if it gives up a blocked request. */
+  #end(): undefined {
+    this.#sendRequests();
+    if (this.#state === "closed") return;
+    this.#state = "ending";
+    if (this.#slots.some(({ bytes }) => bytes === undefined))
+      this.#await(this.#connection.call("close", []), () => this.#slots.unshift({ bytes: null }));
+    this.#slots.push({ bytes: null });
+    soon(() => this.#deliver());
+  }
+
+  #close(method: "close" | "reset"): void {
+    this.#sendRequests();
+    this.#state = "closed";
+    this.#idleTimer?.close();
+    this.#connection.end(method);
+  }
+}
+
+/** Must precede the hooks that refuse I/O. */
+export function hookSockets(patches: Patches): void {
+  patches.hook(Socket.prototype, "connect", ({ activity, self }, ...given: unknown[]) => {
+    const { node } = activity;
+    const socket = self as Socket;
+    if (!node?.connections) throw refuseIo(activity, "opens a network connection");
+    const { routes } = node.connections;
+    const { localPort, text } = destinationOf(given);
+    const route = routes.get(localPort!);
+    const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
+    if (!route)
+      throw activity.refuse(
+        "io",
+        `connects to ${text}`,
+        `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`,
+      );
+    if ("encrypted" in socket) throw activity.refuse("io", "connects with TLS", "Turn TLS off for the search.");
+    const listener = given.flat().at(-1);
+    if (typeof listener === "function") socket.once("connect", listener as () => void);
+    new VirtualSocket(socket, node, route).connect();
+    return socket;
+  });
+}

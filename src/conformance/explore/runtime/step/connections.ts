@@ -1,0 +1,37 @@
+/**
+ * A node's connections to database servers. Each request on one is a call of the server's store:
+ *
+ *     send(connection, settings, bytes)   a request; those of one connection arrive in order
+ *     receive(connection)                 waits for pushed messages
+ *     close(connection)                   arrives after the requests before it
+ *     reset(connection)                   may overtake them, and they are then lost
+ */
+import type { Framer } from "../../../databases/index.ts";
+import type { CallSite } from "../../../interception/index.ts";
+
+export type ConnectionMethod = "send" | "receive" | "close" | "reset";
+
+/** The answer to each of those calls. */
+export type ConnectionAnswer = readonly [bytes: string, listens: boolean];
+
+/** The store that has a port. */
+export interface Route {
+  readonly target: string;
+  /** What `postgres` or `redis` has returned. It takes the place of a handle. */
+  readonly store: object;
+  createFramer(): Framer;
+}
+
+export interface NodeConnection {
+  call(method: ConnectionMethod, args: readonly string[], site?: CallSite): Promise<ConnectionAnswer>;
+  /** Tells the server, and waits for no more answers. */
+  end(method: "close" | "reset"): void;
+}
+
+export interface NodeConnections {
+  /** By port. */
+  readonly routes: ReadonlyMap<number, Route>;
+  open(target: string): NodeConnection;
+  /** The user's line for a request that is being written. */
+  site(): CallSite;
+}

@@ -1,0 +1,119 @@
+/** One search's use of a server. It remembers every step that the server has taken, across attempts and random runs. */
+import { isSafeNumber, parse } from "lossless-json";
+import { cached } from "../../../base/source/index.ts";
+import {
+  type Entry,
+  type Server,
+  ServerError,
+  type ServerRequest,
+  type ServerStep,
+  type StateFacts,
+  UnmergeableError,
+  wireProtocols,
+} from "../../databases/index.ts";
+import { Restart, type Route, userRealm } from "../runtime/index.ts";
+import { UnexplorableError } from "../stores/index.ts";
+
+/** An integer that a number cannot hold becomes a string, as in the drivers. */
+function dataOf(json: string): unknown {
+  const parseNumber = (text: string) => (isSafeNumber(text, { approx: true }) ? Number(text) : text);
+  const options = { parseNumber, onDuplicateKey: ({ newValue }: { newValue: unknown }) => newValue };
+  return userRealm().JSON.parse(/\d{16}/.test(json) ? JSON.stringify(parse(json, null, options)) : json);
+}
+
+export class ServerSearch {
+  readonly name: string;
+  readonly server: Server;
+  readonly route: Route;
+  /** Whether no states are merged. A search that finds merging unsafe sets it, and starts again. */
+  isExact: boolean;
+  /** What has made merging unsafe. */
+  unmergeable: string | undefined;
+  /** What the clock shows at the virtual time 0. */
+  startTime = Number.NaN;
+  #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
+  /** By state and request. A step that draws random values is also kept by seed. */
+  readonly #steps = new Map<string, ServerStep>();
+  readonly #requestIds = new Map<string, number>();
+  #lastView: readonly [number, readonly Entry[]] | undefined;
+
+  constructor(name: string, store: object, server: Server, isExact: boolean) {
+    this.name = name;
+    this.server = server;
+    this.isExact = isExact || server.isExact;
+    this.route = {
+      target: name,
+      store,
+      createFramer: () => wireProtocols[server.kind].createFramer(this.#start!.greeting),
+    };
+  }
+
+  /** The number of requests that the server has run, without replays. */
+  get stepCount(): number {
+    return this.#steps.size;
+  }
+
+  async begin(startTime: number): Promise<void> {
+    if (startTime === this.startTime) return;
+    this.startTime = startTime;
+    this.#steps.clear();
+    this.#lastView = undefined;
+    this.#start = await this.server.thread.call("begin", this.server.port, startTime).catch(this.#fail);
+  }
+
+  /** The verdict already says why a server has failed. */
+  async end(): Promise<void> {
+    await this.server.thread.call("end", this.server.port).catch((problem: unknown) => {
+      if (!(problem instanceof ServerError)) throw problem;
+    });
+  }
+
+  initial(isExact: boolean): StateFacts {
+    return this.#start![isExact ? "exact" : "merged"];
+  }
+
+  step(state: StateFacts, request: ServerRequest): ServerStep {
+    const { kind, session, settings, bytes, now, seed } = request;
+    const content = cached(this.#requestIds, `${settings.length} ${settings}${bytes}`, () => this.#requestIds.size);
+    const key = `${state.id} ${kind} ${session} ${content} ${now}`;
+    const known = this.#steps.get(key) ?? this.#steps.get(`${key} ${seed}`);
+    if (known) return known;
+    const step = this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, request));
+    this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
+    return step;
+  }
+
+  /** Throws `UnexplorableError` if the server does not repeat its latest answers. */
+  verify(): void {
+    this.#ask(({ thread, port }) => thread.callSync("verify", port));
+  }
+
+  /** The entries of a state that have not expired at the virtual time `now`. */
+  entries({ view }: StateFacts, now: number): readonly Entry[] {
+    if (this.#lastView?.[0] !== view)
+      this.#lastView = [view, this.#ask(({ thread, port }) => thread.callSync("entries", port, view))];
+    return this.#lastView[1].filter(({ expiresAt }) => expiresAt === undefined || expiresAt > this.startTime + now);
+  }
+
+  /** Those entries as a new object. */
+  view(state: StateFacts, now: number): object {
+    return userRealm().Object.fromEntries(this.entries(state, now).map(({ name, json }) => [name, dataOf(json)]));
+  }
+
+  #ask<Result>(call: (server: Server) => Result): Result {
+    try {
+      return call(this.server);
+    } catch (problem) {
+      return this.#fail(problem);
+    }
+  }
+
+  readonly #fail = (problem: unknown): never => {
+    if (problem instanceof ServerError)
+      throw new UnexplorableError(`in the store \`${this.name}\`, ${problem.message}`);
+    if (!(problem instanceof UnmergeableError)) throw problem;
+    this.isExact = true;
+    this.unmergeable = problem.message;
+    throw new Restart();
+  };
+}

@@ -1,0 +1,65 @@
+/** The wording of SQL statements and Redis commands in a trace. */
+import type { TraceEvent, TraceStatement } from "../../../../conformance/explore/index.ts";
+import { crop } from "../../text/width.ts";
+
+const maxStatementWidth = 200;
+const maxReferenceWidth = 40;
+
+/** Shortens a value. */
+type Shorten = (value: string) => string;
+
+/** Removes the quotes, qualifiers and long lists of columns that generated SQL has. `--json` has the full text. */
+function compact(sql: string): string {
+  const outsideStrings = (text: string, pattern: RegExp, replacement: string) =>
+    text.replace(/'[^']*'|[^']+/g, (part) => (part.startsWith("'") ? part : part.replace(pattern, replacement)));
+  if (!/^(?:select|insert|update|delete|with)\b/i.test(sql)) return sql;
+  let text = outsideStrings(sql, /"public"\.|"(\w+)"/g, "$1");
+  if (text.length > maxStatementWidth / 2)
+    text = outsideStrings(text, /\b((?:select|returning) [\w.]+)(?:, [\w.:]+){3,}(?= from\b|$)/gi, "$1, …");
+  return text;
+}
+
+/** Puts each parameter in the place of its `$n`. */
+export function statementText(
+  { text, parameters }: TraceStatement,
+  shorten: Shorten,
+  width = maxStatementWidth,
+): string {
+  const unused = new Set(parameters.keys());
+  const filled = compact(text).replace(/'[^']*'|\$(\d+)/g, (whole, number: string | undefined) => {
+    const at = Number(number) - 1;
+    unused.delete(at);
+    return at in parameters ? shorten(parameters[at]!) : whole;
+  });
+  return crop([filled, ...Array.from(unused, (at) => shorten(parameters[at]!))].join(" "), width);
+}
+
+export interface StatementRow {
+  readonly who: string;
+  readonly what: string;
+  /** The answer, or what the statement waits for. */
+  readonly results: readonly string[];
+}
+
+/** Undefined unless the event is about a statement. `namesServer` is set if the trace has several servers. */
+export function statementRow(event: TraceEvent, namesServer: boolean, shorten: Shorten): StatementRow | undefined {
+  if (!("call" in event) || !event.call.statement) return undefined;
+  const { statement, to, method } = event.call;
+  const row = (what: string, ...results: string[]) => ({
+    who: statement.session,
+    what: namesServer ? `${to}: ${what}` : what,
+    results: results.filter(Boolean),
+  });
+  const brief = statementText(statement, shorten, maxReferenceWidth);
+  if (event.kind === "fail" && method !== "send") return row("loses its connection");
+  if (event.kind === "fail")
+    return row(`loses its connection ${event.hasArrived ? "and the answer to" : "during"} ${brief}`);
+  if (event.kind !== "arrive") return row(method === "send" ? `gets the answer to ${brief}` : "gets a message");
+  const { text, isError, isBlocked, isResumed, waitsFor } = event.result!;
+  if (method === "receive") return row("is sent a message", shorten(text));
+  if (method !== "send") return row("the server ends its session", "open work is discarded");
+  const what = isResumed ? `resumes ${brief}` : statementText(statement, shorten);
+  const waiting = waitsFor.length > 0 ? `waits for ${waitsFor.join(" and ")}` : "waits";
+  const answer = isError ? `error: ${crop(text, maxStatementWidth)}` : text && `returns ${shorten(text)}`;
+  return row(event.isAbandoned ? `${what} (abandoned)` : what, isBlocked ? waiting : answer);
+}
