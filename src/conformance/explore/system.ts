@@ -32,6 +32,9 @@ interface StoreEntry extends StoreStep {
 /** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
 const maxDeadline = 3_600_000;
 
+/** Each repetition of a step evaluates a driver again, so fewer of them precede the sampling. */
+const repeatedStepsWithServers = 8;
+
 const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
   kind === "timer" && loop.timers[0]!.isPrompt;
 
@@ -87,7 +90,7 @@ export class System {
   constructor(settings: Settings, options: SystemOptions) {
     const { stores, nodes, ordered, random, stalls } = settings;
     const { code, plan, minDelay, seed } = options;
-    const repeatedSteps = options.isTested ? 0 : undefined;
+    const repeatedSteps = options.isTested ? 0 : code.servers.size > 0 ? repeatedStepsWithServers : undefined;
     this.#settings = settings;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.width = columns.actors + this.names.length;

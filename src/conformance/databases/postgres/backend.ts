@@ -31,10 +31,10 @@ export class Backend extends Connection {
     return backend;
   }
 
-  /** Sends a request that ends with a Query or a Sync. */
-  async exchange(bytes: string): Promise<Message[]> {
+  /** Sends a request that does not block, and returns its answer. */
+  async exchange(bytes: string, isDone = isReady): Promise<Message[]> {
     this.write(bytes);
-    await this.until(isReady);
+    await this.until(isDone);
     return this.takeMessages();
   }
 

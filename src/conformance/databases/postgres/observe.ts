@@ -93,10 +93,18 @@ async function keyStepOf(
     !session?.listens &&
     tags.every((tag) => /^(?:BEGIN|START TRANSACTION|SET)$/.test(tag));
   const writes = events.flatMap((event) => (event[0] === "row" ? [event.slice(2, 5)] : []));
+  const sensitivity = !isOpen || isBegin ? "none" : await sensitivityOf(session!);
+  // Under READ COMMITTED, a statement that neither writes nor locks rows leaves nothing behind that depends on them.
+  const isRead =
+    events.length === 0 &&
+    !customizes &&
+    !/\bfor (?:update|share|no key|key share)|advisory|notify|set_config/.test(code);
   return {
     session: request.session,
+    ignoresRows:
+      sensitivity === "none" && earlier === "none" && isOpen && (isRead || (tags.length === 0 && !reply.isError)),
     exchange: [request.kind, request.settings, request.bytes, request.now, reply.bytes, writes],
-    sensitivity: !isOpen || isBegin ? "none" : await sensitivityOf(session!),
+    sensitivity,
     customizes,
     hasDdl: events.some(([kind]) => kind === "ddl"),
     isPrivate:

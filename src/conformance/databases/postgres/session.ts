@@ -111,18 +111,12 @@ export class Session {
   }
 
   start(messages: readonly Message[], code: string, now: number): void {
-    // After a Flush, each message has exactly one final answer.
-    const expected = this.pipeline === "failed" ? 0 : messages.filter(({ type }) => "PBDEC".includes(type)).length;
-    const isFlushed = (input: string) => {
-      const types = messagesIn(input).map(({ type }) => type);
-      return types.includes("E") || types.filter((type) => "123TnCsI".includes(type)).length >= expected;
-    };
     this.running = {
       messages,
       code,
       start: now,
       waitStart: now,
-      isDone: messages.at(-1)!.type === "H" ? isFlushed : isReady,
+      isDone: this.#endOf(messages),
     };
     const bytes = joined(messages.map(rewriteMessage));
     this.#setsTimeouts ||= /_timeout/i.test(bytes + code);
@@ -178,7 +172,7 @@ export class Session {
   }
 
   get canBeAsked(): boolean {
-    return this.status !== "E" && !this.pipeline && !this.running;
+    return this.status !== "E" && this.pipeline !== "failed" && !this.running;
   }
 
   /** Reads settings without taking a snapshot or replacing the unnamed statement. It also collects notifications. */
@@ -190,9 +184,20 @@ export class Session {
       message("C", "Plockstep\0"),
       message("C", "Slockstep\0"),
     ]);
-    const answer = await this.backend.exchange(requests.join("") + message("S"));
+    const bytes = requests.join("") + message(this.pipeline ? "H" : "S");
+    const answer = await this.backend.exchange(bytes, this.#endOf(messagesIn(bytes)));
     this.outbox.push(...answer.flatMap((one) => (one.type === "A" ? normalized(one, false) : [])));
     return rowsOf(answer).flat();
+  }
+
+  /** Returns a test for the end of a request's answer. After a Flush, each message has exactly one final answer. */
+  #endOf(messages: readonly Message[]): (input: string) => boolean {
+    if (messages.at(-1)!.type !== "H") return isReady;
+    const expected = this.pipeline === "failed" ? 0 : messages.filter(({ type }) => "PBDEC".includes(type)).length;
+    return (input) => {
+      const types = messagesIn(input).map(({ type }) => type);
+      return types.includes("E") || types.filter((type) => "123TnCsI".includes(type)).length >= expected;
+    };
   }
 
   async #readTimeouts(): Promise<Timeouts> {

@@ -37,6 +37,8 @@ export interface KeyStep extends Omit<Transaction, "log"> {
   readonly exchange: unknown;
   /** Whether it neither sees nor affects others, like a BEGIN, which takes no snapshot. */
   readonly isPrivate: boolean;
+  /** Whether nothing that it leaves behind depends on the committed rows. */
+  readonly ignoresRows: boolean;
   /** Whether its effect may depend on the locks of others, although it does not wait for them. */
   readonly testsLocks: boolean;
   /** Whether a transaction may have committed during it, and whether one is open afterwards. */
@@ -55,7 +57,7 @@ export function pastAfter(past: Past, step: KeyStep): Past {
   const others = [...past.transactions].filter(([other]) => other !== session);
   const seesOthers = step.testsLocks || sensitivity === "all" || own?.sensitivity === "all";
   const met = !step.isPrivate && [
-    rowsKey(before),
+    step.ignoresRows || rowsKey(before),
     past.schema,
     before.sequences !== after.sequences && [before.sequences, after.sequences],
     seesOthers && [others.map(([, { log }]) => log).sort(), [...past.customizations.values()].sort()],

@@ -1,0 +1,82 @@
+/** Merging the states of PostgreSQL must neither lose an outcome nor add one. The reference runs every order. */
+import { beforeAll, expect, it } from "vitest";
+import { sfc32 } from "../../../../src/base/random/index.ts";
+import type { Sample } from "../../../sample.ts";
+import { outcomesOf } from "./scripts.ts";
+import { startPostgres } from "./servers.ts";
+
+const setup = `
+  create table item (id int primary key, value int);
+  insert into item values (1, 0), (2, 0);
+  create table note (id serial primary key, item int references item);
+  create function claim() returns int language sql as 'select id from item order by id limit 1 for update skip locked'`;
+
+/** Many of these hide what they have locked or written from their answer. */
+const statementsOn = (id: number) => [
+  `select value from item where id = ${id}`,
+  `select value from item where id = ${id} for update`,
+  `select value from item where id = ${id} for share`,
+  `select 1 from item where id = ${id} for update nowait`,
+  "select 1 from item order by value, id limit 1 for update",
+  "select sum(value)::int from item",
+  "select id from item",
+  "select item from note",
+  `update item set value = value + 1 where id = ${id}`,
+  `update item set value = value + 1 where id = ${id}`,
+  `update item set value = value where id = ${id}`,
+  `update item set value = 1 - value where value = ${id - 1}`,
+  `update item set value = (select sum(value) + 1 from item) where id = ${id}`,
+  `delete from item where id = ${id} and value = 0`,
+  `insert into item values (3, ${id})`,
+  `insert into item values (${id + 2}, 0) on conflict do nothing`,
+  `insert into item values (${id + 1}, 0) on conflict (id) do update set value = item.value + 1`,
+  `insert into note (item) values (${id})`,
+  "update item set value = value + 2 where id = (select id from item order by id limit 1 for update skip locked)",
+  "select claim() is null",
+  `select pg_try_advisory_xact_lock(${id})`,
+];
+
+const levels = ["read committed", "repeatable read", "serializable"];
+/** The number of statements in each transaction. */
+const shapes = [
+  { sizes: [2, 2] },
+  { sizes: [3, 2] },
+  { sizes: [2, 2], hasSavepoint: true },
+  { sizes: [1, 1, 1] },
+  { sizes: [2, 1, 1] },
+  { sizes: [2, 1], faults: { fail: 1 } },
+  { sizes: [1, 1], faults: { crash: 1 } },
+];
+
+function caseOf(seed: number) {
+  const next = sfc32([seed, 1, 2], 12);
+  const pick = (items) => items[next() % items.length];
+  const { sizes, faults, hasSavepoint } = shapes[seed % shapes.length];
+  // A small pool makes conflicts and symmetric states likely.
+  const pool = Array.from({ length: 4 }, () => pick(statementsOn(pick([1, 2]))));
+  const scripts = sizes.map((size, at) => {
+    const lines = Array.from({ length: size }, () => pick(pool));
+    if (hasSavepoint && at === 0) lines.splice(0, 1, `savepoint s; ${lines[0]}`, "rollback to s");
+    const level = levels[seed % 4] ?? pick(levels);
+    const end = `${pick(["commit", "commit", "commit", "rollback"])}${pick(["", "; select id from item"])}`;
+    if (size === 2 && !faults && sizes.length === 2 && at === 1)
+      return [`begin isolation level ${level}`, ...lines, end];
+    return [`begin isolation level ${level}; ${lines[0]}`, ...lines.slice(1), end];
+  });
+  return { scripts, faults };
+}
+
+export function mergingTests(sample: Sample): void {
+  let [merged, exact] = [];
+  beforeAll(async () => {
+    [merged, exact] = [await startPostgres(setup), await startPostgres(setup, { exact: true })];
+  });
+  it.each(sample.seeds(sample.isExtended ? 252 : 7))(
+    "case %i has the same outcomes with and without merging",
+    async (seed) => {
+      const { scripts, faults } = caseOf(seed);
+      const expected = await outcomesOf(exact, scripts, { faults });
+      expect(await outcomesOf(merged, scripts, { faults }), JSON.stringify(scripts)).toEqual(expected);
+    },
+  );
+}
