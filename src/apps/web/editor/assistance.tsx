@@ -9,7 +9,7 @@ import {
   setDiagnostics,
 } from "@codemirror/lint";
 import { type Extension, Prec } from "@codemirror/state";
-import { activateHover, EditorView, hoverTooltip, keymap, ViewPlugin } from "@codemirror/view";
+import { activateHover, EditorView, hoverTooltip, keymap, type Tooltip, ViewPlugin } from "@codemirror/view";
 import { effect } from "@preact/signals";
 import { render } from "preact";
 import type { FileRange, Problem } from "../../lsp/language/index.ts";
@@ -55,25 +55,30 @@ function diagnostics(language: LanguageClient): Extension {
 }
 
 function hover(language: LanguageClient): Extension {
-  const tooltip = hoverTooltip(
-    async (_, offset) => {
-      const found = await language.aboutMeaning((service, sources) => service.hover(sources, offset));
-      if (!found) return null;
-      const dom = document.createElement("div");
-      render(
-        <div class="hover" role="alert">
-          <pre>{found.code}</pre>
-          {found.doc && <p>{found.doc}</p>}
-        </div>,
-        dom,
-      );
-      return { pos: found.start, end: found.end, above: true, create: () => ({ dom }) };
-    },
-    { hideOnChange: true },
-  );
+  async function describe(offset: number): Promise<Tooltip | null> {
+    const found = await language.aboutMeaning((service, sources) => service.hover(sources, offset));
+    if (!found) return null;
+    const dom = document.createElement("div");
+    render(
+      <div class="hover" role="alert">
+        <pre>{found.code}</pre>
+        {found.doc && <p>{found.doc}</p>}
+      </div>,
+      dom,
+    );
+    return { pos: found.start, end: found.end, above: true, create: () => ({ dom }) };
+  }
+  // At any update of the view, such as new diagnostics, CodeMirror drops a pending hover and retries at the mouse pointer.
+  // So the key activates the hover only once the answer is there.
+  let ready: Tooltip | null | undefined;
+  const tooltip = hoverTooltip((_, offset) => (ready === undefined ? describe(offset) : ready), { hideOnChange: true });
   const atCursor = (view: EditorView) => {
-    activateHover(view, view.state.selection.main.head, 1, {
-      until: ({ docChanged, selection }) => docChanged || !!selection,
+    const { head } = view.state.selection.main;
+    describe(head).then((found) => {
+      if (view.state.selection.main.head !== head) return;
+      ready = found;
+      activateHover(view, head, 1, { until: ({ docChanged, selection }) => docChanged || !!selection });
+      ready = undefined;
     });
     return true;
   };
