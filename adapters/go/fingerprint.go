@@ -117,8 +117,11 @@ func refuse(what string, path []pathStep) {
 			where += fmt.Sprintf("[%d]", step.index)
 		}
 	}
-	panic(fmt.Sprintf("cannot fingerprint %s at %s; %sgive the node a StateID method", what, where, advice))
+	panic(unhashable(fmt.Sprintf("cannot fingerprint %s at %s; %sgive the node a StateID method", what, where, advice)))
 }
+
+// unhashable is the panic for a limit of the fingerprint, which is not a fault of the node.
+type unhashable string
 
 func (s *serializer) part(step pathStep, v reflect.Value) {
 	s.path = append(s.path, step)

@@ -82,6 +82,9 @@ func (s *server) answer(r request) (answer Object) {
 		if problem := recover(); answer == nil {
 			delete(s.nodes, r.Handle)
 			answer = Object{"error": fmt.Sprint("panic: ", problem), "stack": panicStack()}
+			if reason, isLimit := problem.(unhashable); isLimit {
+				answer = Object{"error": string(reason), "undecided": true}
+			}
 		}
 	}()
 	var out Effects

@@ -144,7 +144,10 @@ def serve(boot, identity="fingerprint", ignore=()):
             text = json.dumps(answer(request), allow_nan=False, separators=(",", ":"))
         except (Exception, SystemExit) as error:
             nodes.pop(request.get("handle"), None)
-            text = json.dumps({"error": f"{type(error).__name__}: {error}", "stack": _stack_of(error)})
+            if isinstance(error, _Unhashable):
+                text = json.dumps({"error": str(error), "undecided": True})
+            else:
+                text = json.dumps({"error": f"{type(error).__name__}: {error}", "stack": _stack_of(error)})
         answers.write(text + "\n")
         answers.flush()
 
@@ -312,6 +315,10 @@ def _contents_of(cell):
         return []
 
 
+class _Unhashable(TypeError):
+    """A limit of the fingerprint, and not a fault of the node."""
+
+
 def _refusal(value, path):
     steps, attribute = [], None
     while path:
@@ -324,7 +331,7 @@ def _refusal(value, path):
         elif isinstance(owner, (list, tuple, collections.deque)):
             steps.append(f"[{step}]")
     advice = f'list "{attribute}" in `ignore`, or ' if attribute else ""
-    return TypeError(
+    return _Unhashable(
         f"cannot fingerprint the {type(value).__name__} at node{''.join(reversed(steps))}; "
         f"{advice}give the node a `state_id` method"
     )

@@ -5,13 +5,14 @@
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import type { OutputViolation } from "../protocol/definition/index.ts";
+import { UndecidedError } from "../protocol/runtime/index.ts";
 import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
 import { isDeclared } from "./product/activity.ts";
-import { MatchLimitReached } from "./product/match-limit.ts";
+import type { MatchLimitReached } from "./product/match-limit.ts";
 import type { Disagreement, ModelSide } from "./product/model-side.ts";
 import type { Divergence, ProductState } from "./product/product-state.ts";
 import { nearestRound } from "./product/rounds.ts";
@@ -68,7 +69,7 @@ const maxRefusals = 4;
  */
 export function matchLimitOf(divergence: Divergence, earlier: MatchLimitReached | undefined): string | undefined {
   const { implementationError, breach, livelock, lost, event, overdue } = divergence;
-  if (implementationError instanceof MatchLimitReached) return implementationError.message;
+  if (implementationError instanceof UndecidedError) return implementationError.message;
   return (event || overdue) && !(implementationError || breach || livelock || lost) ? earlier?.message : undefined;
 }
 

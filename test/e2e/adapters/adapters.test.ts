@@ -121,6 +121,14 @@ describe.each(languages)("the $name library", ({ example, probe, failure }) => {
     expect(JSON.parse(stdout)).toEqual({ nothing: false, ignored: false, entry: true, nested: true, cycle: true });
   });
 
+  it("leaves `compare` undecided if it cannot fingerprint a node", async () => {
+    const program = `Node=${command.join(" ")} unhashable`;
+    const { code, text } = await createSession().run(["compare", path.join(here, "relay.spec"), "--run", program]);
+    expect(code, text).toBe(3);
+    expect(text).toMatch(/cannot\s+fingerprint.*node\.wal/s);
+    expect(text).not.toContain("✗");
+  });
+
   it.each([
     ["careful", 0],
     ["forgetful", 12],

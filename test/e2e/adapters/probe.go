@@ -160,6 +160,14 @@ func printFingerprints() {
 
 func main() {
 	switch os.Args[1] {
+	case "unhashable":
+		lockstep.Serve(func(me lockstep.Me, disk lockstep.Disk) lockstep.Node {
+			file, _ := os.Open(os.DevNull)
+			return &struct {
+				lockstep.Node
+				wal *os.File
+			}{boot(me, disk), file}
+		}, lockstep.Options{})
 	case "serve":
 		lockstep.Serve(boot, lockstep.Options{Identity: lockstep.ByHistory})
 	case "log":

@@ -133,4 +133,16 @@ def print_fingerprints():
     print(json.dumps({name: differs(**change) for name, change in changes.items()}))
 
 
-{"serve": lambda: lockstep.serve(Node, "history"), "log": write_log, "fingerprints": print_fingerprints}[sys.argv[1]]()
+class NodeWithFile(Node):
+    def step(self, input, out):
+        super().step(input, out)
+        if self.items:
+            self.wal = open(os.devnull)
+
+
+{
+    "serve": lambda: lockstep.serve(Node, "history"),
+    "unhashable": lambda: lockstep.serve(NodeWithFile),
+    "log": write_log,
+    "fingerprints": print_fingerprints,
+}[sys.argv[1]]()

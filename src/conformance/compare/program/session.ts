@@ -43,7 +43,12 @@ export interface Answer {
   /** The program asserts that the input has not changed the node's memory. */
   readonly isUnchanged?: boolean;
   /** Set if the node has panicked or thrown. Nothing else is then known about it. */
-  readonly error?: { readonly message: string; readonly stack: string };
+  readonly error?: {
+    readonly message: string;
+    readonly stack: string;
+    /** The node is not at fault: the adapter cannot describe it. */
+    readonly isUndecided?: boolean;
+  };
 }
 
 /** Consecutive requests to one node. */
@@ -118,7 +123,8 @@ export class StatefulSession {
       if (answer.error === undefined || answer.error === null)
         return at < replayed ? ignored : this.#read(answer, me, at === 0 && !given, hasId);
       count = at + 1;
-      return { ...ignored, error: { message: textOf(answer.error), stack: textOf(answer.stack ?? "") } };
+      const [message, stack] = [textOf(answer.error), textOf(answer.stack ?? "")];
+      return { ...ignored, error: { message, stack, isUndecided: answer.undecided === true } };
     });
     return { handle, answers: answers.slice(drops.length, drops.length + count) };
   }

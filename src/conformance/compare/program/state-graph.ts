@@ -3,7 +3,13 @@
  * reached it. To take a step from it, the graph uses a node that is still in that state, or else replays the history.
  */
 
-import { canonicalText, ImplementationError, isRecord, type Self } from "../../protocol/runtime/index.ts";
+import {
+  canonicalText,
+  ImplementationError,
+  isRecord,
+  type Self,
+  UndecidedError,
+} from "../../protocol/runtime/index.ts";
 import { questionText } from "./program-json.ts";
 import { type Answer, errorReport, type Greeting, type Handle, type StatefulSession, withState } from "./session.ts";
 import {
@@ -118,6 +124,7 @@ export class StateGraph {
 
   #targetOf(transition: Transition): Vertex {
     if (transition.to) return transition.to;
+    if (transition.error!.isUndecided) throw new UndecidedError(transition.error!.message);
     const { message, details } = errorReport(this.#session.command, transition.error!);
     throw new ImplementationError(message, [...historyLines("inputs", historyOf(transition)), ...details]);
   }

@@ -24,12 +24,18 @@ export class ImpureCodeError extends ImplementationError {}
 export class LostStateError extends ImplementationError {}
 
 /**
+ * A limit keeps a step from being checked. It is an `ImplementationError` so that it ends the search at that step, with the
+ * trace that leads there. It must not be reported as a violation.
+ */
+export class UndecidedError extends ImplementationError {}
+
+/**
  * Wraps an exception thrown by a node's code. Errors from an external program already carry the request as their
  * details.
  */
 export const wrapThrown = (node: string, thrown: unknown, call: string): ImplementationError =>
   thrown instanceof ImplementationError
-    ? new (thrown instanceof LostStateError ? LostStateError : ImplementationError)(
+    ? new ([LostStateError, UndecidedError].find((kind) => thrown instanceof kind) ?? ImplementationError)(
         `${node}: ${thrown.message}`,
         thrown.details,
       )
