@@ -31,6 +31,7 @@ export {
   isModule,
   isNodeScope,
   type PrivateField,
+  platformVariable,
   Reachable,
   type Reference,
   type Variable,

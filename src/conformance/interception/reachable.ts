@@ -17,7 +17,7 @@ import { currentSources, type Source } from "./sources.ts";
 const maxValues = 200_000;
 
 /** The frozen copy of the built-in functions that Node's own modules use, and the variables that lead into a loader. */
-const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
+export const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
 
 /** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
 const nodeVariable =

@@ -5,7 +5,7 @@
  */
 import type { Debugger } from "node:inspector";
 import { types } from "node:util";
-import { Inspector } from "../../conformance/interception/index.ts";
+import { Inspector, platformVariable } from "../../conformance/interception/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import type { Reference } from "./syntax.ts";
 
@@ -25,7 +25,8 @@ export function walkImplementation(
   const found = new Set<object>();
   const usesThis = new Map<AnyFunction, boolean>();
   const add = (value: unknown) => {
-    if (Object(value) === value && value !== globalThis && !isBuiltIn(value)) found.add(value as object);
+    if (Object(value) === value && value !== globalThis && !isBuiltIn(value) && !isRequire(value))
+      found.add(value as object);
   };
 
   /** Follows the variables of a function, and returns whether it uses `this`. */
@@ -39,6 +40,7 @@ export function walkImplementation(
     const { scopes, bound } = inspector.internalsOf(fn);
     if (bound) for (const value of [bound.target, bound.self, ...bound.given]) add(value);
     for (const { name, member } of uses) {
+      if (platformVariable.test(name)) continue;
       const value = scopes.find(({ object }) => Object.hasOwn(object, name))?.object[name];
       if (member !== undefined && isPlainObject(value) && Object.hasOwn(value, member)) addMember(value, member);
       else add(value);
@@ -72,6 +74,10 @@ const isBuiltIn = (value: unknown): boolean =>
   typeof value === "function" &&
   !String(value.name).startsWith("bound ") &&
   Function.prototype.toString.call(value).endsWith("{ [native code] }");
+
+/** Its cache leads to every module in the process, including the compiler. */
+const isRequire = (value: unknown): boolean =>
+  typeof value === "function" && Object.hasOwn(value, "cache") && Object.hasOwn(value, "resolve");
 
 const wordsOf = (fn: AnyFunction): readonly Use[] =>
   Array.from(new Set(Function.prototype.toString.call(fn).match(/[\p{ID_Continue}$]+/gu)), (name) => ({

@@ -148,7 +148,11 @@ it.each([
 });
 
 it("does not count the files that `--coverage` reads", async () => {
-  const client = start(0, ["compare", protocol("", "env.SAME;", "ts"), "--coverage", "--queue", bed.url], "15");
+  const client = start(
+    0,
+    ["compare", protocol("", 'env.SAME; require("./same.cjs");', "ts"), "--coverage", "--queue", bed.url],
+    "15",
+  );
   expect(await client.exit, client.errors).toBe(0);
 });
 
