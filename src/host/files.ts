@@ -17,7 +17,7 @@ export interface Files extends Pick<Host, "kind" | "read" | "packageFolder"> {
   /** If present, models come from here instead of from files. They have no syntax errors. */
   readonly library?: Library;
 }
-type Folders = Pick<Host, "kind" | "list">;
+type Folders = Pick<Host, "kind" | "list" | "read">;
 
 /** Overlays `texts` on the files at these absolute paths, such as an editor's unsaved buffers. */
 export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, string>): T => ({
@@ -106,26 +106,44 @@ export function expandPaths(
     if (kind === undefined) diagnostics.push(missingFile(host, path));
     else if (kind === "file") files.add(path);
     else {
-      const below = specsBelow(host, path, 0);
-      for (const file of below) files.add(file);
-      if (below.length === 0)
+      const below = filesBelow(host, path, (name) => name.endsWith(".spec"));
+      for (const file of below.files) files.add(file);
+      diagnostics.push(...below.diagnostics);
+      if (below.files.length + below.diagnostics.length === 0)
         diagnostics.push({ rule: "no-specs", message: `there is no .spec file in or below the folder \`${path}\`` });
     }
   }
   return { files: [...files], diagnostics };
 }
 
-function specsBelow(host: Folders, folder: string, depth: number): readonly string[] {
+/** Finds the wanted files in and below a folder, except hidden ones and packages, and reports what cannot be read. */
+export function filesBelow(
+  host: Folders,
+  root: string,
+  isWanted: (name: string) => boolean,
+): { readonly files: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   const files: string[] = [];
-  const folders: string[] = [];
-  for (const name of host.list(folder)) {
-    if (name.startsWith(".") || name === "node_modules" || depth > 32) continue;
-    const path = join(folder, name);
-    const kind = host.kind(path);
-    if (kind === "folder") folders.push(path);
-    else if (kind === "file" && name.endsWith(".spec")) files.push(path);
-  }
-  return [...files, ...folders.flatMap((path) => specsBelow(host, path, depth + 1))];
+  const diagnostics: Diagnostic[] = [];
+  // The system's limit on the symbolic links in a path ends a cycle.
+  const visit = (folder: string): void => {
+    const folders: string[] = [];
+    const report = (reason: string) =>
+      diagnostics.push({ rule: "unreadable-file", message: `cannot read the folder \`${folder}\`: ${reason}` });
+    for (const name of host.list(folder, report)) {
+      if (name.startsWith(".") || name === "node_modules") continue;
+      const path = join(folder, name);
+      const kind = host.kind(path);
+      if (kind === "folder") folders.push(path);
+      else if (isWanted(name)) {
+        const read = kind === undefined && readSource(host, path);
+        if (read && "diagnostic" in read) diagnostics.push(read.diagnostic);
+        else files.push(path);
+      }
+    }
+    for (const path of folders) visit(path);
+  };
+  visit(root);
+  return { files, diagnostics };
 }
 
 function missingFile(host: Folders, path: string): Diagnostic {

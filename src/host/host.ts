@@ -48,8 +48,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   readonly inputs?: InputFiles;
   /** Replaces the connection to Redis for `--queue`. */
   connectToQueue?(url: string): Promise<JobQueue>;
-  /** The names in a folder, sorted. */
-  list(path: string): readonly string[];
+  /** The names in a folder, sorted. If it cannot be read, there are none, and `onFailure` receives the reason. */
+  list(path: string, onFailure?: (reason: string) => void): readonly string[];
   /** Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links. */
   write(path: string, text: string, options?: { readonly isOutput: boolean }): { readonly failure?: string };
 }
@@ -117,10 +117,11 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
       throw error;
     }
   },
-  list(path) {
+  list(path, onFailure) {
     try {
       return readdirSync(path).sort();
-    } catch {
+    } catch (error) {
+      onFailure?.(reason(error));
       return [];
     }
   },

@@ -35,5 +35,6 @@ export { attempt, type Failure, failureOf, isFailure } from "./outside/failure.t
 export * from "./outside/shape.ts";
 export { Cluster, type ClusterSettings } from "./processes.ts";
 export { ClientRecords } from "./traces/client-records.ts";
+export { refusalOfForeignFile } from "./traces/foreign-files.ts";
 export { type Merged, mergeTraces, type SourceLine, type TraceSource } from "./traces/merge-traces.ts";
 export { NodeTrace, type Past } from "./traces/node-trace.ts";

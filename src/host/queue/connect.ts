@@ -13,9 +13,9 @@ function waitsIn({ LOCKSTEP_QUEUE_WAIT: text }: QueueHost["environment"]) {
 }
 
 /** Throws a `QueueError` if the URL is malformed, a package is missing, or the server cannot be used. */
-export async function connectToQueue(url: string, host: QueueHost): Promise<JobQueue> {
+export async function connectToQueue(url: string, host: QueueHost, signal?: AbortSignal): Promise<JobQueue> {
   const settings = { ...waitsIn(host.environment), build: buildIdentity(host), command: host.command };
-  const connection = await openConnection(url, host);
+  const connection = await openConnection(url, host, signal);
   const batches = new Set<ClientBatch>();
   return {
     submit(request) {

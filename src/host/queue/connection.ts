@@ -94,8 +94,8 @@ function warnOfEviction(info: string, address: QueueAddress, host: QueueHost): v
     );
 }
 
-/** Throws a `QueueError` if the first attempt to connect fails. */
-export async function openConnection(url: string, host: QueueHost): Promise<Connection> {
+/** Throws a `QueueError` if the first attempt to connect fails, or `signal` aborts it. */
+export async function openConnection(url: string, host: QueueHost, signal?: AbortSignal): Promise<Connection> {
   const address = parseAddress(url, host.environment);
   const { bullmq, Redis } = loadQueuePackages(host.packageFolder);
   const redis = new Redis({
@@ -126,7 +126,7 @@ export async function openConnection(url: string, host: QueueHost): Promise<Conn
     return true;
   };
   try {
-    if (await within(connectMilliseconds, Promise.race([failure, greet()]))) return connection;
+    if (await within(connectMilliseconds, Promise.race([failure, greet()]), signal)) return connection;
     throw Object.assign(new Error(), { code: "ETIMEDOUT" });
   } catch (error) {
     redis.disconnect();

@@ -124,5 +124,8 @@ class QueueWorker {
 
 /** Runs jobs until `options.signal` is aborted. Throws a `QueueError` if the first attempt to connect fails. */
 export async function runWorker(url: string, host: QueueHost, options: WorkerOptions): Promise<void> {
-  await new QueueWorker(await openConnection(url, host), host, options).run();
+  const connection = await openConnection(url, host, options.signal).catch((error: unknown) => {
+    if (!options.signal.aborted) throw error;
+  });
+  if (connection) await new QueueWorker(connection, host, options).run();
 }

@@ -1,10 +1,10 @@
 /** Tests that no output replaces an input, and that SIGTERM leaves reports in every phase. */
 import { spawnSync } from "node:child_process";
-import { linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { installedProject } from "../installed/package.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lockstep-safeguards-"));
@@ -19,7 +19,7 @@ const run = (line: string) => node(join(dist, "cli.js"), ...line.split(" "));
 const read = (name: string) => readFileSync(join(cwd, name), "utf8");
 
 // The signal is repeated, so that the tests do not depend on when the watchdog thread has started.
-const spin = `for (;;) { process.kill(process.pid); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50); }`;
+const spin = `for (;;) { process.kill(process.pid, process.env.SIGNAL); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50); }`;
 const files = {
   "one.spec": "model One\nprocess P as p {\n  durable n: 0..1 = 0\n  action go { n := 1 }\n}\n",
   "log.jsonl": "{}\n",
@@ -39,7 +39,8 @@ import { readFile } from "node:fs/promises";
 await readFile("page.html");
 export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step: () => ({ state: { n: 7 } }) } } };\n`,
   "busy.mjs": `await 0;\n${spin}\n`,
-  "waiting.mjs": "process.kill(process.pid);\nawait new Promise(() => setInterval(() => {}, 1000));\n",
+  "waiting.mjs":
+    "process.kill(process.pid, process.env.SIGNAL);\nawait new Promise(() => setInterval(() => {}, 1000));\n",
   "stuck.mjs": `export default { model: "one.spec", processes: { P: { recover: () => ({ n: 0 }), step() { ${spin} } } } };\n`,
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
@@ -95,4 +96,24 @@ it.each([
   const { status, stdout, stderr } = run(`${line} --json --junit report.xml`);
   expect(status, stdout + stderr).toBe(143);
   expect([JSON.parse(stdout).exit, read("report.xml")]).toEqual([130, expect.stringContaining("interrupted")]);
+});
+
+it.each(["explore busy.mjs", "simulate waiting.mjs", "conform one.spec log.jsonl --map busy.mjs"])(
+  "Ctrl-C while a module loads leaves the report of `%s`",
+  (line) => {
+    vi.stubEnv("SIGNAL", "SIGINT");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { status, stdout, stderr } = run(`${line} --json`);
+    expect(status, stdout + stderr).toBe(130);
+    expect(JSON.parse(stdout).exit).toBe(130);
+  },
+);
+
+it.each(["clients", "trace", "s1"])("`--trace-dir` keeps a %s.jsonl that is not a trace", (name) => {
+  const [file, text] = [`${name}/${name}.jsonl`, '{"a":1}\n{"a":2}'];
+  mkdirSync(join(cwd, name));
+  writeFileSync(join(cwd, file), text);
+  const { status, stdout, stderr } = run(`cluster raft --nodes 1 --do help --trace-dir ${name}`);
+  expect(stdout + stderr).toMatch(/is\s+not\s+a\s+trace/);
+  expect([status, read(file)]).toEqual([151, text]);
 });

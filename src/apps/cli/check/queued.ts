@@ -22,7 +22,7 @@ export async function checkInQueue(
     compares: (isJob(check) ? jobRequest(request) : memberRequest(request)).compares,
   }));
   const options = { selection: request, request: jobRequest(request) };
-  const outcome = await withQueue(url, host, (session) =>
+  const outcome = await withQueue(url, host, request.maxTime, (session) =>
     work(new QueuedChecks(session, planned, library, options).check),
   );
   return "diagnostic" in outcome ? outcome.diagnostic : undefined;

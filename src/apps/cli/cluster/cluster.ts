@@ -17,6 +17,7 @@ import {
   migrateHistory,
   openKey,
   parsePeers,
+  refusalOfForeignFile,
   showAddress,
   storedIdentity,
 } from "../../../conformance/cluster/index.ts";
@@ -178,6 +179,8 @@ async function runSession(
   };
   const { header, clients, legacy } = system;
   const openRecords = (folder: string) =>
+    refusalOfForeignFile(join(folder, "clients.jsonl")) ??
+    (nodes && refusalOfForeignFile(join(folder, "trace.jsonl"))) ??
     (legacy && migrateHistory(folder, header("its clients"), legacy)) ??
     ClientRecords.open({ folder, continues, clients, header, fail });
   const records = traceDir === undefined ? undefined : openRecords(traceDir);

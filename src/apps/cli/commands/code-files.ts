@@ -5,7 +5,7 @@
 import { dirname, join, normalize } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { CodeFile } from "../../../conformance/static/code.ts";
-import { readSource } from "../../../host/files.ts";
+import { filesBelow, readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 
 const extensions = [".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs"];
@@ -19,18 +19,20 @@ export function readCodeFiles(
   const files = new Map<string, CodeFile>();
   const diagnostics: Diagnostic[] = [];
   const read = (path: string, isChecked: boolean) => {
-    if (files.has(path) || files.size >= maxFiles) return;
+    if (files.has(path) || files.size > maxFiles) return;
     const found = readSource(host, path);
     if ("source" in found) files.set(path, { source: found.source, isChecked });
-    else if (isChecked) diagnostics.push(found.diagnostic);
+    else if (isChecked || hasCodeExtension(path)) diagnostics.push(found.diagnostic);
   };
   for (const given of paths) {
     const path = normalize(given);
     const kind = host.kind(path);
-    const below = kind === "folder" ? codeBelow(host, path, 0) : kind === "file" ? [path] : [];
-    for (const file of below) read(file, true);
+    const below =
+      kind === "folder" ? filesBelow(host, path, isCheckedCode) : { files: kind ? [path] : [], diagnostics: [] };
+    for (const file of below.files.toSorted()) read(file, true);
+    diagnostics.push(...below.diagnostics);
     if (kind === undefined) diagnostics.push({ rule: "missing-file", message: `no such file or folder: \`${path}\`` });
-    else if (below.length === 0)
+    else if (below.files.length + below.diagnostics.length === 0)
       diagnostics.push({ rule: "no-code", message: `no TypeScript or JavaScript files found in \`${path}\`` });
   }
   const queue = [...files.values()];
@@ -41,18 +43,18 @@ export function readCodeFiles(
       const known = files.get(path);
       if (known) queue.push(known);
     }
+  if (files.size > maxFiles)
+    diagnostics.push({
+      rule: "usage",
+      message: `the code and its imports have more than ${maxFiles.toLocaleString("en")} files`,
+      hint: "name only the folders or files that implement the model",
+    });
   return { files: [...files.values()], diagnostics };
 }
 
-function codeBelow(host: Host, folder: string, depth: number): readonly string[] {
-  return host.list(folder).flatMap((name) => {
-    if (name.startsWith(".") || name === "node_modules" || depth > 32) return [];
-    const path = join(folder, name);
-    if (host.kind(path) === "folder") return codeBelow(host, path, depth + 1);
-    const isCode = extensions.some((extension) => name.endsWith(extension));
-    return isCode && !/\.d\.[mc]?ts$|[._-](test|spec)\.[mc]?[tj]sx?$/.test(name) ? [path] : [];
-  });
-}
+const hasCodeExtension = (name: string): boolean => extensions.some((extension) => name.endsWith(extension));
+const isCheckedCode = (name: string): boolean =>
+  hasCodeExtension(name) && !/\.d\.[mc]?ts$|[._-](test|spec)\.[mc]?[tj]sx?$/.test(name);
 
 /** Resolves the relative imports of a file, either literally or as a bundler would. */
 function importsOf(text: string, path: string, host: Host): readonly string[] {

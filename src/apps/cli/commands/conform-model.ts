@@ -38,8 +38,7 @@ export async function loadModel(
   request: ModelRequest,
   host: Host,
 ): Promise<LoadedModel | Failed | { readonly ended: Cancelled["limit"] }> {
-  // A mapping may loop in code that cannot be cancelled. With no interrupt handler installed, Ctrl-C still kills the
-  // process.
+  // A mapping may loop in code that cannot be cancelled. `withDeadline` stops that at Ctrl-C, unless there is a handler.
   const watch = new Supervisor({ ...host, onInterrupt: () => () => {} }, request);
   try {
     const read = watch.cancellable(() => readModel(request, host));

@@ -41,7 +41,7 @@ export interface LoadedCode extends Definition {
 
 type Loaded = LoadedCode | { readonly diagnostic: Diagnostic };
 
-/** Loads the code within `--max-time`. No interrupt handler is installed yet, so Ctrl-C kills the process. */
+/** Loads the code, unless `--max-time` or a signal stops that first. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
   if (request.queue !== undefined && request.run.length > 0)
     return usage(

@@ -59,7 +59,7 @@ export async function compareInQueue(
   const { reference, refusalOf, localize } = referToProtocol(definition, options.uncompared, host);
   const { names, runner } = request;
   const coverage: CoveredFile[] = [];
-  return withQueue(options.queue, host, async (session) => {
+  return withQueue(options.queue, host, runner.secondsLeft, async (session) => {
     let batch: OrderedBatch | undefined;
     const submit = () => {
       const { measuresCoverage } = options;

@@ -54,7 +54,7 @@ export async function runSeedsInQueue(
   if (diagnostic) return { diagnostic };
   const protocol = referToProtocol(definition, options.uncompared, host);
   const shared = seedBatchSchema.parse({ kind: "seeds", protocol: protocol.reference, options });
-  return withQueue(options.queue, host, (session) =>
+  return withQueue(options.queue, host, campaign.runner.secondsLeft, (session) =>
     new QueuedCampaign(session, shared, protocol, campaign).run(simulator),
   );
 }

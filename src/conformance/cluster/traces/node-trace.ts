@@ -16,6 +16,7 @@ import {
 import type { DurableLine, RestartLine } from "../disk/node-log.ts";
 import type { Storage } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
+import { startsLikeTrace } from "./foreign-files.ts";
 
 /** What the durable log records about the node's earlier runs. */
 export interface Past {
@@ -47,9 +48,9 @@ export class NodeTrace {
   /** Continues an existing trace, or starts a new one. */
   static open(storage: Storage, path: string, node: string, header: HeaderLine, past: Past): NodeTrace | Failure {
     const trace = new NodeTrace(node, storage, header.watched !== undefined);
-    const lines = trace.#readLines();
+    const lines = trace.#readLines(header);
     const [first, ...rest] = lines ?? [];
-    if (!lines || (first && !isDeepStrictEqual(first, header))) {
+    if (!lines) {
       const hint = "choose another file, or delete it";
       return { about: "trace", failure: `\`${path}\` is damaged, or is not a trace of this node`, hint };
     }
@@ -147,17 +148,18 @@ export class NodeTrace {
 
   /**
    * Reads the existing lines, and truncates a torn last line and the `end` line so that the trace can continue.
-   * Undefined if the file is not JSON Lines.
+   * Returns undefined, and changes nothing, if the file is not a trace with this header.
    */
-  #readLines(): readonly TraceLine[] | undefined {
+  #readLines(header: HeaderLine): readonly TraceLine[] | undefined {
     const bytes = this.#storage.read();
+    if (!startsLikeTrace(bytes)) return undefined;
     let whole = bytes.lastIndexOf(0x0a) + 1;
     const lines: TraceLine[] = [];
     let from = 0;
     while (from < whole) {
       const to = bytes.indexOf(0x0a, from) + 1;
       const line = parseLine(bytes.toString("utf8", from, to));
-      if (line === undefined) return undefined;
+      if (line === undefined || (from === 0 && !isDeepStrictEqual(line, header))) return undefined;
       if ("end" in line && to === whole) whole = from;
       else lines.push(line);
       from = to;
@@ -169,7 +171,8 @@ export class NodeTrace {
 
 function parseLine(text: string): TraceLine | undefined {
   try {
-    return JSON.parse(text) as TraceLine;
+    const line: unknown = JSON.parse(text);
+    return typeof line === "object" && line !== null ? (line as TraceLine) : undefined;
   } catch {
     return undefined;
   }

@@ -64,6 +64,9 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
       hookPrivateFields(reachable, inspector);
       hiddenState = new HiddenState(inspector, reachable, observer);
     } else inspector.close();
+  } else if (inspects) {
+    const message = "Node's inspector is not available, so state in module and closure variables was not looked for";
+    observer.warnings.set("hidden state", { message, call: "inspector" });
   }
   return {
     protocol: wrapped(protocol, observer),

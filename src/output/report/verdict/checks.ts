@@ -146,7 +146,14 @@ export function checksAfterSearch(result: JobResult, { strict }: CheckListOption
   const scenarios = runs.map((run) => checkOfScenario(job, run));
   const undecidedTasks = unfinished
     .filter(({ task }) => task !== "warnings" || strict)
-    .map(({ task, limit }) => ({ ...subjectOf(result, task), ...undecided({ limit, findings: [] }) }));
+    .map(({ task, limit }) => ({
+      ...subjectOf(result, task),
+      ...undecided({ limit, findings: [] }),
+      ...(limit === "memory" &&
+        result.verdict.fallback === "no-webassembly" && {
+          reason: "it needs WebAssembly; run Node without `--jitless`",
+        }),
+    }));
   const about = { suite: job.name, file: job.path };
   return [
     ...scenarios,

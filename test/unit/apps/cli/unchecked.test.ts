@@ -48,3 +48,39 @@ it.each([
   const { output } = await runHistory(history, [...options, "--json"]);
   expect(output.includes("ignored fields of results")).toBe(fields !== undefined);
 });
+
+it.each([
+  ["a folder that cannot be read", ["."], "cannot read the folder `locked`: access is denied"],
+  ["code in a folder that cannot be read", ["code", "-m", "m.spec", "locked"], "cannot read the folder `locked`"],
+  ["more files of code than it can check", ["code", "-m", "m.spec", "many"], "more than 2,000 files"],
+])("reports %s", async (_, args, message) => {
+  const many = Array.from({ length: args.includes("many") ? 2001 : 0 }, (_, at) => [`many/${at}.ts`, ""] as const);
+  const text = "model One\nprocess P as p {\n  durable n: 0..1 = 0\n  action go { n := 1 - n }\n}\n";
+  const host = createFakeHost(new Map([["m.spec", text], ["locked/a.ts", ""], ...many]));
+  const list: typeof host.list = (path, onFailure) => {
+    if (path !== "locked") return host.list(path);
+    onFailure?.("access is denied");
+    return [];
+  };
+  const exit = await main(args, { ...host, list });
+  expect(host.written.map(({ text }) => text).join("")).toContain(message);
+  expect(exit).toBe(151);
+});
+
+it.each([
+  ["the time limit", ["--max-time", "0.01"], 3],
+  ["an interrupt", [], 130],
+])("stops connecting to the queue at %s", async (_, options, exit) => {
+  const handlers = new Set<() => void>();
+  const onInterrupt = (handler: () => void) => {
+    handlers.add(handler);
+    return () => void handlers.delete(handler);
+  };
+  const connectToQueue = () =>
+    new Promise<never>(() => {
+      if (options.length === 0) for (const handler of handlers) handler();
+    });
+  const host = { ...createFakeHost(new Map([["m.spec", model]])), onInterrupt, connectToQueue };
+  expect(await main(["m.spec", "--queue", "redis://unused", "--junit", "r.xml", ...options], host)).toBe(exit);
+  expect(host.files.has("r.xml")).toBe(true);
+});
