@@ -90,7 +90,9 @@ async function compare(
   const unbounded = (nodes: readonly CodeNode[]) => {
     const options = { isOneEnough: true, isCaching, maxMatchStates };
     largerSide ??= new ModelSide(
-      recorder.observe(createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())))))),
+      recorder.observe(
+        createMachine(withWidenedTypes(withWidenedChoices(withoutGhosts(withoutBounds(larger())), model))),
+      ),
       nodes,
       options,
     );

@@ -5,10 +5,11 @@
 import type { Json } from "../../base/log/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
 import { equal } from "../../checker/interpreter/index.ts";
-import type { Variable } from "../../language/ir/index.ts";
+import type { Type, Variable } from "../../language/ir/index.ts";
 import type { TargetValue } from "../matching/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
+import { furtherKeyTypes } from "./model/enumerated-limits.ts";
 import type { ValueReader } from "./values.ts";
 
 export interface Difference {
@@ -17,6 +18,8 @@ export interface Difference {
   readonly when: "before" | "after";
   readonly logged: string;
   readonly model: string;
+  /** Present if the logged value only has further keys in its maps: their types. */
+  readonly keyTypes?: readonly Type[];
 }
 
 /** Variables that are excluded from the comparison. */
@@ -28,6 +31,7 @@ export interface IgnoredVariables {
 export class Comparison {
   readonly #values: ValueReader;
   readonly #self: string;
+  readonly #isExplained: boolean;
   readonly #ignored: ReadonlySet<string>;
   /** Formats a value, or returns "" if no explanation is needed: formatting costs more than comparing. */
   readonly #show: (value: Value) => string;
@@ -43,6 +47,7 @@ export class Comparison {
     this.#show = explained ? (value) => machine.show(value) : () => "";
     this.#values = values;
     this.#self = self;
+    this.#isExplained = explained;
     this.#ignored = ignored?.variables ?? new Set();
   }
 
@@ -58,7 +63,16 @@ export class Comparison {
       const model = state.get(variable, this.#self);
       const logged = this.#values.readChange(variable.type, json, before.get(variable, this.#self));
       if (equal(logged, model)) return [];
-      return [{ name: variable.name, when, logged: this.#show(logged), model: this.#show(model) }];
+      const keyTypes = this.#isExplained && furtherKeyTypes(variable.type, model, logged);
+      return [
+        {
+          name: variable.name,
+          when,
+          logged: this.#show(logged),
+          model: this.#show(model),
+          ...(keyTypes && { keyTypes }),
+        },
+      ];
     });
   }
 

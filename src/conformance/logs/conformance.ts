@@ -6,7 +6,7 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../../checker/search/index.ts";
-import { showType } from "../../language/ir/index.ts";
+import { declaredSizeOf, showType } from "../../language/ir/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
 import { withCheckpoints } from "./checkpoints.ts";
@@ -77,9 +77,22 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
     try {
       return decide({ request, survey, fitted, genuineErrors, progress });
     } catch (problem) {
+      // A remedy may read further than the search did, which does not affect the rejection.
+      if (
+        problem instanceof TooFewMembers &&
+        (progress as Progress).phase === "remedies" &&
+        errors.get(problem.message) === 2
+      )
+        return { kind: "held", conformance: progress.conformance(progress.decided!) };
       progress.retract();
       if (problem instanceof TooFewMembers) {
-        if (fitter.grow(problem.members)) continue;
+        const count = errors.get(problem.message) ?? 0;
+        if (count < 2) {
+          errors.set(problem.message, fitter.grow(count === 0 ? problem.members : undefined) ? count + 1 : 2);
+          continue;
+        }
+        const limited = declaredSizeOf(problem.type) && progress.limitedBy(fixedLimitText(problem.type));
+        if (limited) return limited;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
       if (problem instanceof NoInitialState)

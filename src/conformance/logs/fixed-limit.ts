@@ -1,7 +1,7 @@
 /** Decides whether a log failed to match only because of a limit that cannot be widened. That is not a rejection. */
 
 import { declaredSizeOf, type Expr, type Model, type Type } from "../../language/ir/index.ts";
-import { outgrownLimit, valuesIn } from "./model/enumerated-limits.ts";
+import { outgrownLimit, rebuiltKeyType, valuesIn } from "./model/enumerated-limits.ts";
 import { withWidenedChoices } from "./model/widened-choices.ts";
 import { withWidenedTypes } from "./model/widened-types.ts";
 import type { LogSearch } from "./prepare-search.ts";
@@ -19,7 +19,8 @@ export function fixedLimitOf(
     const before = outgrownLimit(machine, valuesIn(machine, from.state), model.actions);
     if (before) return before;
     for (const { refusals, mismatches } of blocked) {
-      const exceeded = refusals.find(({ failure }) => failure?.exceeded?.kind === "int")?.failure?.exceeded;
+      const exceeded = refusals.find(({ failure }) => ["int", "symmetric"].includes(failure?.exceeded?.kind ?? ""))
+        ?.failure?.exceeded;
       if (exceeded && declaredSizeOf(exceeded)) return exceeded;
       const { steps = [], differences = [] } = mismatches[0] ?? {};
       const agreeing = valuesIn(
@@ -27,18 +28,18 @@ export function fixedLimitOf(
         steps.at(-1)?.target ?? from.state,
         differences.map(({ name }) => /^[^.[]*/.exec(name)![0]),
       );
-      const during = outgrownLimit(
-        machine,
-        agreeing,
-        steps.map(({ label }) => label.action),
-      );
+      const actions = steps.map(({ label }) => label.action);
+      const keyTypes = differences.map((one) => one.keyTypes);
+      const during = outgrownLimit(machine, agreeing, actions) ?? rebuiltKeyType(keyTypes, actions);
       if (during) return during;
     }
   }
   const choices = new Set<Expr>();
-  withWidenedChoices(model, (domain) => choices.add(domain).has(domain));
+  withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain));
   const getsFurther = (domains: readonly Expr[]) => {
-    const wider = searchWith(withWidenedTypes(withWidenedChoices(model, (domain) => domains.includes(domain)))).result;
+    const wider = searchWith(
+      withWidenedTypes(withWidenedChoices(model, model, (domain) => domains.includes(domain))),
+    ).result;
     return wider.verdict === "accepted" || (wider.furthest?.explained ?? 0) > (result.furthest?.explained ?? 0);
   };
   const all = [...choices];

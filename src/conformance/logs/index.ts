@@ -10,7 +10,15 @@ export { allLoggedVariables } from "./log/logged.ts";
 export type { Mismatch } from "./matcher.ts";
 export { boundingParameters } from "./model/bounds.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
-export { fixedLimitText, outgrownLimit, valuesIn } from "./model/enumerated-limits.ts";
+export {
+  fixedLimitText,
+  furtherKeyTypes,
+  outgrownLimit,
+  outgrownTypesIn,
+  rebuiltKeyType,
+  valuesIn,
+} from "./model/enumerated-limits.ts";
+export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
 export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";

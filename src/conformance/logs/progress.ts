@@ -85,6 +85,15 @@ export class Progress {
     };
   }
 
+  /** The inconclusive outcome of a search that a limit of the model has ended. Undefined if none has begun. */
+  limitedBy(limit: string): ConformanceOutcome | undefined {
+    const pass = this.#furthestPass();
+    if (!pass) return undefined;
+    const attempt = pass.search.partial();
+    const result = { ...attempt.result, limits: [limit] };
+    return { kind: "held", conformance: this.conformance({ pass, attempt: { ...attempt, result } }) };
+  }
+
   stoppedBy(limit: Stop["limit"]): ConformanceOutcome {
     const { damage, survey, phase } = this;
     const stop = { limit, phase };

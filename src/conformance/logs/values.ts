@@ -6,8 +6,9 @@
 
 import type { Json } from "../../base/log/index.ts";
 import type { ImmutableMap, ImmutableSet, List, Value } from "../../checker/interpreter/index.ts";
-import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
+import type { SymmetricType, Type } from "../../language/ir/index.ts";
 import { isObject } from "./log/parse-line.ts";
+import { extendedMembers } from "./model/further-members.ts";
 import {
   ConversionError,
   type NameResolver,
@@ -21,13 +22,13 @@ import {
 /** Thrown if the log has more distinct values than the type has members, so the model must be enlarged. */
 export class TooFewMembers extends Error {
   override readonly name = "TooFewMembers";
-  readonly type: string;
+  readonly type: SymmetricType;
   readonly members: number;
 
-  constructor(type: string, members: number) {
-    super(`the log has more than ${members} values of ${type}`);
+  constructor(type: SymmetricType) {
+    super(`the log has more than ${type.members.length} values of ${type.name}`);
     this.type = type;
-    this.members = members;
+    this.members = type.members.length;
   }
 }
 
@@ -82,6 +83,7 @@ export class ValueReader {
   #memberOf(type: SymmetricType, json: Json): string {
     if (type.ordered || this.#isByName) {
       if (typeof json === "string" && type.members.includes(json)) return json;
+      if (!this.#isByName && extendedMembers(type).includes(json as string)) throw new TooFewMembers(type);
       return throwTypeMismatch(json, type.members.join(", "));
     }
     let known = this.members.get(type.name);
@@ -93,7 +95,7 @@ export class ValueReader {
     let member = known.get(text);
     if (member === undefined) {
       member = type.members[known.size];
-      if (member === undefined) throw new TooFewMembers(type.name, cardinality(type));
+      if (member === undefined) throw new TooFewMembers(type);
       known.set(text, member);
     }
     return member;

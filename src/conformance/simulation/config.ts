@@ -101,7 +101,7 @@ export function setUpModelWalk(protocol: Protocol, { model, larger, bounding }: 
   const sideOf = (sized: Model, isOneEnough = false) =>
     new ModelSide(createMachine(withoutGhosts(withoutBounds(sized))), nodes, { isOneEnough, maxMatchStates });
   const unbounded = () => {
-    huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds))), true);
+    huge ??= sideOf(withWidenedTypes(withWidenedChoices(larger(hugeBounds), model)), true);
     return huge;
   };
   const widened = withWidenedTypes(ample, (type, end) =>

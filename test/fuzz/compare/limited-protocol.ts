@@ -31,6 +31,17 @@ const log = { type: "Seq<0..1, LIMIT>", initial: "[]", body: "append 1 to x", x:
 const sink = (field: string, network: string) =>
   `message Note { v: ${field} } from Node to Sink\nnetwork ${network}\nprocess Sink as sink { on Note {} }`;
 const sender = { ...counter, type: "0..999", body: "x += 1; send Note { v: x } to sink", sent: (c: number) => c };
+const total = { type: "Map<RANGE, 0..1>", initial: "{k: 0 for k in RANGE}", body: "x[c] += 1", x: counts };
+const descending = { ...counter, type: "-LIMIT..0", x: (c: number) => 0 - c, isEnumerated: true };
+const ids = {
+  declarations: "type Id = symmetric v[1..LIMIT]",
+  type: "Set<Id>",
+  initial: "{}",
+  body: "pick i in Id where i ∉ x { insert i into x }",
+  x: (c: number) => upTo(c).map((n) => `v${n}`),
+  isEnumerated: true,
+};
+const fresh = "pick i in fresh(Id) { insert i into x }";
 
 export const growths: Readonly<Record<string, Growth>> = {
   integer: counter,
@@ -49,7 +60,33 @@ export const growths: Readonly<Record<string, Growth>> = {
     body: "x[c] := Some(True)",
     x: (c) => Object.fromEntries(upTo(c).map((key) => [key, true])),
   },
-  "key of a total map": { type: "Map<RANGE, 0..1>", initial: "{k: 0 for k in RANGE}", body: "x[c] += 1", x: counts },
+  "key of a total map": total,
+  "key of a map in a map": {
+    type: `Map<0..0, ${total.type}>`,
+    initial: `{j: ${total.initial} for j in 0..0}`,
+    body: "x[0][c] += 1",
+    x: (c, limit) => ({ 0: counts(c, limit) }),
+  },
+  "key of a map in a sequence": {
+    type: `Seq<${total.type}, 1>`,
+    initial: `[${total.initial}]`,
+    body: "x[1][c] += 1",
+    x: (c, limit) => [counts(c, limit)],
+  },
+  "key of a computed map": {
+    ...total,
+    declarations: "define all(n: 0..1) = {k: n for k in RANGE}",
+    initial: "all(0)",
+    isEnumerated: true,
+  },
+  "key of a local map": { ...total, body: "let m = x; x[c] := m[c] + 1" },
+  "key of a rebuilt map": { ...total, body: "x := {k: if k = c then 1 else x[k] for k in RANGE}", isEnumerated: true },
+  "key that is only read": {
+    ...counter,
+    type: "0..999",
+    declarations: "state g: Map<RANGE, 0..1> = {k: 1 for k in RANGE}",
+    body: "x += g[c]",
+  },
   "nested record": {
     type: "{ a: { b: RANGE } }",
     initial: "{ a: { b: 0 } }",
@@ -86,6 +123,19 @@ export const growths: Readonly<Record<string, Growth>> = {
   },
   parameter: { ...counter, parameters: "(b in RANGE)", guard: "b > x", body: "x := b", isEnumerated: true },
   pick: { ...counter, body: "pick b in RANGE where b > x { x := b }", isEnumerated: true },
+  "pick below zero": { ...descending, body: "pick b in -LIMIT..0 where b < x { x := b }" },
+  "pick down to zero": {
+    ...descending,
+    type: "RANGE",
+    initial: "LIMIT",
+    body: "pick b in RANGE where b < x { x := b }",
+    x: (c, limit) => limit - c,
+  },
+  "symmetric member": ids,
+  "ordered member": { ...ids, declarations: "type Id = v[1..LIMIT] ordered" },
+  "member by index": { ...ids, declarations: "type Id = v[1..LIMIT] ordered", body: "insert Id[c] into x" },
+  "fresh member": { ...ids, body: fresh },
+  "fresh number": { ...ids, declarations: "type Id = 1..LIMIT", body: fresh, x: upTo },
 };
 
 /** The text of the limit, and the declarations that it needs. `#` stands for its value. */

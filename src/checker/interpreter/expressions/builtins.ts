@@ -2,7 +2,7 @@
 import { Set as ImmutableSet, List } from "immutable";
 import { assert, InternalError, spanText, unreachable } from "../../../base/source/index.ts";
 import { bitwise, type Expr } from "../../../language/ir/index.ts";
-import { fail } from "../states/failure.ts";
+import { fail, ModelFailure } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
@@ -127,13 +127,16 @@ function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): I
 }
 
 function memberAt(expr: BuiltinCall, number: number, scope: Scope): Value {
-  const { type } = expr;
+  const type = scope.universe.model.widening?.storedType(expr.type) ?? expr.type;
   assert(type.kind === "process" || type.kind === "symmetric", "only members have an index");
   const members = type.kind === "process" ? membersOf(type) : type.members;
   const member = members.find((candidate) => scope.universe.number(candidate) === number);
   if (member === undefined) {
     const name = type.kind === "process" ? type.kinds.map((kind) => kind.name).join(" | ") : type.name;
-    fail("missing", `there is no ${name} number ${number}`, expr.span, contributingValues(expr, scope));
+    const [message, values] = [`there is no ${name} number ${number}`, contributingValues(expr, scope)];
+    const isBeyond = type.kind === "symmetric" && number > scope.universe.number(members.at(-1)!);
+    const exceeded = isBeyond ? expr.type : undefined;
+    throw new ModelFailure({ kind: "error", rule: "missing", message, span: expr.span, values, exceeded });
   }
   return member;
 }

@@ -42,7 +42,10 @@ export class Universe {
       }
     };
     for (const kind of model.processes) enter(kind.members, kind.firstIndex);
-    for (const type of symmetricTypes(model)) enter(type.members, Number(/\d+$/.exec(type.members[0] ?? "")?.[0] ?? 1));
+    for (const type of symmetricTypes(model)) {
+      const { members } = (model.widening?.storedType(type) ?? type) as SymmetricType;
+      enter(members, Number(/\d+$/.exec(members[0] ?? "")?.[0] ?? 1));
+    }
     this.order = new Order(ranks);
 
     let next = 0;

@@ -105,6 +105,8 @@ export class CutCauses implements AttemptCauses {
     const action = this.#machine.model.actions.find(({ id }) => id === label.action.id)!;
     const full = attempt.refusals.find(({ network }) => network);
     const [declared] = full ? [this.#names.ofObstacle(full, action)] : this.ofAttempt(attempt, action);
+    if (declared && attempt.refusals.some(({ failure }) => failure?.exceeded?.kind === "symmetric"))
+      this.enumerated.add(declared);
     if (declared) return { bound: declared, isDeclared: true };
     const refusal = attempt.refusals.find(({ formula }) => formula);
     const domain = this.#lackingParameter(action, state, label) ?? lackingPick(action, attempt, label);

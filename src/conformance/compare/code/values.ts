@@ -12,8 +12,8 @@ import {
   type Value,
   type Variant,
 } from "../../../checker/interpreter/index.ts";
-import type { Field, Type } from "../../../language/ir/index.ts";
-import { type NameResolver, readFields, throwTypeMismatch, toModelValue } from "../../logs/index.ts";
+import type { Field, SymmetricType, Type } from "../../../language/ir/index.ts";
+import { extendedMembers, type NameResolver, readFields, throwTypeMismatch, toModelValue } from "../../logs/index.ts";
 import type { Options } from "../../protocol/definition/index.ts";
 import { canonicalText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";
@@ -37,7 +37,7 @@ export class Values {
         const member = type.members.find(
           (name, at) => canonicalText(this.#memberOf(type.name, name, at), name) === text,
         );
-        return member ?? throwTypeMismatch(data, type.members.join(", "));
+        return member ?? this.#furtherMember(type, text) ?? throwTypeMismatch(data, type.members.join(", "));
       },
       absentIsNone: true,
     };
@@ -55,7 +55,7 @@ export class Values {
   write(type: Type, value: Value): unknown {
     switch (type.kind) {
       case "symmetric":
-        return this.#memberOf(type.name, value as string, type.members.indexOf(value as string));
+        return this.#memberOf(type.name, value as string, extendedMembers(type).indexOf(value as string));
       case "variant": {
         const { tag, index, arguments: given } = value as Variant;
         const fields = type.cases[index]?.fields ?? [];
@@ -99,6 +99,17 @@ export class Values {
 
   writeFields(fields: readonly Field[], values: Iterable<Value>): { readonly [name: string]: unknown } {
     return Object.fromEntries([...values].map((value, at) => [fields[at]!.name, this.write(fields[at]!.type, value)]));
+  }
+
+  /** Like a number beyond its range, a member beyond its type equals a value only in the widened model. */
+  #furtherMember(type: SymmetricType, text: string): string | undefined {
+    try {
+      return extendedMembers(type).find(
+        (name, at) => canonicalText(this.#memberOf(type.name, name, at), name) === text,
+      );
+    } catch {
+      return undefined; // The definition's `values` need not cover further members. The caller reports the mismatch.
+    }
   }
 
   #memberOf(type: string, name: string, at: number): unknown {

@@ -9,7 +9,7 @@ import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
-import { enumeratedLimitOf } from "./enumerated-cut.ts";
+import { enumeratedLimitOf, missingKeyLimitOf } from "./enumerated-cut.ts";
 import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
   asImplementationError,
@@ -259,7 +259,11 @@ export class NodeSteps {
     const states = pair.states.map((state) => side.adopted(state, machine));
     const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
     if (steps) return cutCauses.ofLargerSteps(pair.states, steps);
-    const type = enumeratedLimitOf(side, states, node, opening, effects);
+    const adopted = side.adoptedEffects(node, effects);
+    const type =
+      enumeratedLimitOf(side, [{ node, effects: adopted }], () =>
+        side.nearMisses(states, node, side.adoptedOpening(opening), adopted),
+      ) ?? missingKeyLimitOf(side, states, node, adopted);
     return type ? cutCauses.ofEnumeratedType(type) : "divergence";
   }
 

@@ -5,6 +5,7 @@
 import type { Envelope, State, Step } from "../../../checker/interpreter/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import type { Explained } from "../model/adversary.ts";
+import { enumeratedLimitOf } from "./enumerated-cut.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import {
   asImplementationError,
@@ -91,9 +92,13 @@ function* matchRound(
   const withLargerBounds = (side: ModelSide | undefined): Unfollowed => {
     if (!side) return "divergence";
     const states = pair.states.map((state) => side.adopted(state, model.machine));
-    const further = follow(side, states[0]!, side.synchrony.outcomes(states).outcomes, shares);
-    if (further.found.length === 0 && !further.unsent) return "divergence";
-    return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);
+    const { outcomes } = side.synchrony.outcomes(states);
+    const adopted = shares.map((one) => ({ ...one, effects: side.adoptedEffects(one.node, one.effects) }));
+    const further = follow(side, states[0]!, outcomes, adopted);
+    if (further.found.length > 0 || further.unsent)
+      return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);
+    const type = enumeratedLimitOf(side, adopted, () => outcomes);
+    return type ? model.cutCauses.ofEnumeratedType(type) : "divergence";
   };
   yield unfollowedSuccessor(pair, event, unsent ? "unsent" : withLargerBounds(unbounded()));
 }

@@ -3,7 +3,15 @@
  * whatever lies beyond the limit, so once a value has outgrown it, a difference from the model does not show a bug.
  */
 import { cached } from "../../../base/source/index.ts";
-import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
+import {
+  equal,
+  type ImmutableMap,
+  type List,
+  type Machine,
+  type MapValue,
+  type State,
+  type Value,
+} from "../../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf, type Expr, reachableFrom, type Type } from "../../../language/ir/index.ts";
 import { limitText, typeWidener } from "./widened-types.ts";
 
@@ -15,16 +23,17 @@ export function outgrownLimit(
   values: readonly TypedValue[],
   actions: readonly Action[],
 ): Type | undefined {
-  for (const [whole, value] of values) {
-    if (machine.isOfType(whole, value)) continue;
-    const found = sizedTypesIn(whole).find(
-      (type) =>
-        actions.some((action) => enumerationsOf(action).some((one) => endsAt(one, type))) &&
-        !machine.isOfType(typeWidener((other) => (other === type ? 0 : Infinity))(whole), value),
-    );
-    if (found) return found;
-  }
-  return undefined;
+  return values
+    .flatMap(([whole, value]) => outgrownTypesIn(machine, whole, value))
+    .find((type) => actions.some((action) => enumerationsOf(action).some((one) => endsAt(one, type))));
+}
+
+/** The declared types in `whole` whose limit the value exceeds. */
+export function outgrownTypesIn(machine: Machine, whole: Type, value: Value): readonly Type[] {
+  if (machine.isOfType(whole, value)) return [];
+  return sizedTypesIn(whole).filter(
+    (type) => !machine.isOfType(typeWidener((other) => (other === type ? 0 : Infinity))(whole), value),
+  );
 }
 
 /** The values of a state's variables, except those named in `omitted`, and the fields of its messages. */
@@ -40,6 +49,50 @@ export const valuesIn = ({ model }: Machine, state: State, omitted: readonly str
       message.fields.map(({ type }, at): TypedValue => [type, fields.get(at)!]),
     ),
 ];
+
+/** If `wider` differs from `value` only by further keys in its maps, returns the types of those keys. */
+export function furtherKeyTypes(type: Type, value: Value, wider: Value | undefined): readonly Type[] | undefined {
+  if (wider === undefined) return undefined;
+  if (equal(value, wider)) return [];
+  const all = (parts: readonly (readonly Type[] | undefined)[]) =>
+    parts.every((part) => part !== undefined) ? parts.flat() : undefined;
+  if (type.kind === "map") {
+    const [own, more] = [(value as MapValue).entries, (wider as MapValue).entries];
+    const inner = [...own].map(([key, item]) => furtherKeyTypes(type.value, item, more.get(key)));
+    return all([more.size > own.size ? sizedTypesIn(type.key) : [], ...inner]);
+  }
+  if (type.kind === "record") {
+    const [own, more] = [value as ImmutableMap<string, Value>, wider as ImmutableMap<string, Value>];
+    return all(type.fields.map(({ name, type }) => furtherKeyTypes(type, own.get(name)!, more.get(name))));
+  }
+  const [own, more] = [value as List<Value>, wider as List<Value>];
+  if ((type.kind !== "seq" && type.kind !== "tuple") || own.size !== more.size) return undefined;
+  return all(
+    [...own].map((item, at) => furtherKeyTypes("item" in type ? type.item : type.items[at]!, item, more.get(at))),
+  );
+}
+
+/**
+ * `keyTypes` has the result of `furtherKeyTypes` for each variable. If nothing else differs, returns a type over whose
+ * declared values one of the actions builds a map.
+ */
+export function rebuiltKeyType(
+  keyTypes: readonly (readonly Type[] | undefined)[],
+  actions: readonly Action[],
+): Type | undefined {
+  if (!keyTypes.every((types) => types !== undefined)) return undefined;
+  const domains = (
+    [
+      ...reachableFrom(
+        actions.map(({ body, rounds }) => [body, rounds]),
+        "variable",
+      ),
+    ] as unknown as readonly Expr[]
+  ).flatMap((part) => (part.kind === "mapOf" ? part.binders.map(({ domain }) => domain) : []));
+  return keyTypes
+    .flat()
+    .find((type) => domains.some((one) => (one.kind === "domain" || one.kind === "range") && endsAt(one, type)));
+}
 
 /** The reason for an inconclusive verdict. */
 export const fixedLimitText = (limit: Type | Expr | string): string =>
@@ -68,10 +121,19 @@ const enumerationsOf = (action: Action): readonly Enumeration[] =>
   });
 
 const limitOf = (type: Type): number | undefined =>
-  type.kind === "int" ? type.high : "max" in type ? type.max : undefined;
+  type.kind === "int"
+    ? type.high
+    : type.kind === "symmetric"
+      ? type.members.length
+      : "max" in type
+        ? type.max
+        : undefined;
 
 function endsAt(enumeration: Enumeration, type: Type): boolean {
-  if (enumeration.kind === "domain") return sizedTypesIn(enumeration.of).some((one) => limitOf(one) === limitOf(type));
+  if (enumeration.kind === "domain")
+    return sizedTypesIn(enumeration.of).some((one) =>
+      one.kind === "symmetric" ? type.kind === "symmetric" && one.name === type.name : limitOf(one) === limitOf(type),
+    );
   const end = enumeration.high.type;
   if (end.kind !== "int" || end.low !== end.high) return false;
   // Indices that start at 0 end one before the limit.

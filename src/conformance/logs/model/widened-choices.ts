@@ -4,6 +4,7 @@
  */
 import {
   type Binder,
+  declaredSizeOf,
   type Expr,
   integer,
   type Model,
@@ -11,73 +12,119 @@ import {
   type Stmt,
   type Type,
 } from "../../../language/ir/index.ts";
+import { eachStatement, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
+import { extendedMembers, extensionOf } from "./further-members.ts";
+import { isSizedBy } from "./widened-types.ts";
 
-const minExtension = 4;
-
-/** `isWanted` receives the domain of each such choice, and says whether to extend it. */
-export function withWidenedChoices(model: Model, isWanted: (domain: Expr) => boolean = () => true): Model {
+/**
+ * `original` is the model before its parameters were raised. `isWanted` receives the domain of each such choice, and says
+ * whether to extend it.
+ */
+export function withWidenedChoices(
+  model: Model,
+  original: Model,
+  isWanted: (domain: Expr) => boolean = () => true,
+): Model {
+  const raised = new Set(
+    model.parameters.flatMap(({ name, shown }, at) => (shown === original.parameters[at]?.shown ? [] : name)),
+  );
   const stored = [...model.variables, ...model.messages.flatMap(({ fields }) => fields)].flatMap(({ type }) =>
     sizedTypesIn(type),
   );
-  const widen = (binders: readonly Binder[], condition: unknown) =>
+  const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>
     binders.map((binder) => {
-      const { domain } = binder;
-      const values = domain.type.kind === "set" ? domain.type.item : undefined;
-      if (values?.kind !== "int" || !runsOut(binder, condition, stored) || !isWanted(domain)) return binder;
-      const high = values.high + Math.max(minExtension, values.high - values.low);
-      const { span } = domain;
-      const type: Type = { kind: "set", item: integer(values.low, high) };
-      const wider: Expr =
-        domain.kind === "range"
-          ? { ...domain, high: { kind: "literal", value: high, type: integer(high, high), span }, type }
-          : { kind: "domain", of: type.item, type, span };
-      return { ...binder, domain: wider };
+      const domain = widerDomain(binder, [guard, requirements(body)], body, stored, raised);
+      return domain && isWanted(binder.domain) ? { ...binder, domain } : binder;
     });
   const inBlock = (statements: readonly Stmt[]): readonly Stmt[] =>
-    statements.map((one): Stmt => {
-      switch (one.kind) {
-        case "pick":
-          return { ...one, binders: widen(one.binders, [one.where, requirements(one.body)]), body: inBlock(one.body) };
-        case "if":
-          return { ...one, then: inBlock(one.then), otherwise: inBlock(one.otherwise) };
-        case "match":
-          return { ...one, arms: one.arms.map((arm) => ({ ...arm, body: inBlock(arm.body) })) };
-        case "for":
-          return { ...one, body: inBlock(one.body) };
-        case "call":
-          return { ...one, procedure: { ...one.procedure, body: inBlock(one.procedure.body) } };
-        default:
-          return one;
-      }
-    });
+    statements
+      .filter((one) => !isFreshValueLeft(one))
+      .map((one): Stmt => {
+        switch (one.kind) {
+          case "pick":
+            return { ...one, binders: widen(one.binders, one.where, one.body), body: inBlock(one.body) };
+          case "if":
+            return { ...one, then: inBlock(one.then), otherwise: inBlock(one.otherwise) };
+          case "match":
+            return { ...one, arms: one.arms.map((arm) => ({ ...arm, body: inBlock(arm.body) })) };
+          case "for":
+            return { ...one, body: inBlock(one.body) };
+          case "call":
+            return { ...one, procedure: { ...one.procedure, body: inBlock(one.procedure.body) } };
+          default:
+            return one;
+        }
+      });
   const actions = model.actions.map((action) => ({
     ...action,
-    parameters: widen(action.parameters, [action.guard, requirements(action.body)]),
+    parameters: widen(action.parameters, action.guard, action.body),
     body: inBlock(action.body),
+    ...(action.rounds && { rounds: action.rounds.map((handler) => ({ ...handler, body: inBlock(handler.body) })) }),
   }));
   return { ...model, actions };
 }
 
 const requirements = (body: readonly Stmt[]) => body.filter(({ kind }) => kind === "require");
 
+/** The test that cuts `pick n in fresh(T)` when every declared value has been drawn. */
+const isFreshValueLeft = (one: Stmt): boolean => one.kind === "require" && one.cuts === true;
+
 /**
- * Whether the choice is from a named type and has a condition, or is from a range that ends where a stored type does and
- * must lie above some value.
+ * Undefined unless the choice can run out. It does if it is from a named type and has a condition, or is from a range that
+ * ends where a stored type does and must lie beyond some value. A lower end such as 0 or 1 is usually meant, so it counts
+ * only if it is negative, or if the choice replaces the variable that it must stay below.
  */
-function runsOut({ local, domain }: Binder, condition: unknown, stored: readonly Type[]): boolean {
+function widerDomain(
+  { local, domain }: Binder,
+  condition: unknown,
+  body: readonly Stmt[],
+  stored: readonly Type[],
+  raised: ReadonlySet<string>,
+): Expr | undefined {
+  if ((domain.kind !== "domain" && domain.kind !== "range") || domain.type.kind !== "set") return undefined;
   const parts = [...reachableFrom(condition)] as unknown as readonly Expr[];
-  const isChosen = (part: Expr) => part.kind === "local" && part.local === local;
-  if (domain.kind === "domain") return parts.some(isChosen);
-  if (domain.kind !== "range") return false;
-  const end = constantOf(domain.high);
-  const isAbove = (part: Expr) =>
-    part.kind === "compare" &&
-    ((part.operator.startsWith(">") && isChosen(part.left)) || (part.operator.startsWith("<") && isChosen(part.right)));
-  return (
-    stored.some((type) => type.kind === "int" && type.high === end) &&
-    (constantOf(domain.low) === undefined || parts.some(isAbove))
-  );
+  const isChosen = (part: Expr): boolean =>
+    part.kind === "checked" ? isChosen(part.operand) : part.kind === "local" && part.local === local;
+  if (domain.kind === "domain" && !parts.some(isChosen)) return undefined;
+  const {
+    span,
+    type: { item: values },
+  } = domain;
+  const domainOf = (item: Type): Expr => ({ kind: "domain", of: item, type: { kind: "set", item }, span });
+  // A raised type has unused values, and more would only multiply the steps to match. Only an ordered choice may skip some.
+  const isRaised = domain.kind === "domain" && isSizedBy(domain.of, raised);
+  if (values.kind === "symmetric" && !isRaised)
+    return declaredSizeOf(values) && domainOf({ ...values, members: extendedMembers(values) });
+  if (values.kind !== "int") return undefined;
+
+  /** The expressions that limit the choice at one end. */
+  const limitsAt = (end: "low" | "high"): readonly Expr[] => [
+    ...(domain.kind === "range" && constantOf(domain[end]) === undefined ? [domain[end]] : []),
+    ...parts.flatMap((part) => {
+      if (part.kind !== "compare" || !/^[<>]/.test(part.operator)) return [];
+      const isOnLeft = part.operator.startsWith(end === "low" ? ">" : "<");
+      return isChosen(isOnLeft ? part.left : part.right) ? [isOnLeft ? part.right : part.left] : [];
+    }),
+  ];
+  const runsOutAt = (end: "low" | "high") => {
+    const isOrdered = limitsAt(end === "low" ? "high" : "low").length > 0;
+    if (domain.kind === "domain") return isOrdered || !isRaised;
+    return isOrdered && stored.some((type) => type.kind === "int" && type[end] === constantOf(domain[end]));
+  };
+  let descends = values.low < 0;
+  eachStatement(body, (one) => {
+    if (one.kind === "assign" && isChosen(one.value))
+      descends ||= limitsAt("high").some((limit) => variablesOf(limit).has(one.place.root.variable));
+  });
+  const extension = extensionOf(values.high - values.low);
+  const [below, above] = [descends && runsOutAt("low") ? extension : 0, runsOutAt("high") ? extension : 0];
+  if (below + above === 0) return undefined;
+  const [low, high] = [values.low - below, values.high + above];
+  if (domain.kind === "domain") return domainOf(integer(low, high));
+  const literal = (value: number): Expr => ({ kind: "literal", value, type: integer(value, value), span });
+  const type: Type = { kind: "set", item: integer(low, high) };
+  return { ...domain, low: below ? literal(low) : domain.low, high: above ? literal(high) : domain.high, type };
 }
 
 const constantOf = ({ type }: Expr): number | undefined =>

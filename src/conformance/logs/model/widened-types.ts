@@ -13,6 +13,7 @@ import {
   recordSize,
   type Type,
 } from "../../../language/ir/index.ts";
+import { extendedMembers } from "./further-members.ts";
 
 /** Returns by how much one end of a type's range, or its capacity, is extended. */
 export type Margin = (type: Type, end?: "low" | "high") => number;
@@ -43,6 +44,9 @@ export function typeWidener(margin: Margin): (type: Type) => Type {
     switch (type.kind) {
       case "int":
         return { ...type, low: type.low - margin(type, "low"), high: type.high + margin(type) };
+      case "symmetric":
+        // A model with a finite margin needs a wider one to cut its steps, and there are only so many further members.
+        return margin(type) === Infinity ? { ...type, members: extendedMembers(type) } : type;
       case "set":
       case "seq":
       case "bag":
@@ -76,6 +80,7 @@ function newEntries(type: Type, given: Expr | undefined): readonly (readonly [Ty
     );
   if (type.kind === "tuple" && initial?.kind === "tuple")
     return type.items.flatMap((item, at) => newEntries(item, initial.items[at]));
+  if (type.kind === "seq" && initial?.kind === "sequence") return newEntries(type.item, initial.items.at(-1));
   if (type.kind !== "map" || initial?.kind !== "mapOf" || initial.binders.length > 1) return [];
   const key = unchecked(initial.key);
   const { domain } = initial.binders[0]!;

@@ -247,3 +247,37 @@ it.each([
   const model = modelOf(`type Count = 0..2\nprocess Node as node {\nvolatile n: Count = 0\n${actions}\n}`);
   expect((await errorOf(run(model))).message).toMatch(/^✗/);
 });
+
+it.each([
+  [0, /^\d+ by `Seq/],
+  [1, /^✗/],
+])("cuts a round at a limit that its handler enumerates up to, with an error of %i", async (error, expected) => {
+  const model = modelOf(`message Note from Node to Node
+    network synchronous rounds 5
+    process Node as node {
+      volatile log: Seq<0..1, 2> = []
+      volatile n: 0..9 = 0
+      on round { pick b in Bool { if b { append 1 to log } }; n := len(log[1..2]) }
+    }`);
+  const code: Process = {
+    recover: () => ({ log: [], n: 0 }),
+    step: ({ log, n }, { type }) =>
+      type === "round" ? { state: { log: [...log, n < 2 ? 1 : 1 - error], n: n + 1 } } : undefined,
+  };
+  const report = await cutsOf(run(model, code)).then(String, ({ message }) => message);
+  expect(report).toMatch(expected);
+});
+
+it("does not take the first index for a limit", async () => {
+  const model = modelOf(`type Index = 1..3
+    process Node as node {
+      volatile n: Index = 1
+      volatile size: Index = 2
+      action add { pick i in Index where i ≤ size { n := i } }
+    }`);
+  const code: Process = {
+    recover: () => ({ n: 1, size: 2 }),
+    step: (state, { type }) => (type === "add" ? { state: { ...state, n: 0 } } : undefined),
+  };
+  expect((await errorOf(run(model, code))).message).toMatch(/^✗/);
+});

@@ -92,7 +92,7 @@ function blockedJson(
       source: formatLocation(span),
       values: values.map(({ text, value }) => ({ text, value: machine.show(value) })),
     })),
-    differences: mismatches.map(({ differences }) => differences),
+    differences: mismatches.map(({ differences }) => differences.map(({ keyTypes: _, ...shown }) => shown)),
   };
 }
 

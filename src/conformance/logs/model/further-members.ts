@@ -1,0 +1,19 @@
+/** Continues the numbering of a type such as `v[1..2]`, for code that does not know where the model stops. */
+import { cached } from "../../../base/source/index.ts";
+import { declaredSizeOf, type SymmetricType } from "../../../language/ir/index.ts";
+
+const minExtension = 4;
+
+/** The number of values that a widened choice gains. */
+export const extensionOf = (size: number): number => Math.max(minExtension, size);
+
+const known = new WeakMap<SymmetricType, readonly string[]>();
+
+/** The declared members, followed by further ones. A type that lists its members by name gains none. */
+export const extendedMembers = (type: SymmetricType): readonly string[] =>
+  cached(known, type, () => {
+    const { members } = type;
+    const length = declaredSizeOf(type) ? extensionOf(members.length) : 0;
+    const further = (at: number) => members.at(-1)!.replace(/\d+$/, (last) => `${Number(last) + at + 1}`);
+    return [...members, ...Array.from({ length }, (_, at) => further(at))];
+  });
