@@ -24,6 +24,7 @@ import {
 import type { Machine } from "../interpreter/index.ts";
 import {
   type AbstractBehaviour,
+  type Cancellable,
   type FairCore,
   findBehaviour,
   holdsByCore,
@@ -44,6 +45,7 @@ interface RefinementContext {
   readonly core: FairCore;
   readonly numbering: Numbering;
   readonly pause: Pause;
+  readonly cancellable: Cancellable;
   readonly followed: TrackedMembers | undefined;
   readonly workersOn: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
 }
@@ -52,13 +54,13 @@ export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
   abstract: AbstractBehaviour,
-  { graph, core, numbering, pause, followed, workersOn }: RefinementContext,
+  { graph, core, numbering, pause, cancellable, followed, workersOn }: RefinementContext,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding; readonly open?: "formula" }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
   const heldUp = new Set<string>();
   const coreGraph = await core.stepsOf(graph, pause);
-  const refinedCore = coreGraph && refinedGraph(coreGraph, abstract, conditions.length);
+  const refinedCore = coreGraph && cancellable(() => refinedGraph(coreGraph, abstract, conditions.length));
   const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
   const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
   for (const [at, condition] of conditions.entries()) {
@@ -68,8 +70,8 @@ export async function decideAbstractFairness(
       open.push({ condition, formula });
   }
   if (open.length === 0) return { verdict: { name, verdict: "holds" } };
-  const refined = refinedGraph(graph, abstract, conditions.length);
-  const shared = { sideBySide: await workersOn(refined.graph) };
+  const refined = cancellable(() => refinedGraph(graph, abstract, conditions.length));
+  const shared = { sideBySide: await workersOn(refined.graph), cancellable };
   planSearches(
     refined.graph,
     open.map(({ formula }) => [formula, true]),
@@ -84,8 +86,8 @@ export async function decideAbstractFairness(
       for (const one of found.heldUp) heldUp.add(one);
       continue;
     }
-    const trace = traceOfLasso(refined.original(found.lasso), machine, numbering);
-    const problem = validateFairnessViolation(trace, refinement, condition, machine);
+    const trace = cancellable(() => traceOfLasso(refined.original(found.lasso), machine, numbering));
+    const problem = cancellable(() => validateFairnessViolation(trace, refinement, condition, machine));
     if (problem !== undefined)
       throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
     const finding: Finding = {

@@ -20,7 +20,6 @@ import {
   buildGraph,
   type CaseWorkers,
   ParallelCaseSearch,
-  type Pause,
   type StateGraph,
 } from "../search/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
@@ -106,13 +105,13 @@ class LivenessChecker {
     const built =
       recorded ??
       (this.#request.engine === "interpreter"
-        ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch.pause)
+        ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch)
         : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#environment, this.#watch));
     if (built === undefined) return this.#ended();
     if (built === "memory") return this.#ended("memory");
     const numbering = numberingOf(built, labelOf);
     if (built.failed) {
-      this.#findings.push(failingAtom(this.#machine, built, numbering));
+      this.#findings.push(this.#watch.cancellable(() => failingAtom(this.#machine, built, numbering)));
       return this.#ended();
     }
     const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
@@ -141,7 +140,9 @@ class LivenessChecker {
     const isCut = this.#verdict.statistics.cut > 0;
     const workers = await this.#workersOn(graph);
     if (await pause()) return this.#ended();
-    const checker = cancellable(() => new TemporalChecker(this.#machine, graph, numbering, pause, isCut, workers));
+    const checker = cancellable(
+      () => new TemporalChecker(this.#machine, graph, numbering, this.#watch, isCut, workers),
+    );
     const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
     const stopped = cancellable(() => {
       checker.foresee(narrowed);
@@ -171,6 +172,7 @@ class LivenessChecker {
             core: checker.core,
             numbering,
             pause,
+            cancellable,
             followed: naming?.followed,
             workersOn: (seen) => this.#workersOn(seen),
           });
@@ -254,7 +256,7 @@ async function interpretedGraph(
   classes: StepClasses,
   labelOf: (label: Label) => number,
   { statistics }: Verdict,
-  pause: Pause,
+  { pause, cancellable }: Supervisor,
 ): Promise<ImagedGraph | undefined> {
   const { model } = machine;
   const atoms = atomsOf(model);
@@ -294,6 +296,7 @@ async function interpretedGraph(
     all,
     images.length === 0 ? atoms.length : first + 32 * images.length,
     pause,
+    cancellable,
   );
   if (!built) return undefined;
   const abstract = fairRefinements(machine.model).map((refinement, at) => {

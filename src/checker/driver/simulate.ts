@@ -106,6 +106,7 @@ async function simulate(
     verdict: {
       findings: finding ? [await reordered(finding, machine, watch)] : [],
       limit: outcome.kind === "inconclusive" ? outcome.limit : watch.limit === "interrupted" ? watch.limit : undefined,
+      found: outcome.kind === "inconclusive" ? outcome.found : undefined,
       properties: outcome.properties,
       statistics: {
         states: statistics.states,

@@ -23,6 +23,7 @@ import {
 } from "../counterexample/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import {
+  type Cancellable,
   FairCore,
   type FinitePrefix,
   findBehaviour,
@@ -41,6 +42,7 @@ import {
 } from "../search/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf } from "./graph.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 interface Decided {
   readonly verdict: PropertyResult;
@@ -67,6 +69,7 @@ export class TemporalChecker {
   readonly #machine: Machine;
   readonly #numbering: Numbering;
   readonly #pause: Pause;
+  readonly #cancellable: Cancellable;
   /** Whether any step leads out of the graph, because a bound cut it. */
   readonly #isCut: boolean;
   readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
@@ -77,7 +80,7 @@ export class TemporalChecker {
     machine: Machine,
     graph: StateGraph,
     numbering: Numbering,
-    pause: Pause,
+    { pause, cancellable }: Supervisor,
     isCut: boolean,
     sideBySide?: ParallelCaseSearch,
   ) {
@@ -87,6 +90,7 @@ export class TemporalChecker {
     this.#machine = machine;
     this.#numbering = numbering;
     this.#pause = pause;
+    this.#cancellable = cancellable;
     this.#isCut = isCut;
     // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
     // cannot be used with it.
@@ -107,7 +111,7 @@ export class TemporalChecker {
 
   decide(property: TemporalProperty): Promise<Decided> {
     if (property.kind === "possible") return this.#decidePossible(property);
-    if (property.kind === "invariant") return Promise.resolve(this.#decideInvariant(property));
+    if (property.kind === "invariant") return Promise.resolve(this.#cancellable(() => this.#decideInvariant(property)));
     return this.#decideForAll(property);
   }
 
@@ -129,7 +133,7 @@ export class TemporalChecker {
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
     if (found.kind !== "none") {
-      const trace = this.#traceOf(found, property);
+      const trace = this.#cancellable(() => this.#traceOf(found, property));
       if (!trace) return { verdict: unknown(property), open: "bounds" };
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
     }
@@ -150,7 +154,7 @@ export class TemporalChecker {
     const found = await this.#find(property, false, false);
     if (found.kind === "stopped") return { verdict: unknown(property) };
     if (found.kind === "large") return { verdict: unknown(property), open: "formula" };
-    const witness = found.kind === "none" ? undefined : this.#traceOf(found, property);
+    const witness = found.kind === "none" ? undefined : this.#cancellable(() => this.#traceOf(found, property));
     if (witness) return { verdict: { name, verdict: "holds", witness } };
     if (this.#isCut) return { verdict: unknown(property), open: "bounds" };
     return { verdict: { name, verdict: "violated" }, finding: { kind: "impossible", property } };
@@ -188,7 +192,8 @@ export class TemporalChecker {
     const empty: Span[] = [];
     for (const { formulas, span } of antecedents) {
       let isSeen = false;
-      for (const formula of formulas) isSeen ||= this.#isEverTrue(formula) ?? (await this.#isEventuallyTrue(formula));
+      for (const formula of formulas)
+        isSeen ||= this.#cancellable(() => this.#isEverTrue(formula)) ?? (await this.#isEventuallyTrue(formula));
       if (!isSeen) empty.push(span);
     }
     return empty;
@@ -230,7 +235,7 @@ export class TemporalChecker {
   /** The graph without the states just outside the constraints, whose successors are unknown. */
   get #insideOnly(): StateGraph {
     const { graph } = this.reach;
-    return this.#inside === undefined ? graph : subgraphWhere(graph, this.#inside);
+    return this.#inside === undefined ? graph : this.#cancellable(() => subgraphWhere(graph, this.#inside!));
   }
 
   /**
@@ -246,7 +251,10 @@ export class TemporalChecker {
     const { fairness } = this.#machine.model.behaviours;
     const read = this.reach.formula(formula, doubt);
     const shared = graph === this.reach.graph ? this.#shared : {};
-    const found = await findBehaviour(graph, read, negated, fairness, this.#pause, shared);
+    const found = await findBehaviour(graph, read, negated, fairness, this.#pause, {
+      ...shared,
+      cancellable: this.#cancellable,
+    });
     if (found.kind !== "none" || !this.#isCut) return found;
     const beginning = await findDecidingPrefix(graph, read, negated, this.#pause);
     if (beginning === "stopped" || beginning === "large") return { kind: beginning };

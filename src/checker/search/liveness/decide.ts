@@ -3,6 +3,7 @@
  * (disjuncts), and each is searched for a fair behaviour, which is returned as a lasso.
  */
 
+import { type Cancellable, runToCompletion } from "../generic/time-slices.ts";
 import { productOf } from "./automata/product.ts";
 import type { FairCore } from "./fairness/fair-core.ts";
 import type { FairCondition } from "./fairness/fairness-checker.ts";
@@ -36,6 +37,7 @@ export interface DecisionContext {
   /** The number of formulas that use the core (default: 1). */
   readonly formulas?: number;
   readonly sideBySide?: ParallelCaseSearch;
+  readonly cancellable?: Cancellable;
 }
 
 /** The minimum number of cases, over all formulas, for which computing the fair core pays off. */
@@ -87,7 +89,8 @@ export async function findBehaviour(
   shared: DecisionContext = {},
 ): Promise<Behaviour> {
   const heldUp = new Set<string>();
-  const cases = casesToSearch(graph, formula, negated, shared);
+  const { cancellable = runToCompletion } = shared;
+  const cases = cancellable(() => casesToSearch(graph, formula, negated, shared));
   const hasMany = cases.length * (shared.formulas ?? 1) >= minCasesForCore;
   const fair = { graph, conditions, core: hasMany ? await shared.core?.states(stop) : undefined };
   shared.sideBySide?.plan(cases.map(({ example }) => example));

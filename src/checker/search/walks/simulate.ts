@@ -6,13 +6,13 @@
 
 import { assert } from "../../../base/source/index.ts";
 import type { CapacityOverflow, ProbeAssembly } from "../../engine/index.ts";
-import { confirmEvents, type Levels } from "../compiled/confirm-events.ts";
+import { confirmEvents, type Levels, namesOfProblems } from "../compiled/confirm-events.ts";
 import type { Engine } from "../compiled/engine.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, Outcome } from "../generic/outcome.ts";
 import type { Arrival } from "../generic/path.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
-import { type Cancellable, runToCompletion } from "../generic/time-slices.ts";
+import { type Cancellable, Cancelled, runToCompletion } from "../generic/time-slices.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
@@ -164,11 +164,10 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   for (const position of total.reached) findings.reach(position);
   const ordinals = [starts[walkFailure?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
   const levels = new WalkPath(ordinals);
-  if (walkFailure) {
-    const { notice, id, expanding, words } = walkFailure;
-    const levelEvent = { event: { notice, id, expanding, position: 0, words }, level: ordinals.length };
-    confirmEvents(machine, { encode }, findings, levels, [levelEvent], options.deadlock);
-  }
+  const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words }) => ({
+    event: { notice, id, expanding, position: 0, words },
+    level: ordinals.length,
+  }));
   const { walks, ...statistics } = { ...total.counts, taken: total.taken };
   const counts = {
     states: statistics.states,
@@ -179,9 +178,22 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     queue: 0,
     seconds: statistics.seconds,
   };
+  const properties = findings.verdicts(false);
+  const replay = () => {
+    if (walkFailure) confirmEvents(machine, { encode }, findings, levels, events, options.deadlock);
+    return findings.outcome(levels, counts, findings.any ? undefined : limit, false);
+  };
+  let outcome: ReturnType<typeof replay>;
+  try {
+    outcome = walkFailure ? cancellable(replay) : replay();
+  } catch (error) {
+    if (!(error instanceof Cancelled)) throw error;
+    const found = namesOfProblems(machine, events);
+    outcome = { kind: "inconclusive", limit: error.limit, statistics: counts, properties, found };
+  }
   return {
     kind: "done",
-    outcome: findings.outcome(levels, counts, findings.any ? undefined : limit, false),
+    outcome,
     statistics: { ...statistics, walks },
     walk: walkFailure?.walk,
   };

@@ -62,3 +62,38 @@ it.each(["building the state graph", "behaviours"])("cancelling %s keeps the res
   );
   expect(verdict).toMatchObject({ limit: "time", properties: [{ verdict: "holds" }, { verdict: "unknown" }] });
 });
+
+/** A machine that counts the expansions that could not be cancelled. */
+function watched(text: string, cancels: boolean) {
+  const machine = createMachine(modelIn(`${dials} ${text}`));
+  const seen = { depth: 0, uncancellable: 0 };
+  const expand: typeof machine.expand = (state) => {
+    if (seen.depth === 0) seen.uncancellable++;
+    else if (cancels) throw seen;
+    return machine.expand(state);
+  };
+  const cancellable: CheckerEnvironment["cancellable"] = (work) => {
+    seen.depth++;
+    try {
+      return { value: work() };
+    } catch (error) {
+      if (error !== seen) throw error;
+      return { ended: "time" };
+    } finally {
+      seen.depth--;
+    }
+  };
+  return { machine: { ...machine, expand }, environment: { ...idle, cancellable }, seen };
+}
+
+it("cancelling the replay of a walk names the violation", async () => {
+  const { machine, environment } = watched("invariant P: ∀ p ∈ Dial: p.x < 9", true);
+  const { verdict } = await simulateModel(machine, { ...usualRequest, walks: 1 }, environment);
+  expect(verdict).toMatchObject({ limit: "time", found: ["P"], findings: [] });
+});
+
+it("can cancel building and validating a behaviour", async () => {
+  const { machine, environment, seen } = watched("property Q: always eventually (∀ p ∈ Dial: p.x = 0)", false);
+  const { findings } = await checkModel(machine, usualRequest, environment);
+  expect([findings[0]?.kind, seen.uncancellable]).toEqual(["liveness", 0]);
+});

@@ -3,6 +3,7 @@
  * Construction stops at a state in which an atom fails to evaluate, which is a model error.
  */
 import { assert } from "../../../../base/source/index.ts";
+import { type Cancellable, runInSlices, runToCompletion, type SlicedWork } from "../../generic/time-slices.ts";
 import type { Permutation } from "./annotations.ts";
 import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } from "./graph.ts";
 import type { Pause } from "./pause.ts";
@@ -35,14 +36,23 @@ export interface BuiltGraph<State> {
 }
 
 /** Builds the graph. Returns undefined if stopped. */
-export async function buildGraph<State>(
+export function buildGraph<State>(
   source: LabelledSystem<State>,
   size: GraphSize,
   labels: readonly StepLabel[],
   atomCount: number,
   stop: Pause,
+  cancellable: Cancellable = runToCompletion,
 ): Promise<BuiltGraph<State> | undefined> {
-  const draft = new GraphDraft(size, labels, atomCount);
+  return runInSlices(fillDraft(source, new GraphDraft(size, labels, atomCount), atomCount, stop), cancellable);
+}
+
+function* fillDraft<State>(
+  source: LabelledSystem<State>,
+  draft: GraphDraft,
+  atomCount: number,
+  stop: Pause,
+): SlicedWork<BuiltGraph<State> | undefined> {
   const numbers = new Map<string, number>();
   const waiting: State[] = [];
   const enter = (state: State): number => {
@@ -56,7 +66,7 @@ export async function buildGraph<State>(
   for (const number of new Set(source.initial().map(enter))) draft.initial.push(number);
   let failed = false;
   for (let at = 0; at < waiting.length && !failed; at++) {
-    if (at % 256 === 255 && (await stop())) return undefined;
+    if (at % 256 === 255 && (yield stop)) return undefined;
     const state = waiting[at];
     assert(state !== undefined, "the queue has no gaps");
     draft.startState();
