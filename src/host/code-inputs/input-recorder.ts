@@ -2,11 +2,9 @@
  * Records the modules, files and environment variables that user code reads. Hooks see every read in the process, and
  * the stack tells those of user code from Lockstep's and Node's own.
  */
-import fs, { constants } from "node:fs";
 import Module, { isBuiltin } from "node:module";
 import os from "node:os";
 import { basename, isAbsolute } from "node:path";
-import { fileURLToPath } from "node:url";
 import {
   bindingOf,
   fileOf,
@@ -22,15 +20,7 @@ import { isOwn } from "../own-modules.ts";
 import { createLoader } from "../user-module.ts";
 import { digestOf, type FileInput, keyOfInput, type RecordedFile, streamDigest } from "./file-inputs.ts";
 import { loadedModules } from "./loaded-modules.ts";
-
-/** What the file functions of `ioFunctions` read at their first argument. The others write, or use an open file. */
-const fileReads: readonly (readonly [RegExp, FileInput["kind"]])[] = [
-  [/^readdirRecursive/, "tree"],
-  [/^(?:readdir|opendir)/, "folder"],
-  [/^(?:open|[rR]eadFile|[cC]opyFile|cpSync|rename|link)/, "file"],
-  [/^(?:l?stat$|access|exists|realpath|watch)/, "status"],
-  [/^readlink/, "link"],
-];
+import { type Hook, pathOf, watchCalls, watchReads } from "./read-hooks.ts";
 
 const localTimeMethods =
   /^[gs]et(?:FullYear|Month|Date|Day|Hours|Minutes|TimezoneOffset)$|^to(?:Locale)?(?:Date|Time)?String$/;
@@ -41,10 +31,6 @@ const isNode = (file: string): boolean => file.startsWith("node:");
 const isJiti = (file: string): boolean => /[\\/]dist[\\/](?:jiti|babel)\.cjs$/.test(file);
 const isUser = (file: string | undefined): file is string =>
   file !== undefined && !isNode(file) && !isOwn(file) && !isJiti(file);
-const pathOf = (given: unknown): string =>
-  String(given).startsWith("file:") ? fileURLToPath(String(given)) : String(given);
-
-type Hook = (...given: never[]) => unknown;
 
 /** The files on the stack, innermost first. */
 const callersOf = (hook: Hook): readonly string[] => framesAbove(hook).map(fileOf).filter(Boolean).map(pathOf);
@@ -149,37 +135,20 @@ export class InputRecorder {
     key: string,
     notice: (callers: readonly string[], given: readonly unknown[]) => void,
   ): void {
-    const original: unknown = Reflect.get(owner, key);
-    if (typeof original !== "function") return;
-    const apply = (target: Hook, self: unknown, given: unknown[]): unknown => {
-      if (!this.#isHashing) notice(callersOf(apply), given);
-      return Reflect.apply(target, self, given);
-    };
-    const construct = (target: Hook, given: unknown[], newTarget: object): object => {
-      if (!this.#isHashing) notice(callersOf(construct), given);
-      return Reflect.construct(target, given, newTarget as Hook);
-    };
-    patches.replace(owner, key, new Proxy(original as Hook, { apply, construct }));
+    watchCalls(patches, owner, key, (given, hook) => {
+      if (!this.#isHashing) notice(callersOf(hook), given);
+    });
   }
 
   #hookFiles(patches: PropertyPatches): void {
-    const binding = bindingOf("fs");
-    const functions = [
-      ...ioFunctions(),
-      ...methodsOf(binding, /Job$/).map((key) => ({ owner: binding!, key, what: usesFiles })),
-      // In Node 26, it has its own reference to the job's class.
-      { owner: fs, key: "readFile", what: usesFiles },
-      { owner: globalThis, key: "fetch", what: "calls `fetch`" },
-    ];
-    for (const { owner, key, what } of functions) {
-      const kind = fileReads.find(([pattern]) => pattern.test(key))?.[1];
-      if (what === usesFiles && kind)
-        this.#watch(patches, owner, key, (callers, given) => this.#onFileCall(key, kind, callers, given));
-      else if (what !== usesFiles && !/^(?:_?send|_writev?|postMessage)$/.test(key))
+    watchReads(patches, (input, key, hook) => {
+      if (!this.#isHashing) this.#onRead(input, key, callersOf(hook));
+    });
+    for (const { owner, key, what } of [...ioFunctions(), { owner: globalThis, key: "fetch", what: "calls `fetch`" }])
+      if (what !== usesFiles && !/^(?:_?send|_writev?|postMessage)$/.test(key))
         this.#watch(patches, owner, key, (callers) => {
           if (originOf(callers) === "code" && callers.some(isUser)) this.unrecordable ??= what;
         });
-    }
     this.#watch(patches, process, "dlopen", (_, [, path]) => this.#addFile({ kind: "module", path: pathOf(path) }));
     this.#watch(patches, process, "loadEnvFile", (_, [path = ".env"]) =>
       this.#addFile({ kind: "file", path: pathOf(path) }),
@@ -193,13 +162,10 @@ export class InputRecorder {
       });
   }
 
-  #onFileCall(key: string, kind: FileInput["kind"], callers: readonly string[], given: readonly unknown[]): void {
-    const [target, options] = given;
+  #onRead({ kind, path }: FileInput, key: string, callers: readonly string[]): void {
     const origin = originOf(callers);
-    if (origin === "lockstep" || typeof target === "number") return;
-    if (key.startsWith("open") && typeof options === "number" && options & constants.O_WRONLY) return;
-    const path = pathOf(target);
-    if (origin === "code") this.#addFile({ kind: Object(options).recursive ? "tree" : kind, path });
+    if (origin === "lockstep") return;
+    if (origin === "code") this.#addFile({ kind, path });
     else if (kind === "file" && (origin === "loader" || basename(path) !== "package.json"))
       this.#addFile({ kind: "module", path });
     // These are the places where jiti looks for the target of a lazy `require`.

@@ -40,7 +40,7 @@ function withProtectedInputs(command: Command, work: Work): Work {
     if (refusals.length > 0) return concludeWithErrors(allowed, context, refusals);
     // Only subcommands run users' code, and only a file that exists can be lost.
     if (hasShell || (command.parent && outputs.some((name) => given.host.kind(options[name]) === "file")))
-      (await import("../../../host/observe-reads.ts")).observeReads();
+      (await import("../../../host/code-inputs/read-hooks.ts")).observeReads();
     return inputs.record(async () => work(context));
   };
 }
