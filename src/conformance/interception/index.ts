@@ -32,6 +32,7 @@ export {
   isModule,
   isNodeScope,
   type PrivateField,
+  platformVariable,
   Reachable,
   type Reference,
   type Variable,
