@@ -76,7 +76,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
    * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
-   * `fetch` calls the method `fetch` of the store `http`.
+   * An HTTP request goes to the node that it names, or else to the method `fetch` of the store `http`.
    */
   readonly stores?: Stores;
   /**

@@ -63,6 +63,7 @@ export class SearchAttempt {
     this.#input = input;
     this.#runtime = input.code.runtime;
     this.#follower = input.machine && new ModelFollower(input.machine, input.plan);
+    if (input.saved) this.#runtime.hosts.noteSavedSteps(input.saved.steps, input.settings.nodes.keys());
     this.activity = new ActivitySummary(input.settings);
   }
 

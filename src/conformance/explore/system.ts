@@ -12,7 +12,7 @@ import type { Settings } from "./options.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
-import { encode, hasCallback, NodeTable } from "./runtime/index.ts";
+import { encode, type HttpHosts, hasCallback, httpMethodOf, NodeTable } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import { type Answer, type Request, type StoreStep, StoreTable } from "./stores/index.ts";
 import type { UserCode } from "./user-code.ts";
@@ -74,6 +74,7 @@ export class System {
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
   readonly #stalls: readonly NodeMove[];
   readonly #directory: MemberDirectory;
+  readonly #hosts: HttpHosts;
   readonly #requests = new Interner<Request>();
 
   constructor(settings: Settings, options: SystemOptions) {
@@ -81,6 +82,7 @@ export class System {
     const { code, plan, minDelay, seed } = options;
     const repeatedSteps = options.isTested ? 0 : undefined;
     this.#settings = settings;
+    this.#hosts = code.runtime.hosts;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.width = columns.actors + this.names.length;
     this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
@@ -139,6 +141,7 @@ export class System {
   /** Call it when the search has ended. Throws if the result cannot be trusted. */
   verify(): void {
     this.reductions.verify();
+    this.#hosts.verify(this.names);
     for (const { name } of this.stores) this.#directory.verify(name);
     for (const { name, table } of this.nodes) if (table.sample) this.#directory.verify(name, table.sample.result);
   }
@@ -319,12 +322,13 @@ export class System {
     });
   }
 
-  /** A node takes calls once its function has returned, and in the poll phase of its event loop. */
+  /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
   #isDeliverable(row: Row, { kind, call }: NodeMove): boolean {
     const node = kind === "arrive" ? this.nodeAt(call!.target) : undefined;
     if (!node) return true;
     const { state, loop } = this.valueOf(row, node);
-    return state.status === "returned" && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
+    const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
+    return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
   }
 
   /** The `unref`ed timers of a service fire only while some node has work left. */

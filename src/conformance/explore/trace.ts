@@ -4,7 +4,7 @@ import { type Inspector, isModule } from "../interception/index.ts";
 import type { TraceChange, TraceStep } from "./outcome.ts";
 import type { Row } from "./rows.ts";
 import type { Run } from "./run.ts";
-import { describeValue, encode, NodeError } from "./runtime/index.ts";
+import { describeValue, encode, isHttpApplication, NodeError } from "./runtime/index.ts";
 import type { System } from "./system.ts";
 
 const maxValueLength = 2000;
@@ -12,6 +12,7 @@ const maxChangeDepth = 6;
 const maxChanges = 20;
 
 function textOf(value: unknown): string {
+  if (isHttpApplication(value)) return "[HTTP server]";
   try {
     return describeValue(encode(value), maxValueLength);
   } catch (problem) {
@@ -25,7 +26,7 @@ function textOf(value: unknown): string {
 
 /** The parts of a value, by the expression that selects each. Undefined if it is shown as a whole. */
 function partsOf(value: unknown, inspector: Inspector | undefined): ReadonlyMap<string, unknown> | undefined {
-  if (typeof value !== "object" || value === null || types.isProxy(value)) return undefined;
+  if (typeof value !== "object" || value === null || types.isProxy(value) || isHttpApplication(value)) return undefined;
   if (types.isMap(value)) return new Map(Array.from(value, ([key, item]) => [`.get(${textOf(key)})`, item]));
   if (Array.isArray(value)) return new Map(value.map((item, at) => [`[${at}]`, item]));
   if (Object.prototype.toString.call(value) !== "[object Object]" && !isModule(value)) return undefined;

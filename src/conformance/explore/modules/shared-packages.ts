@@ -86,7 +86,7 @@ export class SharedPackages {
   }
 
   /** Runs the top-level code of a module. A package is stateful if that draws a random value, sets a timer, awaits,
-   * or uses environment variables that differ between nodes. */
+   * listens, or uses environment variables that differ between nodes. */
   evaluate<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result {
     const name = record.package!;
     const known = cached(this.#packages, name, () => new Package());
@@ -99,10 +99,11 @@ export class SharedPackages {
     const stream = activity.stream.fork(record.file.slice(record.file.lastIndexOf("node_modules")));
     if (known.modules.has(record)) return activity.withStream(stream, run);
     known.modules.add(record);
-    const { timers, process: own } = activity.node;
+    const { timers, network, process: own } = activity.node;
     const before = {
       reads: clockReadCount(),
       envUses: own.ownEnvUses,
+      servers: network.servers.size,
       timers: timers.running.length,
       globals: new Set(Reflect.ownKeys(userRealm())),
     };
@@ -114,6 +115,7 @@ export class SharedPackages {
         result.value !== undefined ||
         stream.position > 0 ||
         own.ownEnvUses > before.envUses ||
+        network.servers.size > before.servers ||
         timers.running.length > before.timers;
     known.readsClock ||= clockReadCount() > before.reads;
     for (const key of Reflect.ownKeys(userRealm())) if (!before.globals.has(key)) known.globals.set(key, undefined);

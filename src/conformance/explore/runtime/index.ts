@@ -7,6 +7,8 @@ export { type AnyFunction, hookOf } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { capturesThis, type EntryOrder, heapReader } from "./heap-contents.ts";
+export { type HttpHosts, httpMethodOf } from "./http/hosts.ts";
+export { isHttpApplication } from "./http/server-hooks.ts";
 export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";
 export { NodeInstance } from "./node-instance.ts";

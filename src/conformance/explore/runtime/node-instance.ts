@@ -7,6 +7,8 @@ import type { CallSite } from "../../interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { callerSite, errorSite } from "./errors/source-lines.ts";
 import { handlesOf } from "./handles.ts";
+import { httpMethodOf } from "./http/hosts.ts";
+import { NodeNetwork } from "./http/node-network.ts";
 import { hasMethods, hasNestedMethods, memberAt } from "./members.ts";
 import type { Runtime } from "./runtime.ts";
 import {
@@ -66,7 +68,7 @@ export class NodeInstance {
   readonly #options: NodeOptions;
   readonly #who: string;
   readonly #stream: RandomStream;
-  readonly #services: NodeServices;
+  readonly #services: NodeServices & { readonly network: NodeNetwork };
   readonly #calls = new Numbered<OpenCall>();
   readonly #requests = new Numbered<string>();
   /** The call with which each error arrived. A copied error has no stack of its own. */
@@ -84,7 +86,7 @@ export class NodeInstance {
     const { name, main, show, targets, seed = 0 } = options;
     if (!options.loadCode) runtime.prepare({ [name]: main, [`show.${name}`]: show });
     // Node loads its implementation of `fetch` on first use, which must not happen in a step.
-    if (targets.includes("http")) void Response;
+    if (targets.length > 0) void Response;
     this.#runtime = runtime;
     this.#options = options;
     this.#who = options.who ?? `node ${name}`;
@@ -100,7 +102,8 @@ export class NodeInstance {
         site: () => this.#site(),
         lane: () => this.lane,
       }),
-      call: (target, method, args) => this.#call(target, method, args),
+      network: new NodeNetwork(runtime.hosts, options),
+      call: (target, method, args, site) => this.#call(target, method, args, site),
       threw: (origin, error) => this.#threw(origin, error),
     };
   }
@@ -121,7 +124,7 @@ export class NodeInstance {
 
   /** The data that every request of the node can reach. */
   get roots(): readonly unknown[] {
-    return [this.#result, this.#code.show, ...this.process.roots()];
+    return [this.#result, this.#code.show, ...this.process.roots(), ...this.#services.network.roots];
   }
 
   get runningTimers(): readonly object[] {
@@ -134,13 +137,21 @@ export class NodeInstance {
     const timers = this.#services.timers.describe();
     const requests = [...this.#requests.keys()];
     const isIdle = status === "returned" && calls.length + timers.length + requests.length === 0;
-    const isService = this.#hasServed || hasMethods(this.#result);
+    const { hasListened, servers } = this.#services.network;
+    const isStarting = () => (calls.length > 0 || this.#services.timers.hasTimeout) && !this.#hasOwnFetch();
+    const takesHttp = hasListened || (status === "returned" && !isStarting());
+    const isService = this.#hasServed || servers.size > 0 || hasMethods(this.#result);
     const isAlive =
       isService ||
       calls.length > 0 ||
       timers.some(({ hasRef }) => hasRef) ||
       (timers.length > 0 && hasNestedMethods(this.#result));
-    return { status, hasMethods: isService, isAlive, calls, timers, requests, isIdle, shown: this.#shown };
+    return { status, hasMethods: isService, takesHttp, isAlive, calls, timers, requests, isIdle, shown: this.#shown };
+  }
+
+  /** Whether this is the node `http`, and answers requests with a method. */
+  #hasOwnFetch(): boolean {
+    return httpMethodOf(this.#options.name) === "fetch" && typeof Object(this.#result).fetch === "function";
   }
 
   /** Takes one step at the virtual time `now`. Rejects with a `NodeError` if the code cannot be explored. */
@@ -186,7 +197,7 @@ export class NodeInstance {
         ? this.#calls.has(input.call)
         : input.kind === "timer"
           ? this.#services.timers.has(input.timer)
-          : this.#status === (input.kind === "start" ? "new" : "returned");
+          : this.#status === (input.kind === "start" ? "new" : "returned") || this.#services.network.hasListened;
     if (!isEnabled) throw new NodeError("usage", `${this.#who} is not waiting for ${inputText(input, [])}`);
   }
 
@@ -202,6 +213,7 @@ export class NodeInstance {
       this.#calls.delete(input.call);
       const value = this.#decode(input.value);
       if (!input.ok && Object(value) === value) this.#failedCalls.set(value as object, effect.site);
+      this.#services.network.hasSeenFailure ||= !input.ok;
       (input.ok ? resolve : reject)(value);
     }
   }
@@ -230,7 +242,9 @@ export class NodeInstance {
     this.#emit({ kind: "accept", request });
     let reply: { readonly ok: boolean; readonly value: Encoded; readonly error?: unknown };
     try {
-      const { owner, value: serve } = memberAt(this.#result, method);
+      const { network } = this.#services;
+      const isHttp = method === httpMethodOf(this.#options.name) && (method !== "fetch" || network.hasListened);
+      const { owner, value: serve } = isHttp ? memberAt(network, "serve") : memberAt(this.#result, method);
       if (typeof serve !== "function") throw this.#missingMethod(method);
       const value: unknown = await serve.apply(owner, this.#decode(args));
       reply = { ok: true, value: this.#copy(value === owner ? undefined : value, `returns from ${method}`) };
@@ -285,7 +299,7 @@ export class NodeInstance {
     return decode(text, modules && ((key) => modules.prototypeOf(key)));
   }
 
-  #call(target: string, method: string, given: readonly unknown[]): Promise<unknown> {
+  #call(target: string, method: string, given: readonly unknown[], site?: CallSite): Promise<unknown> {
     this.#running();
     const isFunction = (value: unknown) => typeof value === "function";
     const isCallback = given.some(isFunction) && this.#options.directory?.memberOf(target, method) !== undefined;
@@ -301,7 +315,7 @@ export class NodeInstance {
       target,
       method,
       args,
-      site: this.#site(),
+      site: site ?? this.#site(),
     } as const;
     this.#effects.push(effect);
     return new (userRealm().Promise)((resolve, reject) =>

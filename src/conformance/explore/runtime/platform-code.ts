@@ -3,6 +3,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
 import { isNodeScope } from "../../interception/index.ts";
+import { isParserPool } from "./http/parsers.ts";
 
 type Scopes = readonly { readonly object: object }[];
 
@@ -27,6 +28,7 @@ export function platformFilter(): { skips(value: object): boolean; skipsScopes(s
       modules.has(value) ||
       value instanceof AsyncLocalStorage ||
       isNodeTestContext(value) ||
+      isParserPool(value) ||
       toolMarkers.some((marker) => Object.hasOwn(value, marker)),
     skipsScopes: isNodeScope,
   };

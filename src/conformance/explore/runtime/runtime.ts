@@ -4,7 +4,6 @@ import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { createResourceHook } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
-import { hookFetch, virtualFetch } from "./globals/fetch.ts";
 import { hookOutput } from "./globals/output.ts";
 import { Patches } from "./globals/patches.ts";
 import { hookProcess } from "./globals/process.ts";
@@ -13,6 +12,11 @@ import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
 import { hookThreadPool, hookWebAssembly } from "./globals/thread-pool.ts";
 import { hookTimers } from "./globals/timers.ts";
+import { hookHttpClients } from "./http/client-hooks.ts";
+import { hookErrorStacks } from "./http/error-stacks.ts";
+import { hookFetch, virtualFetch } from "./http/fetch.ts";
+import { HttpHosts } from "./http/hosts.ts";
+import { hookHttpServers } from "./http/server-hooks.ts";
 import { OuterScope } from "./outer-scope.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { RandomStream } from "./step/random-stream.ts";
@@ -51,6 +55,7 @@ export class Runtime {
   readonly inspector = Inspector.open();
   readonly yieldToEventLoop = yieldToEventLoop;
   readonly realNow = realNow;
+  readonly hosts = new HttpHosts();
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
@@ -135,11 +140,21 @@ export class Runtime {
   #install(): void {
     const patches = new Patches();
     this.#patches = patches;
+    hookHttpServers(patches);
+    hookHttpClients(patches);
     hookRealIo(patches);
     hookThreadPool(patches, this.#crypto);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse())
-      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookProcess, hookWebAssembly])
+      for (const hook of [
+        hookReadings,
+        hookTimers,
+        hookFetch,
+        hookOutput,
+        hookProcess,
+        hookWebAssembly,
+        hookErrorStacks,
+      ])
         hook(patches, realm);
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();

@@ -108,7 +108,7 @@ function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
         requests.set(id, { ...sent, from, to, name: method, text: methodText(effect.call) });
       } else if (!abandoned.has(id)) {
         const name = "error" in effect.answer ? "error" : "result";
-        answers.set(id, { ...sent, from: to, to: from, name, text: answerText(effect.answer) });
+        answers.set(id, { ...sent, from: to, to: from, name, text: answerText(effect.answer, effect.call) });
       }
     }
   }

@@ -30,7 +30,7 @@ const busyMicrotasks = 50_000;
 const nativeResources: readonly (readonly [RegExp, string])[] = [
   [/^(?:FS|FILEHANDLE|DIRHANDLE|STATWATCHER)[A-Z]*$/, "uses the file system"],
   [/^(?:GETADDRINFO|GETNAMEINFO|QUERY|DNS)[A-Z]+$/, "looks up a host name"],
-  [/^(?:TCP|UDP|TLS|PIPE|HTTP|QUIC|SHUTDOWN|WRITE)[A-Z0-9_]+$/, "uses a socket"],
+  [/^(?:TCP|UDP|TLS|PIPE|HTTP2|QUIC|SHUTDOWN|WRITE)[A-Z0-9_]+$/, "uses a socket"],
   [/^PROCESSWRAP$/, "starts a process"],
   [/^WORKER$/, "starts a worker thread"],
   [/^SIGNALWRAP$/, "listens for a signal"],

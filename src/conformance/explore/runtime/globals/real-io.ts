@@ -15,8 +15,9 @@ const storeAdvice = "Put it behind a store, and pass the store's handle to the c
 
 /** Advice for particular callers, by a file in the stack. */
 const callerAdvice: readonly (readonly [RegExp, string])[] = [
-  [/[\\/]axios[\\/]/, 'Give axios the option `adapter: "fetch"`, and answer its requests in a store named `http`.'],
-  [/^node:_http_client/, "Use `fetch`, and answer its requests in a store named `http`."],
+  [/^node:internal\/http2\//, "HTTP/2 is not supported: use HTTP/1.1 in the search."],
+  [/[\\/](?:undici|ws)[\\/]/, "WebSockets and the package undici are not supported: use the global `fetch`."],
+  [/^node:_http_client/, "Send the HTTP request without the option `createConnection`."],
   [/[\\/](?:thread-stream|sonic-boom)[\\/]/, "Log to the standard output, without a transport or a file."],
 ];
 
@@ -26,7 +27,7 @@ function adviceFor({ node }: Activity, what: string, frames: readonly NodeJS.Cal
   if (what === usesFiles && node.process.modules?.isLoading)
     return "A module that is loading may only read files, and only synchronously, as with `readFileSync`.";
   if (what === "listens on a port")
-    return "Return an object with methods from the node instead; other nodes can call them.";
+    return "Raw TCP and TLS servers are not supported. Use an HTTP server, or return an object with methods from the node.";
   return callerAdvice.find(([file]) => hasFrame(frames, file))?.[1] ?? storeAdvice;
 }
 

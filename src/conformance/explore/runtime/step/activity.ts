@@ -2,6 +2,7 @@
 import type { CallSite } from "../../../interception/index.ts";
 import { atSite, NodeError, type NodeErrorReason, Restart } from "../errors/node-error.ts";
 import { callerSite } from "../errors/source-lines.ts";
+import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import type { RandomStream } from "./random-stream.ts";
 import type { ThrowOrigin } from "./steps.ts";
@@ -12,7 +13,8 @@ export interface NodeServices {
   readonly process: NodeProcess;
   readonly timers: VirtualTimers;
   readonly targets: readonly string[];
-  call(target: string, method: string, args: readonly unknown[]): Promise<unknown>;
+  readonly network: Network;
+  call(target: string, method: string, args: readonly unknown[], site?: CallSite): Promise<unknown>;
   threw(origin: ThrowOrigin, error: unknown): void;
 }
 

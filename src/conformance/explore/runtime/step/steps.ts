@@ -77,8 +77,10 @@ export interface StepResult {
 export interface NodeState {
   /** A `new` node takes only `start`, and only one that has `returned` takes requests. */
   readonly status: "new" | "running" | "returned" | "failed";
-  /** Whether the node's function returned an object with methods. */
+  /** Whether the node's function returned an object with methods, or the node listens. */
   readonly hasMethods: boolean;
+  /** Whether an HTTP request can arrive: the node has listened, or has finished starting without doing so. */
+  readonly takesHttp: boolean;
   /** Whether a real process would go on: it serves calls, awaits one, or has a timer that was not `unref`ed. */
   readonly isAlive: boolean;
   /** The calls that have no answer yet. */

@@ -119,6 +119,11 @@ export class VirtualTimers {
     return [...this.#ids].sort(([, one], [, other]) => one - other).map(([timer]) => timer);
   }
 
+  /** Whether something other than an interval keeps the process alive. */
+  get hasTimeout(): boolean {
+    return [...this.#ids.keys()].some((timer) => timer.hasRef() && !VirtualTimer.settingsOf(timer)?.repeats);
+  }
+
   idOf(timer: VirtualTimer): number | undefined {
     return this.#ids.get(timer);
   }

@@ -14,6 +14,7 @@ import type {
 import { count } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
+import { requestParts, responseParts } from "./http-text.ts";
 
 export interface ExploredTrace extends PrintedTrace {
   /** The data behind `rows`. */
@@ -77,7 +78,8 @@ function traceOf(steps: readonly TraceStep[], message: string, source: SourceLin
   const { showPath, namesCallers } = style;
   const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
   const rows = steps.map((step, at) => {
-    const { actor = "clock", event, effects, changes } = step;
+    const { actor = "clock", event, changes } = step;
+    const effects = withoutClearedTimers(step.effects);
     // The lines at which the step left off matter more than the line at which it resumed.
     const issued = effects.flatMap(sourceOfEffect);
     const lines = issued.length > 0 ? issued : sourceOfEvent(event);
@@ -91,6 +93,18 @@ function traceOf(steps: readonly TraceStep[], message: string, source: SourceLin
     };
   });
   return { steps, rows, source, reasons: messageLines(message), notes: [], differences: [] };
+}
+
+/** Leaves out the timers that one step both sets and clears, as HTTP clients and frameworks often do. */
+function withoutClearedTimers(effects: readonly TraceEffect[]): readonly TraceEffect[] {
+  const kept: TraceEffect[] = [];
+  for (const effect of effects) {
+    const setting = effect.kind === "clearTimer" && JSON.stringify({ ...effect, kind: "setTimer" });
+    const at = setting ? kept.findLastIndex((other) => JSON.stringify(other) === setting) : -1;
+    if (at < 0) kept.push(effect);
+    else kept.splice(at, 1);
+  }
+  return kept;
 }
 
 export function violationTitle({ kind, node = "a node" }: Violation): string {
@@ -169,20 +183,19 @@ function withoutPartsBelow(maxDepth: number, text: string): string {
   });
 }
 
-/** Shows a call of `fetch` as a request, such as `POST shop.example/orders`. Other calls have no such text. */
-function requestText({ to, method, args: [url = "", init = ""] }: TraceCall): string | undefined {
-  const [, verb, rest] = /^\{ method: "(\w+)"(?:, headers: \{\})?(?:, )?(.*?) ?\}$/.exec(init) ?? [];
-  if (to !== "http" || method !== "fetch" || verb === undefined) return undefined;
-  return `${verb} ${valueText(url.replace(/^"(?:https?:\/\/)?|"$/g, ""))}${rest ? ` { ${valueText(rest)} }` : ""}`;
-}
+const httpText = (parts: readonly string[] | undefined): string | undefined =>
+  parts?.map((part) => valueText(part)).join(" ");
+
+/** Shows an HTTP request, such as `POST shop/orders { id: 1 }`. Other calls have no such text. */
+const requestText = (call: TraceCall): string | undefined => httpText(requestParts(call));
 
 /** For example, `charge("k1", 5)`. */
 export const methodText = (call: TraceCall): string =>
   requestText(call) ?? `${call.method}(${call.args.map((argument) => valueText(argument)).join(", ")})`;
 
 /** The value or the error that a call ended with, or `done` if it has neither. */
-export const answerText = (answer: TraceAnswer): string =>
-  valueText("error" in answer ? answer.error : (answer.value ?? "done"));
+export const answerText = (answer: TraceAnswer, call: TraceCall): string =>
+  httpText(responseParts(call, answer)) ?? valueText("error" in answer ? answer.error : (answer.value ?? "done"));
 
 /** Names a call whose arguments an earlier row has shown. */
 const callName = (call: TraceCall): string => {
@@ -194,8 +207,12 @@ const callName = (call: TraceCall): string => {
   return `${to}.${method}(${shown})`;
 };
 
-const endingText = (answer: TraceAnswer): string =>
-  "error" in answer ? `throws ${answerText(answer)}` : answer.value ? `returns ${answerText(answer)}` : "resolves";
+const endingText = (answer: TraceAnswer, call: TraceCall): string =>
+  "error" in answer
+    ? `throws ${answerText(answer, call)}`
+    : answer.value
+      ? `returns ${answerText(answer, call)}`
+      : "resolves";
 
 const milliseconds = (ms: number): string => `${count(ms)} ms`;
 
@@ -211,7 +228,7 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
     case "arrive":
       return `runs ${methodText(event.call)}${namesCallers ? ` for ${event.call.from}` : ""}${event.isAbandoned ? " (abandoned)" : ""}`;
     case "answer":
-      return `${callName(event.call)} ${endingText(event.answer)}`;
+      return `${callName(event.call)} ${endingText(event.answer, event.call)}`;
     case "fail":
       return `${callName(event.call)} fails ${event.hasArrived ? "after" : "before"} it arrives`;
     case "lose":
@@ -235,8 +252,9 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
     case "reply": {
       const isImmediate = event.kind === "arrive" && event.call.id === effect.call.id;
       const { call, answer } = effect;
-      if (!isImmediate) return `${methodText(call)} for ${call.from} ${endingText(answer)}`;
-      return "error" in answer || answer.value !== undefined ? endingText(answer) : undefined;
+      if (!isImmediate)
+        return `${requestText(call) ? callName(call) : methodText(call)} for ${call.from} ${endingText(answer, call)}`;
+      return "error" in answer || answer.value !== undefined ? endingText(answer, call) : undefined;
     }
     case "setTimer":
       return `${isPooled(effect) ? "starts" : "sets"} ${timerText(effect)}`;

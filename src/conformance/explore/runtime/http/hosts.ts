@@ -1,0 +1,45 @@
+/**
+ * Decides whether a host name means a node or the store `http`. A node gets the requests for its name, unless it never
+ * listens and `http` exists. Only running it shows that, so the search starts again when the assumption proves wrong.
+ */
+import { restart } from "../step/activity.ts";
+
+/** The store or node that gets the requests for all other hosts. */
+export const defaultTarget = "http";
+const httpMethod = "http:fetch";
+
+/** The method that an HTTP request calls. Other nodes may have a method `fetch` that has nothing to do with HTTP. */
+export const httpMethodOf = (target: string): string => (target === defaultTarget ? "fetch" : httpMethod);
+
+export class HttpHosts {
+  readonly #roles = new Map<string, "assumed" | "server" | "other">();
+
+  isServer(node: string): boolean {
+    return this.#roles.get(node) === "server";
+  }
+
+  /** Whether a request for a node's name goes to that node, given that it could go to `http`. */
+  claims(node: string): boolean {
+    if (!this.#roles.has(node)) this.#roles.set(node, "assumed");
+    return this.#roles.get(node) !== "other";
+  }
+
+  noteListening(node: string): void {
+    const role = this.#roles.get(node);
+    this.#roles.set(node, "server");
+    if (role === "other") throw restart();
+  }
+
+  /** A saved failure may end before a node listens, but its labels show which nodes got requests. */
+  noteSavedSteps(labels: readonly string[], nodes: Iterable<string>): void {
+    for (const node of nodes)
+      if (labels.some((label) => label.includes(` > ${node}.${httpMethod} #`))) this.#roles.set(node, "server");
+  }
+
+  /** Throws `Restart` if one of the nodes has claimed a request, and has not listened in any run. */
+  verify(nodes: readonly string[]): void {
+    const assumed = nodes.filter((node) => this.#roles.get(node) === "assumed");
+    for (const node of assumed) this.#roles.set(node, "other");
+    if (assumed.length > 0) throw restart();
+  }
+}

@@ -1,0 +1,67 @@
+/** The HTTP servers on which one instance of a node listens, and the targets of the requests that it makes. */
+import type { Server } from "node:net";
+import { currentActivity } from "../step/activity.ts";
+import type { Network } from "../step/network.ts";
+import type { NodeOptions } from "../step/steps.ts";
+import { defaultTarget, type HttpHosts } from "./hosts.ts";
+import type { MemorySocket } from "./memory-socket.ts";
+import { type HttpReply, type HttpRequest, networkError } from "./messages.ts";
+import { serveRequest } from "./serve-request.ts";
+
+const targetAdvice =
+  "Add a store named `http` whose method `fetch(url, { method, headers, body })` returns `{ status, headers, body }`. " +
+  "To reach a node that listens, use its name as the host.";
+
+const portOf = ({ port, protocol }: URL): number => Number(port) || (protocol === "https:" ? 443 : 80);
+
+export class NodeNetwork implements Network {
+  readonly hosts: HttpHosts;
+  readonly servers = new Map<number, Server>();
+  readonly connections = new Map<MemorySocket, Server>();
+  hasListened = false;
+  /** Whether a call of the node has failed, which may be why it does not listen. */
+  hasSeenFailure = false;
+  readonly #options: NodeOptions;
+
+  constructor(hosts: HttpHosts, options: NodeOptions) {
+    this.hosts = hosts;
+    this.#options = options;
+  }
+
+  get roots(): readonly unknown[] {
+    return this.hasListened ? [this.servers] : [];
+  }
+
+  add(port: number, server: Server): void {
+    this.hosts.noteListening(this.#options.name);
+    this.hasListened = true;
+    this.servers.set(port, server);
+  }
+
+  targetOf(address: string, what: string): string {
+    const { name, targets, directory } = this.#options;
+    const url = URL.canParse(address) ? new URL(address) : undefined;
+    if (url && /^(?:localhost|127\.0\.0\.1|\[::1?\])$/.test(url.hostname) && this.servers.has(portOf(url))) return name;
+    const hasDefault = targets.includes(defaultTarget);
+    const node = targets.find((one) => one.toLowerCase() === url?.hostname && !directory?.memberOf(one, "fetch"));
+    if (node !== undefined && (!hasDefault || this.hosts.claims(node))) return node;
+    if (hasDefault) return defaultTarget;
+    throw currentActivity()!.refuse("io", what, `No node serves ${url?.host ?? address}. ${targetAdvice}`);
+  }
+
+  serve(address: string, request: HttpRequest): Promise<HttpReply> {
+    const { name } = this.#options;
+    const url = new URL(address, "http://localhost");
+    const takesAnyPort = url.port === "" || name === defaultTarget;
+    const [port] = takesAnyPort && !this.servers.has(portOf(url)) ? this.servers.keys() : [portOf(url)];
+    const server = this.servers.get(port!);
+    if (!server) {
+      if (!this.hasSeenFailure) this.hosts.verify([name]);
+      throw networkError(`connect ECONNREFUSED ${url.hostname}:${portOf(url)}`, "ECONNREFUSED");
+    }
+    // `URL` would normalize the path, which `node:http` sends as it is.
+    const path = address.replace(/^\w+:\/\/[^/?]*\/?/, "/");
+    const headers = { host: url.host, ...request.headers };
+    return serveRequest({ server, port: port!, connections: this.connections }, path, { ...request, headers });
+  }
+}
