@@ -1,6 +1,7 @@
 /** Detects a crash between two writes of one step, and names the fields written before and after it. */
 import { diskAfter, isSame, partsOfStep, type StepPart } from "../protocol/runtime/index.ts";
-import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
+import type { CodeNode, StepEffects } from "./code/node.ts";
+import type { NodeState } from "./code/node-state.ts";
 import type { ProductEvent, ProductState } from "./product/product-state.ts";
 
 export interface SplitWrite {

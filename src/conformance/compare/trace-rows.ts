@@ -7,7 +7,8 @@ import { arrow, differences, messageText, valueFormatter } from "../../checker/c
 import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
 import { canonicalText, type ReadingValues, serviceEventText } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
-import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
+import type { CodeNode, StepEffects } from "./code/node.ts";
+import type { NodeState } from "./code/node-state.ts";
 import { isInjected } from "./model/in-flight-messages.ts";
 import type { ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
 

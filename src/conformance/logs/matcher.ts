@@ -4,41 +4,28 @@
  * must agree with the step; anything omitted is unconstrained.
  */
 
-import {
-  type EventLine,
-  type HeaderLine,
-  type Json,
-  loggedVariablesOf,
-  type MessageView,
-  type Variables,
-} from "../../base/log/index.ts";
+import type { HeaderLine } from "../../base/log/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
-import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
+import type { Action, Message, Model } from "../../language/ir/index.ts";
 import { defaultMaxMatchStates, type Row, summaryOf } from "../matching/index.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
+import { EventParser, type ParsedEvent } from "./event-parser.ts";
 import { type HeldEnvelopes, matchHeldEvent, nearMissesOfHeldEvent } from "./held-events.ts";
 import {
   type EventContext,
   type EventMatches,
   type Explanation,
-  type FollowUps,
-  followUpsOf,
   matchImplementationStep,
   nearMissesOfStep,
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import { MessageViews } from "./message-views.ts";
-import { isIgnored, type Mapping } from "./model/mapping.ts";
+import type { Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
 import { matchNamedActions, nearMissesOfNamed } from "./named-actions.ts";
-import {
-  compatibleParameters,
-  loggedParameters,
-  outOfRangeParameters,
-  type RequestedAction,
-} from "./requested-action.ts";
+import { compatibleParameters, loggedParameters, outOfRangeParameters } from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
 
 /** A step sequence that the model can take but that differs from the logged event. */
@@ -65,38 +52,11 @@ export interface Matches {
 /** Whether the vector clocks allow the current event to have received this envelope. */
 type CanReceive = (envelope: Envelope) => boolean;
 
-interface ParsedEvent {
-  /**
-   * The model actions to take, in order; actions that share a name are alternatives. Empty if the event is a no-op in
-   * the model.
-   */
-  readonly sequence: readonly (readonly Action[])[];
-  readonly args: Variables;
-  /** For an implementation step, the action that its input requested. */
-  readonly asked?: RequestedAction | undefined;
-  readonly received?: MessageView;
-  /** For an implementation step of a node that holds messages: those that it may handle, instead of `received`. */
-  readonly held?: HeldEnvelopes;
-  readonly sent?: readonly MessageView[];
-  readonly set: readonly (readonly [Variable, Json])[];
-  readonly pre: readonly (readonly [Variable, Json])[];
-  /** Variables that are logged whenever they change and that this event does not mention. */
-  readonly unchanged: readonly Variable[];
-  /** For an implementation step, the follow-up actions that may be part of it. */
-  readonly followUps?: FollowUps;
-}
-
-/** The kinds of action that a node performs itself, as opposed to faults. */
-export const nodeActionKinds: ReadonlySet<Action["kind"]> = new Set(["action", "step", "handler"]);
-
 /** The number of actions without a logged effect that one step may always include. */
 const defaultMaxUnobserved = 3;
 
 /** To explain a rejected event with up to this many actions, every combination of their parameters is tried. */
 const maxEnumeratedActions = 3;
-
-const hasParameter = (action: Action, name: string): boolean =>
-  action.parameters.some(({ local }) => local.name === name);
 
 const envelopesOf = ({ finished, released, unfinished }: HeldEnvelopes): readonly Envelope[] =>
   [finished, released, unfinished].flat();
@@ -115,34 +75,29 @@ const isOpen = ({ sequence, sent, args }: ParsedEvent): boolean =>
 export class Matcher {
   readonly machine: Machine;
   readonly #model: Model;
-  readonly #header: HeaderLine;
   readonly #mapping: Mapping;
   readonly #values: ValueReader;
-  readonly #parsed = new WeakMap<Item, ParsedEvent | { readonly problem: string }>();
+  readonly #parser: EventParser;
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
-  /** For each node, the model variables that it logs whenever they change. */
-  readonly #logged: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader) {
     this.machine = machine;
     this.#model = machine.model;
-    this.#header = header;
     this.#mapping = mapping;
     this.#values = values;
     this.views = new MessageViews(machine, mapping, values);
-    const namesOf = (node: string) => loggedVariablesOf(header, node).flatMap((name) => this.#variableName(name) ?? []);
-    this.#logged = new Map(header.nodes.map((node) => [node, new Set(namesOf(node))]));
+    this.#parser = new EventParser(machine.model, header, mapping, values, this.views);
   }
 
   /** Returns the model process that corresponds to a node in the log. */
   member(node: string): string {
-    return this.#mapping.nodes?.[node] ?? node;
+    return this.#parser.member(node);
   }
 
   /** Whether a node logs every change of every variable that its steps depend on. */
   logsAllVariables(node: string): boolean {
-    return !this.#followUps(this.#kindOf(node), node, {}).hasUnloggedVariables;
+    return this.#parser.logsAllVariables(node);
   }
 
   /** Returns the logged action names that the mapping covers. */
@@ -157,7 +112,7 @@ export class Matcher {
     explained: boolean,
     ignored?: IgnoredVariables,
   ): Matches {
-    const parsed = this.#read(item);
+    const parsed = this.#parser.parse(item);
     if ("problem" in parsed) return { explanations: [], mismatches: [], refusals: [], problem: parsed.problem };
     const self = this.member(item.kind === "event" ? item.event.node : item.fault.node);
     try {
@@ -170,16 +125,12 @@ export class Matcher {
 
   /** Returns the model actions that an event with this name may take. */
   actionsOf(node: string, name: string | null): readonly Action[] {
-    const process = this.#model.processes.find(({ members }) => members.includes(this.member(node)));
-    const names = this.#actionNames(name);
-    return this.#model.actions.filter(
-      (action) => action.process === process && (names?.includes(action.name) ?? nodeActionKinds.has(action.kind)),
-    );
+    return this.#parser.actionsOf(node, name);
   }
 
   /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
-    const parsed = this.#read(item);
+    const parsed = this.#parser.parse(item);
     if ("problem" in parsed) return new Set();
     if (parsed.held) return new Set(envelopesOf(parsed.held).map(({ message }) => message));
     const actions = parsed.sequence.flat();
@@ -191,7 +142,7 @@ export class Matcher {
    */
   hasAmbiguousReceive(item: Item): boolean {
     if (item.kind === "gap") return true;
-    const parsed = this.#read(item);
+    const parsed = this.#parser.parse(item);
     if ("problem" in parsed) return false;
     if (parsed.held) return envelopesOf(parsed.held).length > 0;
     const receives = parsed.sequence.some((actions) => actions.some((action) => action.receives));
@@ -350,178 +301,5 @@ export class Matcher {
       mismatches.push({ steps: candidate.steps, differences: [received, ...compare(candidate)] });
     }
     return { explanations, limit, mismatches, refusals, ...(nearest && others.length === 0 ? { nearest } : {}) };
-  }
-
-  // ------------------------------------------------------------------------------------------------- parsing events
-
-  #read(item: Extract<Item, { readonly kind: "event" | "fault" }>): ParsedEvent | { readonly problem: string } {
-    let parsed = this.#parsed.get(item);
-    if (!parsed) {
-      try {
-        parsed = item.kind === "event" ? this.#readEvent(item) : this.#readFault(item);
-        if (item.isCut && parsed.followUps)
-          parsed = { ...parsed, set: [], unchanged: [], followUps: { ...parsed.followUps, isCut: true } };
-      } catch (problem) {
-        if (!(problem instanceof ConversionError)) throw problem;
-        parsed = { problem: problem.message };
-      }
-      this.#parsed.set(item, parsed);
-    }
-    return parsed;
-  }
-
-  #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): ParsedEvent {
-    const kind = this.#kindOf(event.node);
-    const { logged } = this.#header;
-    const names = this.#actionNames(event.action);
-    const isStep = logged.steps === true && names === undefined;
-    const held = isStep ? this.#heldOf(event) : undefined;
-    const sequence =
-      names?.map((name) => {
-        const found = this.#model.actions.filter(
-          (action) => action.name === name && (action.process === undefined || action.process === kind),
-        );
-        if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${kind.name} in the model`);
-        return found;
-      }) ?? (held || (isStep && !event.msg?.received) ? [] : [this.#candidateActions(kind, event)]);
-    // The `args` of a step of code are the fields of its input, which may be more than the action's parameters.
-    const isRequested = logged.steps === true && event.input !== undefined && names?.includes(event.input) === true;
-    for (const name of isStep || isRequested ? [] : Object.keys(event.args ?? {}))
-      if (sequence.length > 0 && !sequence.some((found) => found.some((action) => hasParameter(action, name))))
-        throw new ConversionError(
-          `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
-        );
-    const sent = event.msg?.sent ?? (logged.msg && (sequence.length > 0 || isStep) ? [] : undefined);
-    return {
-      sequence,
-      args: event.args ?? {},
-      ...(held ? { held } : event.msg?.received ? { received: event.msg.received } : {}),
-      ...(sent ? { sent } : {}),
-      ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
-      ...(isStep ? { followUps: this.#followUps(kind, event.node, event) } : {}),
-      ...(isStep || isRequested ? { asked: this.#asked(kind, event) } : {}),
-    };
-  }
-
-  #heldOf({ msg }: EventLine): HeldEnvelopes | undefined {
-    if (!msg?.held && !msg?.finished && !msg?.released) return undefined;
-    const envelopeOf = (view: MessageView): Envelope => {
-      const { message } = this.views.pattern(view);
-      const envelope = this.views.envelope(view);
-      if (!envelope) throw new ConversionError(`an event with held messages must log every field of ${message.name}`);
-      return envelope;
-    };
-    const { received = [], finished = [], released = [], held = [] } = msg;
-    return {
-      finished: [received, finished].flat().map(envelopeOf),
-      released: released.map(envelopeOf),
-      unfinished: held.map(envelopeOf),
-    };
-  }
-
-  #followUps(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): FollowUps {
-    const received = msg?.received && this.views.pattern(msg.received).message;
-    return followUpsOf(this.#model, kind, this.member(node), {
-      set,
-      sent: msg?.sent,
-      received,
-      loggedVariables: this.#logged.get(node),
-    });
-  }
-
-  /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */
-  #actionNames(logged: EventLine["action"]): readonly string[] | undefined {
-    if (logged === null || typeof logged === "object") return logged ?? undefined;
-    const mapped = this.#mapping.events?.[logged] ?? logged;
-    if (isIgnored(mapped)) return [];
-    return typeof mapped === "string" ? [mapped] : mapped;
-  }
-
-  /**
-   * Returns the candidates for an unnamed event: the node's own actions that accept its arguments and its received
-   * message.
-   */
-  #candidateActions(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
-    const own = this.#model.actions.filter((action) => action.process === kind && nodeActionKinds.has(action.kind));
-    const names = Object.keys(args);
-    const received = msg?.received && this.views.pattern(msg.received).message;
-    return own.filter(
-      (action) =>
-        names.every((name) => hasParameter(action, name)) &&
-        (received ? action.receives?.message === received : !(this.#header.logged.msg && action.receives)),
-    );
-  }
-
-  /** Parses a node fault such as a crash or restart. Model actions are selected by kind, not by name. */
-  #readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): ParsedEvent {
-    const kind = this.#kindOf(fault.node);
-    const actions = this.#model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
-    const restart = fault.fault === "restart" ? fault : undefined;
-    const inPlace = !this.#model.actions.some((action) => action.kind === "crash" && action.process === kind);
-    const isPauseOnly = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
-    const { logged } = this.#header;
-    // If the model has no crashes, a crash that changes nothing acts as a pause; the `restart` line gives the state
-    // afterwards.
-    const isUnmodelled = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);
-    // If the model treats crash and recovery as one step, that step is taken at the restart.
-    const isNoOp =
-      isPauseOnly ||
-      isUnmodelled ||
-      (fault.fault === "crash" &&
-        inPlace &&
-        this.#model.actions.some((action) => action.kind === "restart" && action.process === kind));
-    if (!isNoOp && actions.length === 0)
-      throw new ConversionError(`the model has no ${fault.fault} fault for ${kind.name}`);
-    const isStep = restart !== undefined && logged.steps === true;
-    const sent = restart?.msg?.sent ?? (isStep && logged.msg ? [] : undefined);
-    return {
-      sequence: isNoOp ? [] : [actions],
-      args: {},
-      ...(sent ? { sent } : {}),
-      ...this.#variables(kind, restart?.set ?? {}, {}),
-      ...(isStep ? { followUps: this.#followUps(kind, fault.node, restart) } : {}),
-    };
-  }
-
-  /**
-   * Resolves logged variables. Pass `loggingNode` if that node logs every change, so that unmentioned variables must be
-   * unchanged.
-   */
-  #variables(kind: ProcessKind, set: Variables, pre: Variables, loggingNode?: string) {
-    const find = (values: Variables) =>
-      Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
-        const name = this.#variableName(logged);
-        if (name === undefined) return [];
-        const variable = this.#model.variables.find((one) => one.name === name && one.process === kind);
-        if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${kind.name} in the model`);
-        return [[variable, json]];
-      });
-    const parsed = find(set);
-    const mentioned = new Set(parsed.map(([variable]) => variable));
-    const logged = loggingNode === undefined ? undefined : this.#logged.get(loggingNode);
-    const unchanged = this.#model.variables.filter(
-      (one) => one.process === kind && logged?.has(one.name) && !mentioned.has(one),
-    );
-    return { set: parsed, pre: find(pre), unchanged };
-  }
-
-  #variableName(logged: string): string | undefined {
-    const mapped = this.#mapping.variables?.[logged] ?? logged;
-    return typeof mapped === "string" ? mapped : undefined;
-  }
-
-  #kindOf(node: string): ProcessKind {
-    const member = this.member(node);
-    const kind = this.#model.processes.find(({ members }) => members.includes(member));
-    if (!kind) throw new ConversionError(`the model has no process \`${member}\``);
-    return kind;
-  }
-
-  /** Returns the action that an implementation step's input requested, if the model has it. */
-  #asked(kind: ProcessKind, { input, args = {} }: EventLine): RequestedAction | undefined {
-    const action = this.#model.actions.find(
-      (one) => one.process === kind && one.kind === "action" && one.name === input,
-    );
-    return action && { name: action.name, parameters: compatibleParameters(this.#values, action, args) };
   }
 }

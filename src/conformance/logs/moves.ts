@@ -9,10 +9,11 @@ import { type Envelope, equal, type Machine, type State, type Step } from "../..
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
+import { nodeActionKinds } from "./event-parser.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
 import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
-import { type Matcher, type Matches, nodeActionKinds } from "./matcher.ts";
+import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import { checkBounds } from "./model/out-of-bounds.ts";
 import { limitText } from "./model/widened-types.ts";

@@ -7,8 +7,8 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Action, Message } from "../../language/ir/index.ts";
 import { eachStatement } from "../matching/index.ts";
+import { nodeActionKinds } from "./event-parser.ts";
 import type { Survey } from "./log/survey.ts";
-import { nodeActionKinds } from "./matcher.ts";
 import type { SearchNode } from "./search-node.ts";
 
 export class SendLookahead {

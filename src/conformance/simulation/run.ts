@@ -31,6 +31,7 @@ import type { EnabledFaults } from "./enabled-faults.ts";
 import { EventLog, type RunEvent } from "./event-log.ts";
 import { EventQueue } from "./event-queue.ts";
 import { detectFailures } from "./failure-detectors.ts";
+import { createFaultInjector } from "./fault-injector.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
 import { checkOperations, type HistoryViolation, type TimedOperation } from "./history.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
@@ -462,72 +463,22 @@ class Simulation implements NodeEnvironment {
     return this.#eventQueue.now < this.#plan.calm;
   }
 
-  /** A node that is scheduled to crash in its next step counts as down. */
-  #mayCrash(name: string): boolean {
-    const { crash, atOnce } = this.#config.enabledFaults;
-    const down = this.#nodes.filter((node) => node.condition === "down" || node.crashAfter !== undefined);
-    return crash.has(name) && !this.#isByzantine(name) && down.length < atOnce;
-  }
-
   #scheduleAllFaults(): void {
-    const { log } = this;
-    const eventQueue = this.#eventQueue;
-    const plan = this.#plan;
-    const network = this.#network;
-    const setPaused = (node: SimulatedNode, fault: "pause" | "resume") => {
-      node.isPaused = fault === "pause";
-      node.traceFault(fault);
-      this.#eventLog.record(eventQueue.now, node.name, { kind: "fault", fault });
-    };
-    scheduleFaults(plan.faults, eventQueue, {
-      names: this.#nodes.map(({ name }) => name),
+    const injector = createFaultInjector({
+      environment: this,
+      nodes: this.#nodes,
+      nodesByName: this.#nodesByName,
+      network: this.#network,
+      eventLog: this.#eventLog,
+      enabledFaults: this.#config.enabledFaults,
+      downFor: this.#downFor,
+      nodeOf: (name) => this.#node(name),
+      isByzantine: this.#isByzantine,
       driver: () => this.#driver,
       isFaultPhase: () => this.#isFaultPhase,
-      mustWait: (kind, names) =>
-        kind !== "pause" &&
-        this.#nodes.some(({ name, heldMessages }) =>
-          heldMessages.some(({ message: { type, from }, isLogged }) =>
-            kind === "crash"
-              ? names.includes(name) && !this.mayLoseHeld(type, !isLogged)
-              : this.#nodesByName.has(from) && [name, this.#node(from).name].some((end) => names.includes(end)),
-          ),
-        ),
-      crash: (name, downFor) => {
-        const node = this.#node(name);
-        if (node.condition === "down" || !this.#mayCrash(name)) return;
-        this.#downFor.set(name, downFor);
-        for (const held of node.heldMessages) if (!held.isLogged) this.lost(held);
-        node.crash();
-        node.traceFault("crash");
-        this.crashed(node);
-      },
-      crashMidStep: (name, after, downFor) => {
-        if (!this.#mayCrash(name)) return;
-        this.#downFor.set(name, downFor);
-        this.#node(name).crashAfter = after;
-      },
-      pause: (name) => {
-        if (this.#node(name).condition === "up" && !this.#isByzantine(name)) setPaused(this.#node(name), "pause");
-      },
-      resume: (name) => {
-        if (this.#node(name).isPaused) setPaused(this.#node(name), "resume");
-      },
-      partition: (names) => {
-        const side = names.flatMap((name) => this.#node(name).processes);
-        network.partition(side);
-        log?.fault({ fault: "partition", side });
-      },
-      disconnect: (one, other) => {
-        const ends = [one, other].map((name) => this.#nodesByName.get(name));
-        if (ends[0] !== ends[1] && ends.every((node) => node && !this.#isByzantine(node.name)))
-          network.reset(one, other);
-      },
-      heal: () => {
-        network.partition([]);
-        log?.fault({ fault: "heal" });
-      },
     });
-    eventQueue.after(plan.calm, () => {
+    scheduleFaults(this.#plan.faults, this.#eventQueue, injector);
+    this.#eventQueue.after(this.#plan.calm, () => {
       for (const node of this.#nodes) node.crashAfter = undefined;
     });
   }

@@ -9,7 +9,8 @@ import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, type ReadingValues } from "../../protocol/runtime/index.ts";
 import type { Bound } from "../model/bound.ts";
 import { exactText } from "../purity/exact-text.ts";
-import type { CodeNode, Input, NodeState, StepEffects } from "./node.ts";
+import type { CodeNode, Input, StepEffects } from "./node.ts";
+import type { NodeState } from "./node-state.ts";
 
 /** A contract rule that a call violates. */
 export interface ContractViolation {

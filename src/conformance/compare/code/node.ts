@@ -1,70 +1,33 @@
-/**
- * One implemented node: its memory, disk and timers, how steps change them, and their abstraction to the model's
- * variables.
- */
+/** One implemented node: its memory, disk and timers, and how steps change them. */
 
 import { cached } from "../../../base/source/index.ts";
-import { type Envelope, equal, is, type Value } from "../../../checker/interpreter/index.ts";
-import type { Action, Message, Model, ProcessKind } from "../../../language/ir/index.ts";
-import { ConversionError, type RequestedAction } from "../../logs/index.ts";
+import type { Envelope } from "../../../checker/interpreter/index.ts";
+import type { Action, Model, ProcessKind } from "../../../language/ir/index.ts";
+import type { RequestedAction } from "../../logs/index.ts";
 import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
   areListed,
   canonicalText,
-  ImplementationError,
-  modelValueOf,
-  projectFields,
   type ReadingValues,
   type StepPart,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
 import { type Bound, type BoundedCode, stateBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
-import { SharedVariables, type Writes } from "../model/shared-variables.ts";
+import type { Writes } from "../model/shared-variables.ts";
 import { allowBranching, isProgram } from "../program/program.ts";
 import type { StateGraph } from "../program/state-graph.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
-import { type ComparedFields, comparedFields } from "./compared-fields.ts";
 import { defaultMaxHeld, type HeldInput } from "./held-inputs.ts";
-import { Implementation, type ModelView } from "./implementation.ts";
+import { Implementation } from "./implementation.ts";
 import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
+import { NodeAbstraction } from "./node-abstraction.ts";
 import { NodeReadings, nothingRead, type ReadingHistory } from "./node-readings.ts";
+import { isSameEnvelope, type NodeState, type SurvivingState } from "./node-state.ts";
 import { RedundantTimers } from "./redundant-timers.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
-
-/** One state of a node. */
-export interface NodeState {
-  readonly up: boolean;
-  /** Undefined while the node is down. */
-  readonly memory: unknown;
-  readonly disk: { readonly [field: string]: unknown };
-  /** The inputs of the running timers that the model does not have. */
-  readonly timers: readonly object[];
-  /**
-   * The messages that the node has sent to itself on networks that retain messages. The model may have sent others that
-   * the code does not know about.
-   */
-  readonly selfSent: readonly Envelope[];
-  readonly history: ReadingHistory;
-  /** The messages that the node holds, in order of arrival. Absent if there are none. */
-  readonly held?: readonly HeldInput[];
-  /** Identifies the state within its node. States are interned, so equal states are one object. */
-  readonly id: number;
-  /**
-   * The node's values for the model's variables. For a node that is down, the values that it will recover from disk.
-   */
-  readonly shown: readonly (Value | undefined)[];
-  /**
-   * The values that the node would have after an immediate crash and restart. Durable variables must already be correct
-   * here.
-   */
-  readonly kept: readonly (Value | undefined)[];
-}
-
-/** The part of a node's state that survives a crash. */
-type SurvivingState = Pick<NodeState, "disk" | "selfSent" | "history">;
 
 /** A message, a timer or any other input to a node. */
 export interface Input {
@@ -118,8 +81,7 @@ export class CodeNode {
   readonly #implementation: Implementation;
   readonly #model: Model;
   readonly #values: Values;
-  readonly #memory: SharedVariables;
-  readonly #compared: ComparedFields;
+  readonly #abstraction: NodeAbstraction;
   readonly #actions: readonly Action[];
   readonly #redundantTimers: RedundantTimers;
   readonly #sender: Sender;
@@ -129,8 +91,6 @@ export class CodeNode {
   readonly #plainStates = new Map<NodeState, NodeState>();
   /** For each state with held messages: the same state without them. */
   readonly #statesWithoutHeld = new Map<NodeState, NodeState>();
-  /** Caches the model's variables for each class of memory. */
-  readonly #abstractions = new Map<number, NodeState["shown"]>();
   readonly #stateGraph: () => StateGraph | undefined;
   #isWalked = false;
 
@@ -139,7 +99,7 @@ export class CodeNode {
       process,
       me,
       values.payloads,
-      (part) => this.#modelView(part),
+      (part) => this.#abstraction.modelView(part),
       hiddenState,
     );
     this.#stateGraph = allowBranching(process, me);
@@ -151,9 +111,8 @@ export class CodeNode {
     this.readings = new NodeReadings(process, me, model);
     this.#model = model;
     this.#values = values;
-    this.#memory = new SharedVariables(model, this.uses);
-    this.#compared = comparedFields(model, this);
     this.#sender = new Sender(this, model, values);
+    this.#abstraction = new NodeAbstraction(this, this.#implementation, this.#sender, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
     const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
@@ -356,7 +315,7 @@ export class CodeNode {
       else if (effect.kind === "later") timers = this.#timersAfter(timers, effect);
       else {
         if (effect.kind === "store") disk = this.#implementation.stored(disk, effect);
-        else if (effect.kind === "share") writes = new Map([...writes, ...this.#writesOf(effect.writes)]);
+        else if (effect.kind === "share") writes = new Map([...writes, ...this.#abstraction.writesOf(effect.writes)]);
         else {
           const envelopes = this.#sender.envelopesOf(effect.message);
           sent.push(...envelopes);
@@ -393,18 +352,12 @@ export class CodeNode {
   repeatCall({ before, input }: NodeCall): void {
     if (input.type === "restart" && input.from === this.name) this.repeatRecovery(before.disk);
     const steps = this.uncachedSteps(before.memory, input);
-    for (const { state } of steps) if (state !== undefined) this.#show(state);
+    for (const { state } of steps) if (state !== undefined) this.#abstraction.repeatShows(state);
   }
 
   /** Runs `recover` and `shows` again, without caches or checks. */
   repeatRecovery(disk: NodeState["disk"]): void {
-    this.#show(this.#implementation.process.recover(disk, this.me));
-  }
-
-  #show(memory: unknown): void {
-    const { shows } = this.#implementation.process;
-    if (shows)
-      for (const { variable } of this.#compared) modelValueOf(shows, variable.name, memory, variable.process?.name);
+    this.#abstraction.repeatShows(this.#implementation.process.recover(disk, this.me));
   }
 
   /** Returns the steps and effects for an input without checking them against the model's bounds. */
@@ -419,18 +372,8 @@ export class CodeNode {
     const { from, fields } = this.#sender.sent(message, given);
     return {
       to: (Array.isArray(to) ? to : [to]) as readonly string[],
-      message: { type, from, ...this.#written(message, fields) },
+      message: { type, from, ...this.#abstraction.normalizedFields(message, fields) },
     };
-  }
-
-  #written(message: Message | undefined, fields: object): object {
-    if (!message || message.name in this.#values.views) return fields;
-    try {
-      return this.#values.writeFields(message.fields, this.#values.readFields(message.fields, fields));
-    } catch (problem) {
-      if (problem instanceof ConversionError) return fields;
-      throw problem;
-    }
   }
 
   /** Returns the state with only these timers. */
@@ -469,7 +412,7 @@ export class CodeNode {
     const own = `${this.textOf(memory)} ${this.#implementation.idOf(disk, "the disk")}`;
     const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#selfSentText(selfSent)}`;
     return this.#intern(text, () => {
-      const kept = this.#abstractionOf(this.#implementation.recover(disk));
+      const kept = this.#abstraction.of(this.#implementation.recover(disk));
       return {
         up: true,
         memory,
@@ -477,7 +420,7 @@ export class CodeNode {
         timers,
         selfSent,
         history: nothingRead,
-        shown: this.#abstractionOf(memory),
+        shown: this.#abstraction.of(memory),
         kept,
       };
     });
@@ -491,7 +434,7 @@ export class CodeNode {
     const kept = sent.filter(
       ({ message, to }) => this.isCalled(to) && this.#model.networks[message.network]?.discipline === "set",
     );
-    return [...selfSent, ...kept.filter((one) => !selfSent.some((other) => isSame(one, other)))];
+    return [...selfSent, ...kept.filter((one) => !selfSent.some((other) => isSameEnvelope(one, other)))];
   }
 
   #selfSentText(selfSent: readonly Envelope[]): string {
@@ -502,68 +445,9 @@ export class CodeNode {
     return texts.length === 0 ? "" : ` ${texts.sort().join(" ")}`;
   }
 
-  /** Abstracts a memory to the model's variables. Every variant of the memory must give the same values. */
-  #abstractionOf(memory: unknown): NodeState["shown"] {
-    const variant = this.#implementation.domain.variantOf(memory, `the state of ${this.name}`);
-    return cached(this.#abstractions, variant.of.id, () => {
-      const { variants } = this.#values;
-      try {
-        const shown = this.#variablesOf(memory);
-        variants.require([variant], (other) => this.#variablesOf(other).every((value, at) => is(value, shown[at])));
-        return shown;
-      } catch (problem) {
-        variants.separate([variant]);
-        throw problem;
-      }
-    });
-  }
-
-  /** The model's view of an effect. Variants can differ in it, for example if the model reads a set as a sequence. */
-  #modelView(part: Parameters<ModelView>[0]): string {
-    try {
-      if (part.kind === "share") {
-        const writes = this.#writesOf(part.writes);
-        const written = this.#memory.locations.filter(({ name }) => writes.has(name));
-        return canonicalText(
-          written.map(({ name, variable }) => this.#values.write(variable.type, writes.get(name)!)),
-          "a write",
-        );
-      }
-      const { type, to: _receivers, ...given } = part.message;
-      const message = this.#model.messages.find(({ name }) => name === type);
-      if (!message) return "";
-      const seen = projectFields(this.#values.views, type, this.#sender.sent(message, given).fields);
-      return canonicalText(
-        this.#values.writeFields(message.fields, this.#values.readFields(message.fields, seen)),
-        type,
-      );
-    } catch (problem) {
-      if (problem instanceof ConversionError || problem instanceof ImplementationError) return "no value of the model";
-      throw problem;
-    }
-  }
-
-  #variablesOf(memory: unknown): NodeState["shown"] {
-    return this.#compared.map((_field, at) => {
-      const value = this.#readVariable(memory, at);
-      return value instanceof ConversionError ? undefined : value;
-    });
-  }
-
-  /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
+  /** See `NodeAbstraction.conversionErrorAt`. */
   conversionErrorAt(memory: unknown, at: number): string | undefined {
-    const value = this.#readVariable(memory, at);
-    return value instanceof ConversionError ? value.message : undefined;
-  }
-
-  #readVariable(memory: unknown, at: number): Value | ConversionError {
-    const { name, type, process } = this.#compared[at]!.variable;
-    try {
-      return this.#values.read(type, modelValueOf(this.#implementation.process.shows, name, memory, process?.name));
-    } catch (problem) {
-      if (problem instanceof ConversionError) return problem;
-      throw problem;
-    }
+    return this.#abstraction.conversionErrorAt(memory, at);
   }
 
   #timersAfter(timers: readonly object[], { input, after }: StepPart & { readonly kind: "later" }) {
@@ -574,31 +458,6 @@ export class CodeNode {
       ? others
       : [...others, input].sort((a, b) => (canonicalText(a, "") < canonicalText(b, "") ? -1 : 1));
   }
-
-  #writesOf(given: { readonly [name: string]: unknown }): Writes {
-    const data = new Map<string, unknown>();
-    for (const [name, value] of Object.entries(given))
-      if (!this.#model.processes.some(({ members }) => members.includes(name))) data.set(name, value);
-      else for (const [field, inner] of Object.entries(value as object)) data.set(`${name}.${field}`, inner);
-    const writes = new Map<string, Value>();
-    for (const [name, value] of data) {
-      const location = this.#memory.locations.find((one) => one.name === name);
-      const what = `${this.name} writes ${name} to shared memory`;
-      if (!location)
-        throw new ImplementationError(`${what}, but the model does not share it`, [
-          `shared     ${this.#memory.locations.map((one) => one.name).join(", ")}`,
-          "why        it must be declared `shared` in a process, or be a global variable that the code lists in `uses`",
-        ]);
-      try {
-        writes.set(name, this.#values.read(location.variable.type, value));
-      } catch (problem) {
-        if (problem instanceof ConversionError)
-          throw new ImplementationError(`${what} with an invalid value: ${problem.message}`);
-        throw problem;
-      }
-    }
-    return writes;
-  }
 }
 
 /** Formats a reply to a client, such as `s1 ─notLeader { sequence: 1 }→ c1`. */
@@ -607,15 +466,8 @@ export function answerText(node: string, { type, to, from: _itself, ...fields }:
   return `${node} ─${type}${content}→ ${String(to)}`;
 }
 
-/** Whether the node has sent this message to itself on a network that retains it. */
-export const hasSentToSelf = ({ selfSent }: NodeState, envelope: Envelope): boolean =>
-  selfSent.some((other) => isSame(envelope, other));
-
 /** Splits a multicast into single sends, because a crash can happen between them. */
 function splitMulticast(part: StepPart): readonly StepPart[] {
   if (part.kind !== "send" || !Array.isArray(part.message.to) || part.message.to.length < 2) return [part];
   return part.message.to.map((to) => ({ kind: "send", message: { ...part.message, to } }));
 }
-
-const isSame = (one: Envelope, other: Envelope): boolean =>
-  one.message === other.message && one.from === other.from && one.to === other.to && equal(one.fields, other.fields);

@@ -6,7 +6,8 @@
 import { cached } from "../../../base/source/index.ts";
 import { isRecord, type Wait, waitOf } from "../../protocol/runtime/index.ts";
 import type { Calls, ContractViolation } from "../code/calls.ts";
-import type { CodeNode, Input, NodeState } from "../code/node.ts";
+import type { CodeNode, Input } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
 
 export interface FaultFreeNode {

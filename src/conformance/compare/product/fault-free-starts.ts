@@ -4,7 +4,7 @@ import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { Interner } from "../../search/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
-import type { NodeState } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import { timersOf } from "../code/timers.ts";
 import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";

@@ -7,7 +7,8 @@ import type { Action, Expr } from "../../../language/ir/index.ts";
 import type { ImplementationError, ReadingValues } from "../../protocol/runtime/index.ts";
 import type { ContractViolation } from "../code/calls.ts";
 import type { ExtraPayloads } from "../code/extra-payloads.ts";
-import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
+import type { CodeNode, Input, StepEffects } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import type { Livelock } from "../goal/fault-free-run.ts";
 import type { Opening, Outage } from "./model-side.ts";
 

@@ -7,7 +7,8 @@
  */
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
-import type { CodeNode, Input, NodeState } from "../code/node.ts";
+import type { CodeNode, Input } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { type Reads, readSetOf } from "../memo/read-set.ts";
 import type { Sides, Successor } from "../product/outcome.ts";

@@ -12,7 +12,8 @@
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Parcel, Value } from "../../../checker/interpreter/index.ts";
-import type { CodeNode, NodeState } from "../code/node.ts";
+import type { CodeNode } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import type { Content } from "../code/sender.ts";
 import type { ModelSide } from "../product/model-side.ts";
 import type { ProductState } from "../product/product-state.ts";

@@ -7,7 +7,7 @@ import { assert } from "../../../base/source/index.ts";
 import type { Machine, Value } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
 import { Interner, PairMemo } from "../../search/index.ts";
-import type { NodeState } from "../code/node.ts";
+import type { NodeState } from "../code/node-state.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { ProductState } from "../product/product-state.ts";
 import type { Column } from "./column.ts";
