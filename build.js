@@ -16,6 +16,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { build } from "esbuild";
+import { jitiFiles, noticesFor, noticesInJiti } from "./licences/notices.js";
 
 const outdir = "dist";
 /** The contents of `dist`, by relative path. */
@@ -24,8 +25,19 @@ const files = new Map();
 const common = { bundle: true, format: "esm", legalComments: "none", metafile: true, write: false };
 
 function addOutput({ outputFiles }) {
-  for (const { path, text } of outputFiles) files.set(relative(outdir, path).replaceAll("\\", "/"), text);
+  for (const { path, text } of outputFiles)
+    files.set(relative(outdir, path).replaceAll("\\", "/"), path.endsWith(".map") ? withOwnSourcesOnly(text) : text);
 }
+
+/** Empties the text of other packages in a source map. With `null`, coverage would look for their files and reject the map. */
+function withOwnSourcesOnly(json) {
+  const map = JSON.parse(json);
+  const sourcesContent = map.sources.map((name, at) => (name.includes("node_modules/") ? "" : map.sourcesContent[at]));
+  return JSON.stringify({ ...map, sourcesContent });
+}
+
+/** Lockstep's licence, and those of the packages to which the input files of a bundle belong. */
+const licencesOf = (inputs) => `Lockstep\n\n${readFileSync("LICENSE", "utf8")}${noticesFor(inputs)}`;
 
 /** Leaves the imports that match `filter` out of the bundle, and points them at `path`. */
 const externalAs = (filter, path) => ({
@@ -92,7 +104,7 @@ const require = __createRequire(import.meta.url);`,
   addOutput(result);
   for (const name of ["stdin.js", "stdin.js.map", "map.js", "map.js.map"]) files.delete(name);
   // jiti loads users' TypeScript, and expects Babel in the same folder.
-  for (const name of ["jiti.cjs", "babel.cjs"]) files.set(name, readFileSync(`node_modules/jiti/dist/${name}`));
+  for (const name of jitiFiles) files.set(name, readFileSync(`node_modules/jiti/dist/${name}`));
   return Object.keys(result.metafile.inputs);
 }
 
@@ -126,7 +138,6 @@ async function buildForBrowser() {
     entryPoints: ["start.ts", "main.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"].map(
       (name) => `src/apps/web/${name}`,
     ),
-    sourcemap: true,
     plugins: [externalAs(/\/main\.tsx$/, "./main.js")],
     loader: { ".html": "copy" },
   });
@@ -153,6 +164,8 @@ async function buildForBrowser() {
 <script type="application/json" id="data"></script>
 <script type="module">${script}</script>
 <body></body>
+<!--
+${licencesOf(Object.keys(standalone.metafile.inputs)).replace(/--!?>/g, "-- >")}-->
 </html>
 `,
   );
@@ -190,23 +203,6 @@ process.emitWarning(
   );
 }
 
-/** Adds the licences of the bundled packages. Packages with the same terms share one entry. */
-function addLicences(inputs) {
-  const byTerms = new Map();
-  for (const path of inputs) {
-    const [folder, name] = /^.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
-    const licence = folder && readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
-    if (!licence) continue;
-    const text = readFileSync(join(folder, licence), "utf8").trim();
-    const start = Math.max(0, text.indexOf("Permission is hereby granted"));
-    const key = text.slice(start).replace(/\W+/g, " ");
-    if (!byTerms.has(key)) byTerms.set(key, { terms: text.slice(start), holders: new Set() });
-    byTerms.get(key).holders.add(`${name}\n${text.slice(0, start)}`.replace(/\s*\n\s*/g, "\n"));
-  }
-  const entries = [...byTerms.values()].map(({ terms, holders }) => `${[...holders].sort().join("\n")}\n${terms}\n`);
-  files.set("licences.txt", entries.sort().join(`\n${"=".repeat(80)}\n\n`));
-}
-
 /** Updates `dist` without disturbing processes that run from it: unchanged files stay, and others are replaced atomically. */
 function writeOutput() {
   mkdirSync("node_modules/.cache", { recursive: true });
@@ -227,5 +223,5 @@ function writeOutput() {
 
 const [, ...inputs] = await Promise.all([buildPlainCheck(), buildForNode(), buildForBrowser()]);
 addEntryPoints();
-addLicences(inputs.flat());
+files.set("licences.txt", licencesOf(inputs.flat()) + noticesInJiti("node_modules/jiti"));
 writeOutput();

@@ -39,11 +39,9 @@ async function firstVerdict(file: string): Promise<number> {
 }
 
 async function measure(): Promise<void> {
-  const downloaded = readdirSync(site.folder).filter((name) => !name.endsWith(".map"));
+  const downloaded = readdirSync(site.folder);
   const sizes = downloaded.map((name) => gzipSync(readFileSync(join(site.folder, name))).length);
-  console.log(
-    `all files except source maps, gzipped: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} KB`,
-  );
+  console.log(`all files, gzipped: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} KB`);
   for (const file of ["examples/replica.spec", "models/two-phase-commit.spec", "models/raft.spec"]) {
     const times: number[] = [];
     while (times.length < 5) times.push(await firstVerdict(file));

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
 import { zipSync } from "fflate";
+import { noticesFor } from "../licences/notices.js";
 
 const { version } = JSON.parse(readFileSync("package.json", "utf8"));
 const manifest = { ...JSON.parse(readFileSync("editors/package.json", "utf8")), version, main: "./extension.js" };
@@ -20,16 +21,11 @@ const { outputFiles, metafile } = await build({
   metafile: true,
   write: false,
 });
-const bundled = new Set(Object.keys(metafile.inputs).flatMap((path) => /.*node_modules\/[^/]+/.exec(path) ?? []));
-const licences = [...bundled].map((home) => {
-  const file = readdirSync(home).find((name) => /^licen[cs]e/i.test(name));
-  return `${home.split("/").at(-1)}\n\n${readFileSync(`${home}/${file}`, "utf8")}`;
-});
 
 const files = {
   "extension/package.json": JSON.stringify(manifest, undefined, 2),
   "extension/extension.js": outputFiles[0].text,
-  "extension/licences.txt": licences.join("\n\n"),
+  "extension/licences.txt": noticesFor(Object.keys(metafile.inputs)),
   "extension/README.md": readFileSync("docs/editors.md"),
 };
 for (const name of ["language-configuration.json", "lockstep.tmLanguage.json"])

@@ -1,3 +1,5 @@
+// Generated from src/index.ts by test/integration/api/declarations.test.ts with UPDATE_DECLARATIONS=1. Do not edit.
+
 /** Options of {@link asyncProcess}. */
 export interface AsyncProcessOptions {
   /** The name under which the module exports its `AsyncService` (default: its default export). */

@@ -45,6 +45,23 @@ it("is one folder, without dependencies", () => {
   expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep"]);
 });
 
+it("has a notice for each bundled package, but not its source text", () => {
+  const dist = path.join(project, home, "dist");
+  const read = (name: string) => readFileSync(path.join(dist, name), "utf8");
+  const noticed = (name: string) => read(name).match(/^\S+(?=@\d\S+$)/gm);
+  const maps = filesUnder(dist).filter((name) => name.endsWith(".map"));
+  expect(maps.filter((name) => name.startsWith("page"))).toEqual([]);
+  const bundled = new Set(["@babel/core", "pathe", "@codemirror/view"]);
+  for (const { sources, sourcesContent } of maps.map((name) => JSON.parse(read(name))))
+    for (const [at, source] of sources.entries()) {
+      const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1];
+      expect(sourcesContent[at] === "", source).toBe(name !== undefined);
+      if (name) bundled.add(name);
+    }
+  expect(noticed("licences.txt")).toEqual(expect.arrayContaining([...bundled]));
+  expect(noticed("page/standalone.html")).toContain("preact");
+});
+
 it.each([
   ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 20_000],
   ["persistentMap", "persistentMap().set(1, true).get(1)", 125_000],

@@ -32,7 +32,7 @@ const projectPrefix = `lockstep-installed-${hash(root)}-`;
 export async function installedProject(): Promise<string> {
   const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
   const folders = files.map((pattern) => pattern.split("/")[0]!);
-  const sources = ["package.json", "package-lock.json", "build.js", "README.md", "src", ...folders];
+  const sources = ["package.json", "package-lock.json", "build.js", "licences", "README.md", "src", ...folders];
   const contents = sources.filter((name) => name !== "dist").flatMap((name) => filesBelow(path.join(root, name)));
   const project = path.join(tmpdir(), projectPrefix + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
   if (!existsSync(project)) await install(project);

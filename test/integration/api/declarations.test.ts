@@ -9,9 +9,11 @@ import { expect, it } from "vitest";
 import { rollUp } from "./roll-up.ts";
 
 const file = "types/index.d.ts";
+const header =
+  "// Generated from src/index.ts by test/integration/api/declarations.test.ts with UPDATE_DECLARATIONS=1. Do not edit.\n\n";
 
 it("match the committed file", () => {
-  const declared = rollUp("src/index.ts");
+  const declared = header + rollUp("src/index.ts");
   if (process.env.UPDATE_DECLARATIONS) writeFileSync(file, declared);
   expect(readFileSync(file, "utf8"), "run with UPDATE_DECLARATIONS=1 to regenerate the file, and review the diff").toBe(
     declared,

@@ -12,7 +12,6 @@ export const mediaTypes: Readonly<Record<string, string>> = {
   ".js": "text/javascript",
   ".css": "text/css",
   ".json": "application/json",
-  ".map": "application/json",
   ".txt": "text/plain",
 };
 

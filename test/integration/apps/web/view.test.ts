@@ -36,7 +36,7 @@ it("exports a site under a megabyte with the model and its imports, but none of 
   const users = Object.keys(files).filter((path) => !/^(?:examples|models|spec)\//.test(path));
   expect(users).toEqual(["shop/cart.spec", "shop/spec/consensus.spec"]);
   expect(files["spec/consensus.spec"]).toContain("theory Consensus");
-  const downloaded = readdirSync(join(folder, "site")).filter((name) => !name.endsWith(".map"));
+  const downloaded = readdirSync(join(folder, "site"));
   const sizes = downloaded.map((name) => gzipSync(read(name)).length);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });
@@ -68,7 +68,7 @@ it("serves localhost only, announces saves, and exits when interrupted", async (
   const ask = (path: string, host = "localhost") =>
     new Promise<IncomingMessage>((answer) => get(address, { path, headers: { host } }, answer));
   expect((await ask("/")).headers).toMatchObject({ "cross-origin-embedder-policy": "require-corp" });
-  expect((await ask("/start.js.map")).headers["content-type"]).toBe("application/json; charset=utf-8");
+  expect((await ask("/site.json")).headers["content-type"]).toBe("application/json; charset=utf-8");
   expect((await ask("/site.json", "localhost.example.org")).statusCode).toBe(403);
   for (const path of ["/cart.spec", "/../cli.js", "/%"]) expect((await ask(path)).statusCode).toBe(404);
 
