@@ -4,7 +4,7 @@
  */
 
 import type { CommandListener } from "../../api/internal/listener.ts";
-import { unreachable } from "../../base/source/index.ts";
+import { errorMessage, unreachable } from "../../base/source/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";
@@ -61,7 +61,7 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
 
 /** Reports a bug in Lockstep itself. */
 function reportInternalError(error: unknown, host: Host): ExitCode {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   host.errors.write(`${host.command}: internal error: ${message.split("\n")[0]}\n`);
   host.errors.write(
     "This is a bug in Lockstep, not a verdict on your model. Please report it with the model that caused it.\n",

@@ -24,3 +24,4 @@ export {
   spanText,
   wordsOfText,
 } from "./text.ts";
+export { errorMessage, isRecord } from "./unknown-values.ts";

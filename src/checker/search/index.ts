@@ -8,7 +8,6 @@ export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
 export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
 export type { Limit, Outcome, Path, PropertyVerdict, SearchStatistics, Violation } from "./generic/outcome.ts";
-export { RowInterner } from "./generic/row-interner.ts";
 export { type Progress, type SearchOptions, search } from "./generic/search.ts";
 export type { Edge, Evaluation, FailedStep, PropertyOutline, Searchable } from "./generic/searchable.ts";
 export { type Cancellable, Cancelled } from "./generic/time-slices.ts";

@@ -2,8 +2,9 @@
  * A function of the user's that looks at the stores and nodes, such as `always`, as a table. The table is keyed by the
  * stores and nodes that the function has read so far, so it runs once for each combination of their states.
  */
+
 import { types } from "node:util";
-import { TupleSet } from "../search/index.ts";
+import { TupleSet } from "../../base/tuples/index.ts";
 import type { WorldFunction } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { refusingUnknownNames } from "./runtime/index.ts";

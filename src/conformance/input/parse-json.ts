@@ -2,15 +2,16 @@
  * Parses one JSON text without losing anything. `JSON.parse` does the work unless it has rounded an integer or dropped a
  * duplicate key; then `lossless-json` parses the text again.
  */
+
 import { parse as parseLossless, splitNumber } from "lossless-json";
 import type { Json } from "../../base/log/index.ts";
+import { isRecord } from "../../base/source/index.ts";
 import { inputLimits } from "./limits.ts";
 import { exactInteger } from "./numbers.ts";
 
 export type JsonObject = { readonly [name: string]: Json };
 
-export const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+export const isObject = (value: Json | undefined): value is JsonObject => isRecord(value);
 
 export interface ParsedJson {
   /** For a duplicate key, this contains the last value. */

@@ -4,7 +4,7 @@
  * names refer to. Sizes and ranges are not checked: an out-of-range value simply equals no value in the model.
  */
 
-import { closest, unreachable } from "../../base/source/index.ts";
+import { closest, isRecord, unreachable } from "../../base/source/index.ts";
 import {
   bagValue,
   ImmutableMap,
@@ -53,7 +53,7 @@ export function toModelValue(type: Type, given: unknown, resolver: NameResolver)
       return readCase(type, given, resolver);
     case "option":
       if (given === undefined || given === null) return none;
-      if (type.item.kind === "option" && isRecord(given) && Array.isArray(given.Some))
+      if (type.item.kind === "option" && hasFields(given) && Array.isArray(given.Some))
         return some(toModelValue(type.item, given.Some[0], resolver));
       return some(toModelValue(type.item, given, resolver));
     case "record":
@@ -98,7 +98,7 @@ export function readFields(
   given: unknown,
   resolver: NameResolver,
 ): readonly Value[] {
-  if (!isRecord(given)) return throwTypeMismatch(given, "an object");
+  if (!hasFields(given)) return throwTypeMismatch(given, "an object");
   const unknownName = Object.keys(given).find((name) => !fields.some((field) => field.name === name));
   if (unknownName !== undefined) throw new ConversionError(unknownField(unknownName, fields));
   return fields.map(({ name, type }) => {
@@ -131,11 +131,11 @@ export function readEntries(
 }
 
 function readCase(type: Extract<Type, { kind: "variant" }>, given: unknown, resolver: NameResolver): Value {
-  const name = typeof given === "string" ? given : isRecord(given) ? Object.keys(given)[0] : undefined;
+  const name = typeof given === "string" ? given : hasFields(given) ? Object.keys(given)[0] : undefined;
   const index = type.cases.findIndex((one) => one.name === name);
   const found = type.cases[index];
   if (name === undefined || !found) return throwTypeMismatch(given, type.cases.map((one) => one.name).join(", "));
-  const passed = isRecord(given) ? given[name] : [];
+  const passed = hasFields(given) ? given[name] : [];
   if (!Array.isArray(passed) || passed.length !== found.fields.length)
     return throwTypeMismatch(given, `${name} with ${found.fields.length} arguments`);
   return variant(
@@ -152,7 +152,7 @@ function itemsOf(given: unknown, expected: string): readonly unknown[] {
 
 function entriesOf(key: Type, given: unknown): readonly (readonly [unknown, unknown])[] {
   if (isCollection(given) || given instanceof Map) return [...given.entries()] as (readonly [unknown, unknown])[];
-  if (!isRecord(given)) return throwTypeMismatch(given, "an object");
+  if (!hasFields(given)) return throwTypeMismatch(given, "an object");
   const pairs = given["#map"];
   if (pairs === undefined) return Object.entries(given).map(([name, item]) => [keyOf(key, name), item]);
   if (!Array.isArray(pairs)) return throwTypeMismatch(given, "a list of pairs");
@@ -169,8 +169,8 @@ function keyOf(type: Type, key: string): unknown {
   return key;
 }
 
-const isRecord = (given: unknown): given is { readonly [name: string]: unknown } =>
-  typeof given === "object" && given !== null && !Array.isArray(given) && !isCollection(given);
+const hasFields = (given: unknown): given is { readonly [name: string]: unknown } =>
+  isRecord(given) && !isCollection(given);
 
 export function throwTypeMismatch(given: unknown, expected: string): never {
   const text = given === undefined ? "nothing" : showJson(given);

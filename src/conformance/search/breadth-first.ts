@@ -2,7 +2,8 @@
  * The breadth-first search over rows of integers that lock-step and `explore` share. Each of them supplies the meaning
  * of a row and the tables that give its successors.
  */
-import { IntList, TupleSet } from "./int-tables.ts";
+import { TupleSet } from "../../base/tuples/index.ts";
+import { IntList } from "./int-tables.ts";
 
 /** The rows that a search has found, numbered in breadth-first order, and a shortest path to each. */
 export class VisitedRows {

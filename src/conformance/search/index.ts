@@ -1,7 +1,7 @@
 /** The pausable breadth-first search over rows of integers that `compare` and `explore` share. */
 
 export { BreadthFirstSearch, isPausePoint, VisitedRows } from "./breadth-first.ts";
-export { Interner, IntList, PairMemo, TupleSet } from "./int-tables.ts";
+export { Interner, IntList, PairMemo } from "./int-tables.ts";
 export {
   type Pausable,
   pollingRunner,

@@ -2,7 +2,6 @@
 import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Jiti } from "jiti";
 import { cached, type Source } from "../../base/source/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";
@@ -14,16 +13,14 @@ import { contains, functionAt, parse, type Range, type Syntax } from "./syntax.t
 
 export class ImplementationCode {
   readonly #profiler: Profiler;
-  readonly #loader: Jiti;
   readonly #definition: string;
   readonly #scripts = new Map<string, Script | undefined>();
   readonly #syntax = new Map<string, Syntax | undefined>();
   /** For each file, the scripts that contain it, and the ranges that belong to the implementation. */
   readonly #included = new Map<string, { readonly copies: Map<Script, OriginalFile>; readonly ranges: Range[] }>();
 
-  constructor(profiler: Profiler, loader: Jiti, definition: string) {
+  constructor(profiler: Profiler, definition: string) {
     this.#profiler = profiler;
-    this.#loader = loader;
     this.#definition = definition;
   }
 
@@ -105,7 +102,7 @@ export class ImplementationCode {
   }
 
   #parsed({ path, text }: OriginalFile): Syntax | undefined {
-    return cached(this.#syntax, text, () => parse(this.#loader, text, path));
+    return cached(this.#syntax, text, () => parse(text, path));
   }
 
   /** Packages and Lockstep are not reported, except for the bundled protocols and the package of the definition. */

@@ -7,7 +7,6 @@ import { setFlagsFromString } from "node:v8";
 import type { ExploredCalls } from "../../conformance/compare/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import type { CoveredFile } from "../../output/report/conformance/index.ts";
-import { createLoader } from "../user-module.ts";
 import { ImplementationCode } from "./implementation-code.ts";
 import { walkImplementation } from "./implementation-functions.ts";
 import { Profiler } from "./profiler.ts";
@@ -30,7 +29,7 @@ export class CoverageRecorder {
   readonly add = (calls: ExploredCalls): void => void this.#calls.push(calls);
 
   /** Measures the calls that were added since the last measurement. `definition` is the file that defines the protocol. */
-  async measure(processes: readonly Processes[string][], definition: string): Promise<readonly CoveredFile[]> {
+  measure(processes: readonly Processes[string][], definition: string): readonly CoveredFile[] {
     const searches = this.#calls.splice(0);
     const count = (which: keyof ExploredCalls) =>
       this.#profiler.count(() => {
@@ -38,7 +37,7 @@ export class CoverageRecorder {
       });
     const counts = { compared: count("compared"), cut: count("cut") };
     const file = resolve(definition);
-    const code = new ImplementationCode(this.#profiler, await createLoader(file), file);
+    const code = new ImplementationCode(this.#profiler, file);
     walkImplementation(processes, (location) => code.include(location));
     code.includeCalled(counts.compared);
     return code.coveredFiles(counts);
@@ -50,10 +49,10 @@ export class CoverageRecorder {
   }
 
   /** Measures all that has run since the start, in the user's files. `entry` is the file that the command was given. */
-  async measureLoadedFiles(entry: string): Promise<readonly CoveredFile[]> {
+  measureLoadedFiles(entry: string): readonly CoveredFile[] {
     const counts = { compared: this.#profiler.takeAll(), cut: new Map() };
     const file = resolve(entry);
-    const code = new ImplementationCode(this.#profiler, await createLoader(file), file);
+    const code = new ImplementationCode(this.#profiler, file);
     code.includeFiles(counts.compared);
     return code.coveredFiles(counts);
   }

@@ -1,5 +1,5 @@
-/** Parses JavaScript and TypeScript with the copy of Babel that loads users' modules. */
-import type { Jiti } from "jiti";
+/** Parses JavaScript and TypeScript, and lists their functions, classes and uses of variables. */
+import { type ParserPlugin, parse as parseWithBabel } from "@babel/parser";
 
 /** A half-open range of offsets. */
 export interface Range {
@@ -18,7 +18,7 @@ export interface Reference {
   readonly start: number;
   readonly name: string;
   readonly member: string | undefined;
-  /** The function, block or program that declares the variable. Undefined for `this`, and for an undeclared one. */
+  /** The function, block or program that declares the variable. Undefined for `this`, imports and globals. */
   readonly scope: Range | undefined;
 }
 
@@ -35,55 +35,77 @@ export interface FunctionSyntax extends Range {
   readonly name: string | undefined;
 }
 
-interface Path {
-  readonly node: SyntaxNode;
-  readonly parent: SyntaxNode;
-  readonly scope: { getBinding(name: string): { readonly scope: { readonly block: SyntaxNode } } | undefined };
-  traverse(visitor: { readonly [type: string]: (path: Path) => void }): void;
-}
-
 /** Returns undefined if the text cannot be parsed. The name of the file selects the language. */
-export function parse(loader: Jiti, text: string, filename: string): Syntax | undefined {
-  let syntax: Syntax | undefined;
-  const pre = ({ path }: { readonly path: Path }): never => {
-    syntax = syntaxOf(path);
-    // The loader catches this. It skips the compilation, which takes most of the time.
-    throw new Error("parsed");
-  };
-  loader.transform({
-    source: text,
-    filename,
-    ts: /\.[cm]?tsx?$/.test(filename),
-    babel: {
-      sourceType: "unambiguous",
-      inputSourceMap: false,
-      highlightCode: false,
-      parserOpts: { allowReturnOutsideFunction: true, plugins: /\.[jt]sx$/.test(filename) ? ["jsx"] : [] },
-      plugins: [{ pre, visitor: {} }],
-    },
-  });
-  return syntax;
+export function parse(text: string, filename: string): Syntax | undefined {
+  const plugins: ParserPlugin[] = ["decorators-legacy", "decoratorAutoAccessors", "deprecatedImportAssert"];
+  if (/\.[cm]?tsx?$/.test(filename)) plugins.push("typescript");
+  if (/\.[jt]sx$/.test(filename)) plugins.push("jsx");
+  try {
+    const options = { sourceType: "unambiguous", allowReturnOutsideFunction: true, attachComment: false } as const;
+    return syntaxOf(parseWithBabel(text, { ...options, plugins }).program as unknown as SyntaxNode);
+  } catch {
+    return undefined;
+  }
 }
 
-function syntaxOf(program: Path): Syntax {
+const functionType = /^(?:Arrow)?Function(?:Declaration|Expression)$|^(?:Object|Class|ClassPrivate)Method$/;
+const classType = /^Class(?:Declaration|Expression)$/;
+const blockType = /^(?:Block|For|ForIn|ForOf|Switch)Statement$|^CatchClause$/;
+
+function syntaxOf(program: SyntaxNode): Syntax {
   const functions: FunctionSyntax[] = [];
   const classes: SyntaxNode[] = [];
-  const references: Reference[] = [];
-  program.traverse({
-    Function({ node, parent }) {
-      const { start, end } = node;
+  const uses: (Omit<Reference, "scope"> & { readonly scopes: readonly SyntaxNode[] })[] = [];
+  const declared = new Map<SyntaxNode, Set<unknown>>();
+  /** Identifiers that are declared or assigned, or that name a property or a label. */
+  const notUses = new Set<unknown>();
+
+  function bind(pattern: unknown, scope?: SyntaxNode): void {
+    for (const identifier of identifiersIn(pattern)) {
+      notUses.add(identifier);
+      if (scope) declared.set(scope, (declared.get(scope) ?? new Set()).add(identifier.name));
+    }
+  }
+
+  /** `outer` has the enclosing scopes, innermost first. */
+  function visit(node: SyntaxNode, parent: SyntaxNode, outer: readonly SyntaxNode[]): void {
+    const { type, start, end } = node;
+    const [isFunction, isClass] = [functionType.test(type), classType.test(type)];
+    const scopes = isFunction || isClass || blockType.test(type) || type === "StaticBlock" ? [node, ...outer] : outer;
+    if (isFunction)
       functions.push({ start, end, node, body: node.body as SyntaxNode, name: functionName(node, parent) });
-    },
-    Class: ({ node }) => void classes.push(node),
-    ReferencedIdentifier({ node, parent, scope }) {
-      const name = node.name as string;
+    if (isClass) classes.push(node);
+    if (isFunction || isClass) bind(node.id, type.endsWith("Declaration") ? outer[0] : node);
+    if (isFunction || type === "CatchClause") bind(node.params ?? node.param, node);
+    if (type === "VariableDeclarator")
+      bind(node.id, parent.kind === "var" ? outer.find((scope) => !blockType.test(scope.type)) : outer[0]);
+    if (type === "AssignmentExpression") bind(node.left);
+    if (!node.computed) notUses.add(node.key ?? node.property ?? node.label ?? node.id);
+    if (type === "ThisExpression") uses.push({ start, name: "this", member: undefined, scopes: [] });
+    if (type === "Identifier" && !notUses.has(node)) {
       const member = parent.object === node && !parent.computed ? nameOf(parent.property) : undefined;
-      references.push({ start: node.start, name, member, scope: scope.getBinding(name)?.scope.block });
-    },
-    ThisExpression: ({ node }) =>
-      void references.push({ start: node.start, name: "this", member: undefined, scope: undefined }),
-  });
+      uses.push({ start, name: node.name as string, member, scopes });
+    }
+    for (const child of childrenOf(node).toSorted((left, right) => left.start - right.start))
+      visit(child, node, scopes);
+  }
+
+  visit(program, program, [program]);
+  // A declaration may follow its uses.
+  const references = uses.map(({ scopes, ...use }) => ({
+    ...use,
+    scope: scopes.find((scope) => declared.get(scope)?.has(use.name)),
+  }));
   return { functions, classes, references };
+}
+
+/** The variables that a pattern, or a list of patterns, declares or assigns. */
+function identifiersIn(pattern: unknown): readonly SyntaxNode[] {
+  if (Array.isArray(pattern)) return pattern.flatMap(identifiersIn);
+  const node = pattern as SyntaxNode | null | undefined;
+  if (!node) return [];
+  if (node.type === "Identifier") return [node];
+  return identifiersIn(node.properties ?? node.elements ?? node.value ?? node.left ?? node.argument);
 }
 
 /** The function's own name, or that of the variable or property that it is assigned to. */
@@ -116,7 +138,7 @@ export const functionAt = ({ functions }: Syntax, offset: number): FunctionSynta
   functions.findLast(({ start, body }) => start <= offset && offset < body.start);
 
 export function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {
-  return Object.entries(node)
-    .flatMap(([field, value]) => (field.endsWith("Comments") ? [] : value))
+  return Object.values(node)
+    .flat()
     .filter((value): value is SyntaxNode => typeof (value as SyntaxNode | null)?.type === "string");
 }

@@ -1,8 +1,10 @@
 /** Connects to Redis or Valkey, and describes connection errors in one line without credentials. */
+
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { Redis } from "ioredis";
+import { errorMessage } from "../../base/source/index.ts";
 import { parseAddress, passwordVariables, type QueueAddress } from "./address.ts";
 import { queueError } from "./job-queue.ts";
 import { loadQueuePackages, type QueuePackages } from "./packages.ts";
@@ -36,16 +38,14 @@ const networkErrors: Readonly<Record<string, string>> = {
   ETIMEDOUT: "the server does not answer",
 };
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 /** Whether a failed command may succeed later, because the server is restarting, busy or failing over. */
 export const isTransient = (error: unknown): boolean =>
-  /^(?:LOADING|BUSY|READONLY|MASTERDOWN|TRYAGAIN)\b|^Command aborted|^Connection is closed/.test(messageOf(error));
+  /^(?:LOADING|BUSY|READONLY|MASTERDOWN|TRYAGAIN)\b|^Command aborted|^Connection is closed/.test(errorMessage(error));
 
 /** Describes an error of the connection or of a command. */
 export function describeError(error: unknown, { password, tls }: QueueAddress): string {
   const code = String(Object(error).code);
-  const message = messageOf(error);
+  const message = errorMessage(error);
   if (/^NOAUTH/.test(message) || (/^WRONGPASS/.test(message) && !password))
     return `the server requires a password; set ${passwordVariables[0]}`;
   if (/^WRONGPASS|invalid password/.test(message))

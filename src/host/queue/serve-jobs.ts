@@ -1,5 +1,7 @@
 /** The main loop of a runner process: passes each job from the worker to the executor, and sends back its answer. */
+
 import { on } from "node:events";
+import { errorMessage } from "../../base/source/index.ts";
 import type { JobAnswer, JobExecutor } from "./job-queue.ts";
 import type { RunnerAnswer, RunnerMessage, RunnerRequest } from "./runner.ts";
 
@@ -12,7 +14,7 @@ async function answerOf(execute: () => Promise<JobAnswer>): Promise<RunnerAnswer
     const answer = await execute();
     return "refused" in answer ? answer : { outcome: JSON.stringify({ result: answer.result ?? null }) };
   } catch (error) {
-    return { outcome: JSON.stringify({ failure: error instanceof Error ? error.message : String(error) }) };
+    return { outcome: JSON.stringify({ failure: errorMessage(error) }) };
   }
 }
 

@@ -123,7 +123,7 @@ async function compare(
   const unsaved = result.explanation
     ? saveTest({ wanted, definition: found, result, replaySteps }, request, context)
     : [];
-  const covered = recorder ? await measureCoverage(recorder, found) : outcome.value.coverage;
+  const covered = recorder ? measureCoverage(recorder, found) : outcome.value.coverage;
   const measured = request.coverage === undefined ? undefined : reportCoverage(covered, found, total, request, context);
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],

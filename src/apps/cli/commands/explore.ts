@@ -151,7 +151,7 @@ class ExploreRun {
       outcome.mode === "exhaustive" || outcome.verdict !== "holds" ? outcome.verdict : "sampled",
     );
     const isPartial = verdicts.some((verdict) => verdict !== "holds");
-    const coverage = { files: await recorder.measureLoadedFiles(path), isPartial, unmeasured: [] };
+    const coverage = { files: recorder.measureLoadedFiles(path), isPartial, unmeasured: [] };
     this.#errors.push(...printCoverage(basename(path), coverage, verdicts.includes("violated"), request, context));
     return this.#conclude(coverage);
   }

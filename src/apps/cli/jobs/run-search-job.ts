@@ -31,7 +31,7 @@ export async function runSearchJob(
   const started = environment.now();
   const found = await prepared.run().finally(() => runner.end());
   const outcome = "result" in found ? asData(found, (environment.now() - started) / 1000) : found;
-  const measured = (await recorder?.measure(Object.values(definition.protocol.processes), definition.file)) ?? [];
+  const measured = recorder?.measure(Object.values(definition.protocol.processes), definition.file) ?? [];
   const coverage = measured.map(({ source, functions }) => ({
     portablePath: portablePath(source.path, definition),
     text: source.text,

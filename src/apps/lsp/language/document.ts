@@ -3,7 +3,14 @@
  * resolves names in code that the parser now skips. Offsets are mapped between their texts and the current text.
  */
 
-import { type Phase, type Source, type Span, spanText, withLineEndingsOf } from "../../../base/source/index.ts";
+import {
+  errorMessage,
+  type Phase,
+  type Source,
+  type Span,
+  spanText,
+  withLineEndingsOf,
+} from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import {
   type File,
@@ -237,7 +244,7 @@ export function openDocument(source: Source, library: Library): SpecDocument {
     try {
       return ask();
     } catch (error) {
-      return otherwise(`Lockstep cannot analyze this file: ${error instanceof Error ? error.message : error}`);
+      return otherwise(`Lockstep cannot analyze this file: ${errorMessage(error)}`);
     }
   };
   const nothing = () => undefined;

@@ -2,8 +2,8 @@
  * Evaluates the abstract model's fairness conditions with its compiled engine. In each valuation of the graph, the
  * abstract state (the image) follows the atoms. The engine expands each distinct image once and labels its steps.
  */
+import { TupleSet } from "../../../base/tuples/index.ts";
 import { type GraphImage, openProbe, type Probe } from "../../engine/index.ts";
-import { RowInterner } from "../generic/row-interner.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { AbstractBehaviour } from "./refined-graph.ts";
 
@@ -14,7 +14,7 @@ interface ImageFairness {
 }
 
 export class AbstractEngine implements AbstractBehaviour {
-  readonly #images: RowInterner;
+  readonly #images: TupleSet;
   readonly #imageByValuation: readonly number[];
   readonly #imageByAnnotation: readonly number[];
   /** Indexed by image. The images of the graph's states have the lowest numbers. */
@@ -24,12 +24,12 @@ export class AbstractEngine implements AbstractBehaviour {
 
   /** `first` is the offset in a valuation at which the images of all refinements start. */
   constructor({ valuations, orbits }: StateGraph, { from, to, abstract }: GraphImage, first: number) {
-    const images = new RowInterner(to - from);
+    const images = new TupleSet(to - from);
     this.#images = images;
-    this.#imageByValuation = valuations.map((row) => images.numberOf(row, from));
+    this.#imageByValuation = valuations.map((row) => images.intern(row, from));
     const count = images.size;
     this.#imageByAnnotation = Array.from({ length: orbits?.annotations.rows.size ?? 0 }, (_none, annotation) =>
-      images.numberOf(orbits!.annotations.images(annotation), from - first),
+      images.intern(orbits!.annotations.images(annotation), from - first),
     );
     const probe: Probe = openProbe(abstract, {
       emit: () => this.#step(probe),
@@ -68,7 +68,7 @@ export class AbstractEngine implements AbstractBehaviour {
   #step(probe: Probe): void {
     const fair = probe.label()?.fair ?? [];
     if (fair.length === 0) return;
-    const [before, after] = [this.#fairnessByImage.length - 1, this.#images.numberOf(probe.successor)];
+    const [before, after] = [this.#fairnessByImage.length - 1, this.#images.intern(probe.successor)];
     if (after === before) return;
     const { enabled, taken } = this.#fairnessByImage[before]!;
     const conditions = taken.get(after) ?? new Set();

@@ -5,7 +5,7 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { RowInterner } from "../generic/row-interner.ts";
+import { TupleSet } from "../../../base/tuples/index.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
 
@@ -44,7 +44,7 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
   });
   const labels = new Labels(graph.labels);
   const wide = new Uint16Array(graph.steps.length);
-  const pairs = new RowInterner(2);
+  const pairs = new TupleSet(2);
   const pair = new Uint32Array(2);
   const taken: Taken[] = [];
   const nothing = labels.taking([]);
@@ -60,7 +60,7 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
       if (after !== before) {
         pair[0] = before;
         pair[1] = after;
-        const number = pairs.numberOf(pair);
+        const number = pairs.intern(pair);
         taken[number] ??= labels.taking(abstract.taken(before, after));
         events = taken[number];
       }

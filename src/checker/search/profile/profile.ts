@@ -2,6 +2,7 @@
  * Profiles a search: where its time goes and where its states come from. The compiled model revisits the states on one
  * thread, calling and timing each action and property separately. All statistics except the times are exact.
  */
+import { TupleSet } from "../../../base/tuples/index.ts";
 import {
   assembleProbe,
   type CapacityOverflow,
@@ -11,7 +12,6 @@ import {
   type Probe,
 } from "../../engine/index.ts";
 import type { Limit } from "../generic/outcome.ts";
-import { RowInterner } from "../generic/row-interner.ts";
 import type { Progress } from "../generic/search.ts";
 import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
 import { DistinctValues } from "./distinct-values.ts";
@@ -88,7 +88,7 @@ class Profiler {
   readonly #options: ProfileOptions;
   readonly #stopwatch: () => number;
   readonly #probe: Probe;
-  readonly #visited: RowInterner;
+  readonly #visited: TupleSet;
   readonly #actions: { enabled: number; fired: number; fresh: number; cut: number; milliseconds: number }[];
   readonly #evaluated = new Map<number, { evaluations: number; milliseconds: number }>();
   readonly #reached = new Set<number>();
@@ -114,7 +114,7 @@ class Profiler {
         this.#crowded ??= id;
       },
     });
-    this.#visited = new RowInterner(layout.wordCount);
+    this.#visited = new TupleSet(layout.wordCount);
     this.#actions = this.#probe.actions.map(() => ({ enabled: 0, fired: 0, fresh: 0, cut: 0, milliseconds: 0 }));
     for (const position of properties) this.#evaluated.set(position, { evaluations: 0, milliseconds: 0 });
     this.#stateProperties = properties.filter((position) => !stepProperties.includes(position));

@@ -2,6 +2,7 @@
  * User errors and operating system errors of a cluster, returned as values. This module does not use diagnostics; the
  * command line converts failures to them.
  */
+import { errorMessage } from "../../../base/source/index.ts";
 export interface Failure {
   /**
    * The subject of the failure: an address, a data folder, the key, the protocol's code, a trace, or the command's
@@ -40,7 +41,7 @@ const reasons: Readonly<Record<string, string>> = {
 /** Describes an operating system error in words. */
 export function reasonOf(error: unknown): string {
   const code = codeOf(error);
-  return reasons[code] ?? (code === "" ? String(error instanceof Error ? error.message : error) : code);
+  return reasons[code] ?? (code === "" ? errorMessage(error) : code);
 }
 
 export const codeOf = (error: unknown): string => (error instanceof Error && "code" in error ? String(error.code) : "");

@@ -1,5 +1,5 @@
 /** Validates the `readings` of an implementation against their syntax and against the model. */
-import { closest } from "../../../base/source/index.ts";
+import { closest, errorMessage } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
 import { canonicalText, everyInput, isRecord, resolveReadings } from "../../protocol/runtime/index.ts";
@@ -20,7 +20,7 @@ export function validateReadings(model: Model, processes: Processes): string | u
     try {
       problem = problemOfNode(resolveReadings(processes[code]!.readings, me), me, model);
     } catch (thrown) {
-      problem = thrown instanceof Error ? thrown.message : String(thrown);
+      problem = errorMessage(thrown);
     }
     if (problem !== undefined) return `in the \`readings\` of ${code}: ${problem}`;
   }

@@ -6,7 +6,7 @@
  * then with counters far ahead; a different answer is the error. Afterwards the state is put back as the search left it.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached, errorMessage } from "../../../base/source/index.ts";
 import {
   type AnyFunction,
   type Inspector,
@@ -186,7 +186,7 @@ export class HiddenState {
       else if (problem instanceof ImpureCodeError) throw problem;
       else {
         const details = problem instanceof ImplementationError ? problem.details : [];
-        const message = problem instanceof Error ? problem.message : String(problem);
+        const message = errorMessage(problem);
         throw new ImpureCodeError(`${message}, although the same call succeeded earlier`, [
           ...details,
           `why    ${dependsOn(names)}`,

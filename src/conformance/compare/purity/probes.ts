@@ -1,5 +1,6 @@
 /** Finds out whether a call that has read a clock or a random source depends on the value, by repeating it with other values. */
 
+import { errorMessage } from "../../../base/source/index.ts";
 import { isProbing, type Readings, sourceCalls, withReadings } from "../../interception/index.ts";
 import { ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
@@ -90,7 +91,7 @@ export class Prober {
         const other = withReadings(readingsOf(probe), call);
         return equals(result, other) ? undefined : resultText(other);
       } catch (problem) {
-        return `throws ${problem instanceof Error ? problem.message : String(problem)}`;
+        return `throws ${errorMessage(problem)}`;
       }
     };
     for (const index of this.#nextProbes()) {

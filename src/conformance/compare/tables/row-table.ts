@@ -1,5 +1,6 @@
 /** A table that is keyed by the part of a row that some computation reads, and that is filled on demand. */
-import { Interner, IntList, TupleSet } from "../../search/index.ts";
+import { TupleSet } from "../../../base/tuples/index.ts";
+import { Interner, IntList } from "../../search/index.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { Row, RowLayout } from "./row-layout.ts";
 

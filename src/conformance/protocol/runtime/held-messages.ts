@@ -2,7 +2,8 @@
  * Held messages: those that a node has received and is still working on. The code lists them in `holds`. They stay in
  * flight for the model until a step has the effects of their handler.
  */
-import { ImplementationError, isRecord, wrapThrown } from "./plain-data.ts";
+import { isRecord } from "../../../base/source/index.ts";
+import { ImplementationError, wrapThrown } from "./plain-data.ts";
 import { isSame } from "./same-data.ts";
 
 /** The part of a process that lists its held messages. */

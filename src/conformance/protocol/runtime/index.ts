@@ -2,6 +2,8 @@
  * The runtime shared by lock-step, simulation and clusters: the effects of a step, and a node that applies and logs
  * them.
  */
+
+export { isRecord } from "../../../base/source/index.ts";
 export type { HeldMessage } from "./held-log.ts";
 export { areListed } from "./held-messages.ts";
 export * from "./live-node.ts";

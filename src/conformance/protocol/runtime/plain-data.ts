@@ -161,6 +161,3 @@ function instanceText(data: object, location: DataPath, depth: number): string {
     "or       run classes unchanged with `explore` (docs/async.md) or `asyncProcess` (docs/async-model.md)",
   ]);
 }
-
-export const isRecord = (data: unknown): data is { readonly [name: string]: unknown } =>
-  typeof data === "object" && data !== null && !Array.isArray(data);

@@ -2,7 +2,8 @@
  * Splits a step into its individual effects and defines their meaning for state, disk and timers. Lock-step, simulation
  * and clusters all share these definitions.
  */
-import { canonicalText, ImplementationError, isRecord } from "./plain-data.ts";
+import { isRecord } from "../../../base/source/index.ts";
+import { canonicalText, ImplementationError } from "./plain-data.ts";
 
 /** One effect of a step. A crash may occur between any two effects. */
 export type StepPart =

@@ -2,9 +2,11 @@
  * A client that runs a protocol's `workload`, one operation at a time. It has no clock or connection: the caller
  * performs the actions that it returns, and reports responses and timeouts to it.
  */
+
 import type { OperationLine } from "../../../base/log/index.ts";
+import { isRecord } from "../../../base/source/index.ts";
 import { type ClientObject, type ObjectOperation, OperationGenerator } from "./operations.ts";
-import { canonicalText, ImplementationError, isRecord } from "./plain-data.ts";
+import { canonicalText, ImplementationError } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";
 import type { Outgoing } from "./trace-note.ts";
 import { traceValue } from "./trace-values.ts";

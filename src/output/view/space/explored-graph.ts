@@ -3,6 +3,7 @@
  * state in full with the step that found it, so that states can be grouped and inspected later. It continues past
  * violations, and uses no symmetry reduction, because a user's expression may distinguish members.
  */
+import { TupleSet } from "../../../base/tuples/index.ts";
 import { fromPlain, toPlain } from "../../../checker/driver/index.ts";
 import {
   assembleProbe,
@@ -13,7 +14,7 @@ import {
   withDoubledCapacity,
 } from "../../../checker/engine/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
-import { AbstractSteps, RowInterner } from "../../../checker/search/index.ts";
+import { AbstractSteps } from "../../../checker/search/index.ts";
 import { boundsText } from "../../report/index.ts";
 import type { Extent, GraphNode } from "./data.ts";
 import type { Stepper } from "./stepper.ts";
@@ -35,7 +36,7 @@ interface Limits {
 export class ExploredGraph {
   readonly stepper: Stepper;
   readonly layout: Layout;
-  readonly rows: RowInterner;
+  readonly rows: TupleSet;
   /**
    * For each discovered state: its parent, the index of the step among the parent's steps, and the action. An initial
    * state has parent and action -1.
@@ -71,7 +72,7 @@ export class ExploredGraph {
     this.stepper = stepper;
     this.layout = layout;
     this.#limits = limits;
-    this.rows = new RowInterner(layout.wordCount);
+    this.rows = new TupleSet(layout.wordCount);
     this.stepsByAction = layout.model.actions.map(() => 0);
     this.#probe = this.#open();
     for (const [ordinal, state] of stepper.initial.states.entries()) {
@@ -213,7 +214,7 @@ export class ExploredGraph {
 
   #enter(words: Uint32Array, parent: number, ordinal: number, action: number): void {
     if (this.#limit) return;
-    const number = this.rows.numberOf(words);
+    const number = this.rows.intern(words);
     if (number < maxNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
     if (number < this.parents.length) return;
     this.parents.push(parent);

@@ -3,9 +3,9 @@
  * the slower interpreter formats each distinct value only once.
  */
 
+import { TupleSet } from "../../../base/tuples/index.ts";
 import { valueFormatter } from "../../../checker/counterexample/index.ts";
 import { assembleProbe, canEvaluate, openProbe, type Probe } from "../../../checker/engine/index.ts";
-import { RowInterner } from "../../../checker/search/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import type { ExploredGraph } from "./explored-graph.ts";
 
@@ -20,7 +20,7 @@ export class Valuation {
   readonly values: number[] = [];
   readonly #graph: ExploredGraph;
   readonly #expr: Expr;
-  readonly #compiled: { readonly probe: Probe; readonly seen: RowInterner; readonly values: number[] } | undefined;
+  readonly #compiled: { readonly probe: Probe; readonly seen: TupleSet; readonly values: number[] } | undefined;
   #isCrowded = false;
 
   constructor(graph: ExploredGraph, expr: Expr) {
@@ -29,7 +29,7 @@ export class Valuation {
     if (!canEvaluate(expr, graph.layout.plan.shapes)) return;
     const assembly = assembleProbe(graph.layout, [], { observed: expr });
     const probe = openProbe(assembly, { emit() {}, crowded: () => (this.#isCrowded = true) });
-    this.#compiled = { probe, seen: new RowInterner(assembly.observe!.cells), values: [] };
+    this.#compiled = { probe, seen: new TupleSet(assembly.observe!.cells), values: [] };
   }
 
   /** Evaluates the expression in the next state. */
@@ -45,7 +45,7 @@ export class Valuation {
     const cells = probe.observe();
     if (this.#isCrowded) return this.#interpret(state);
     if (!cells) return this.#numberOf(noValue);
-    const row = seen.numberOf(cells);
+    const row = seen.intern(cells);
     values[row] ??= this.#interpret(state);
     return values[row];
   }

@@ -2,13 +2,13 @@
  * Tests profiling and coverage. A profile covers the same states as the search, so its totals must equal the search's
  * statistics. Coverage must count real steps only, not speculative evaluation.
  */
+
 import { describe, expect, test } from "vitest";
 import { positionAt, spanText } from "../../../../src/base/source/index.ts";
 import { measureCoverage } from "../../../../src/checker/driver/coverage.ts";
 import { profile } from "../../../../src/checker/driver/profile.ts";
 import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
-import { RowInterner } from "../../../../src/checker/search/generic/row-interner.ts";
 import { DistinctValues } from "../../../../src/checker/search/profile/distinct-values.ts";
 import { lcovText } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
@@ -64,15 +64,6 @@ invariant Low: forall p in P: p.n < 3
     expect(found.states).toBe(verdict.statistics.states);
     expect(found.transitions).toBe(verdict.statistics.transitions);
   });
-});
-
-test("interned rows are numbered in insertion order, without duplicates", () => {
-  const known = new RowInterner(2);
-  for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(true);
-  for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(false);
-  expect(known.add(Uint32Array.of(0, 1))).toBe(true);
-  expect([...known.row(4999)]).toEqual([4999, 34993]);
-  expect(known.size).toBe(5001);
 });
 
 test("distinct values are counted as rows", () => {

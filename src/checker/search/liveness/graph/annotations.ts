@@ -6,8 +6,9 @@
  *
  *     | permutation: one word per member | image of refinement 0 | image of refinement 1 | ...
  */
+
 import { assert } from "../../../../base/source/index.ts";
-import { RowInterner } from "../../generic/row-interner.ts";
+import { TupleSet } from "../../../../base/tuples/index.ts";
 
 /** Maps each member's number to the number of its image. */
 export type Permutation = Uint32Array;
@@ -28,20 +29,20 @@ export interface AnnotationShape {
 
 export class Annotations {
   readonly shape: AnnotationShape;
-  readonly rows: RowInterner;
+  readonly rows: TupleSet;
   readonly #members: number;
   readonly #conditions = new Map<number, readonly number[]>();
   readonly #renames: boolean[] = [];
 
   constructor(shape: AnnotationShape) {
     this.shape = shape;
-    this.rows = new RowInterner(shape.width);
+    this.rows = new TupleSet(shape.width);
     this.#members = shape.members;
   }
 
   /** Interns consecutive annotations and returns their numbers. */
   numbersOf(words: Uint32Array): Uint32Array {
-    const numbers = this.rows.numbersOf(words);
+    const numbers = this.rows.internAll(words);
     while (this.#renames.length < this.rows.size)
       this.#renames.push(this.renaming(this.#renames.length).some((image, member) => image !== member));
     return numbers;

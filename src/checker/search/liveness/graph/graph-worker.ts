@@ -2,8 +2,8 @@
  * The worker side of graph construction. A worker expands each chunk in isolation and numbers the successors from 1 in
  * discovery order. When the main thread inserts them in that order, they get the same numbers as in a sequential build.
  */
+import { TupleSet } from "../../../../base/tuples/index.ts";
 import type { GraphAssembly } from "../../../engine/index.ts";
-import { RowInterner } from "../../generic/row-interner.ts";
 import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
 
 export interface GraphTask {
@@ -41,7 +41,7 @@ export function createGraphHandler({
   worker,
 }: GraphTask): (chunk: Uint32Array) => ExpandedChunk | undefined {
   const width = assembly.addresses.annotations?.width ?? 1;
-  let rows = new RowInterner(width);
+  let rows = new TupleSet(width);
   const pieces: GraphPiece[] = [];
   const keep = ({ states, steps, starts, atoms, annotations }: GraphPiece) =>
     pieces.push({
@@ -49,22 +49,22 @@ export function createGraphHandler({
       steps: steps.slice(),
       starts,
       atoms: atoms.slice(),
-      annotations: rows.numbersOf(annotations),
+      annotations: rows.internAll(annotations),
     });
   let instance = new GraphInstance(assembly, seed, keep);
   return (chunk) => {
-    if (rows.words.length > maxWords) rows = new RowInterner(width);
+    if (rows.size * width > maxWords) rows = new TupleSet(width);
     const firstRow = rows.size;
     try {
       instance.clear();
       instance.expand(chunk);
       if (instance.crowded === undefined && !instance.hasFailed && !instance.namesMatter)
-        return { worker, pieces: pieces.splice(0), rows: rows.words.slice(firstRow * width), firstRow };
+        return { worker, pieces: pieces.splice(0), rows: rows.wordsFrom(firstRow), firstRow };
     } catch (error) {
       if (!(error instanceof TooManyStates)) throw error;
     }
     pieces.length = 0;
-    rows = new RowInterner(width);
+    rows = new TupleSet(width);
     instance = new GraphInstance(assembly, seed, keep);
     return undefined;
   };

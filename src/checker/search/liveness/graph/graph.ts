@@ -14,8 +14,9 @@
  * A label lists the fairness conditions and events that a step counts as. The graph does not distinguish steps with the
  * same label.
  */
+
 import { assert } from "../../../../base/source/index.ts";
-import { RowInterner } from "../../generic/row-interner.ts";
+import { TupleSet } from "../../../../base/tuples/index.ts";
 import type { Annotations } from "./annotations.ts";
 
 /** A step: the numbers of its target, its label and, with symmetry reduction, its annotation. */
@@ -221,7 +222,7 @@ function internValuations(
   size: number,
 ): { readonly valuation: StateGraph["valuation"]; readonly valuations: readonly Uint32Array[] } {
   if (words === 0) return { valuation: new Uint8Array(size + 1), valuations: [new Uint32Array(0)] };
-  const rows = new RowInterner(words);
+  const rows = new TupleSet(words);
   let valuation: StateGraph["valuation"] = new Uint8Array(size + 1);
   let indexLimit = 2 ** 8;
   // A direct-mapped cache of one-word rows, which are the common case, and their numbers.
@@ -232,7 +233,7 @@ function internValuations(
     const at = Math.imul(row, 0x9e3779b1) >>> (32 - recentBits);
     let number = recentNumbers[at] as number;
     if (words > 1 || number < 0 || recentRows[at] !== row) {
-      number = rows.numberOf(atoms, state * words);
+      number = rows.intern(atoms, state * words);
       recentRows[at] = row;
       recentNumbers[at] = number;
     }

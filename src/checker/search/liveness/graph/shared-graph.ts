@@ -19,7 +19,7 @@ export function shareGraph(graph: StateGraph) {
     orbits: orbits && {
       ofStep: shared(orbits.ofStep.subarray(0, steps.length)),
       shape: orbits.annotations.shape,
-      words: shared(orbits.annotations.rows.words),
+      words: shared(orbits.annotations.rows.wordsFrom(0)),
     },
   };
 }

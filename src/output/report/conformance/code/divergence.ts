@@ -34,7 +34,7 @@ export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<st
 
 export function formatDivergence(
   explanation: PrintedTrace,
-  { again, origin, isUndecided, actionsHeading }: DivergenceOptions,
+  { again, origin, isUndecided, actionsHeading = "model" }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -46,11 +46,11 @@ export function formatDivergence(
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
-      : stepTable(rows, !calm, paint, width, actionsHeading)),
+      : stepTable(rows, { actionsHeading, isLastBad: !calm }, paint, width)),
     ...(calm
       ? [
           ...note("then", calm.start),
-          ...(calm.rows.length === 0 ? [] : stepTable(calm.rows, false, paint, width)),
+          ...(calm.rows.length === 0 ? [] : stepTable(calm.rows, { actionsHeading: "model" }, paint, width)),
           ...note("end", calm.end),
         ]
       : []),
@@ -62,28 +62,36 @@ export function formatDivergence(
   ];
 }
 
+interface StepTableOptions {
+  readonly numberHeading?: string;
+  /** Without it, the table has no column for the rows' `actions`. */
+  readonly actionsHeading?: string;
+  readonly isLastBad?: boolean;
+}
+
 export function stepTable(
-  rows: readonly Row[],
-  isLastBad: boolean,
+  rows: readonly (Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string })[],
+  { numberHeading = "#", actionsHeading, isLastBad }: StepTableOptions,
   paint: Paint,
   width: number,
-  actionsHeading = "model",
 ): readonly string[] {
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [
-    faint("#"),
+    faint(numberHeading),
     faint("who"),
     faint("what happens"),
-    { ...faint(actionsHeading), keepsWords: actionsHeading === "source" },
+    ...(actionsHeading ? [{ ...faint(actionsHeading), keepsWords: actionsHeading === "source" }] : []),
     faint("what changed, messages"),
   ];
+  const maxWidth = width >= 110 ? 60 : actionsHeading ? 26 : 30;
   const lines = rows.map((row, at): Line => {
     const isBad = isLastBad && at === rows.length - 1;
+    const actions = { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined };
     return [
-      { pieces: [String(row.number)], paint: paint.faint },
+      faint(String(row.number)),
       { pieces: [row.who] },
-      { pieces: [row.what], paint: paint.strong, maxWidth: width < 110 ? 26 : 60 },
-      { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined },
+      { pieces: [row.what], paint: paint.strong, maxWidth },
+      ...(actionsHeading ? [actions] : []),
       { pieces: [...row.changes, ...row.sent], stacked: true },
     ];
   });

@@ -8,9 +8,9 @@ import type {
 import { formatLocation } from "../../text/diagnostics.ts";
 import { count } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { type Line, labelled, table } from "../../text/table.ts";
+import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
-import { formatDivergence } from "../code/divergence.ts";
+import { formatDivergence, stepTable } from "../code/divergence.ts";
 import { reasonLines } from "../conform/trace.ts";
 import { runName } from "./simulated-sizes.ts";
 
@@ -26,20 +26,11 @@ export function failureLines(
   const { run } = explanation;
   const { rows, earlier } = run;
   const { title, extent, remarks } = failedRunContent(run, seed, size);
-  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
-  const header: Line = [faint("ms"), faint("who"), faint("what happens"), faint("what changed, messages")];
-  const lines = rows.map(
-    ({ at, who, what, changes, sent }): Line => [
-      faint(count(Math.round(at))),
-      { pieces: [who] },
-      { pieces: [what], paint: paint.strong, maxWidth: width < 110 ? 30 : 60 },
-      { pieces: [...changes, ...sent], stacked: true },
-    ],
-  );
+  const steps = rows.map((row) => ({ ...row, number: count(Math.round(row.at)), actions: [] }));
   return [
     ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
     ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
-    ...table([header, ...lines], width, "  "),
+    ...stepTable(steps, { numberHeading: "ms" }, paint, width),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
     ...modelReasons(failure, width - 9).map(
       (line, at) => `  ${at === 0 ? paint.strong("why    ") : " ".repeat(7)}${line}`,

@@ -1,0 +1,6 @@
+/** Inspects values of unknown type, such as parsed input and whatever was thrown. */
+
+export const isRecord = (data: unknown): data is { readonly [name: string]: unknown } =>
+  typeof data === "object" && data !== null && !Array.isArray(data);
+
+export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
