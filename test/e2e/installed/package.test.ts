@@ -56,7 +56,8 @@ it("has a notice for each bundled package, but not its source text", () => {
     for (const [at, source] of sources.entries()) {
       const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1];
       expect(sourcesContent[at] === "", source).toBe(name !== undefined);
-      if (name) bundled.add(name);
+      // The map of Babel's parser names its helpers by their folders in Babel's repository.
+      if (name) bundled.add(name.replace("@babel/babel-", "@babel/"));
     }
   expect(noticed("licences.txt")).toEqual(expect.arrayContaining([...bundled]));
   expect(noticed("page/standalone.html")).toContain("preact");

@@ -75,6 +75,7 @@ it("imports modules on demand only for what it leaves to the whole program", () 
   expect([...new Set(imported)].sort()).toEqual([
     "disk",
     "dot",
+    "observe-reads",
     "queued",
     "result-renderer",
     "scenario",
