@@ -28,7 +28,7 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
   if (sessions.isExact) return { key: undefined, sessions: facts, entries: data.tables, data, past: noPast };
   const isStep = step && step.request.kind !== "receive";
   const past = isStep
-    ? pastAfter(step.before.past, await keyStepOf(sessions, step, data))
+    ? pastAfter(step.before.past, keyStepOf(sessions, step, data, facts))
     : (step?.before.past ?? noPast);
   const allWrites = [...open.values()].flatMap(({ writes }) => writes);
   const keyed = facts.map((one) => {
@@ -77,54 +77,59 @@ function factsOf(id: number, open: ReadonlyMap<number, Session>, waits: Waits): 
   };
 }
 
-async function keyStepOf(
+/** Matches code that may lock, undo or queue something without reporting a row. A trigger that returns null skips a locked row. */
+const hiddenEffect =
+  /\b(?:for (?:update|share|no key|key share)|do update|merge|lock|truncate|rollback|exception|return null|set local)\b|advisory|notify|set_config/;
+
+function keyStepOf(
   { open, effects }: Sessions,
   { before, request, reply }: ObservedStep,
   after: CommittedData,
-): Promise<KeyStep> {
+  facts: readonly SessionFacts[],
+): KeyStep {
   const { code, tags, events, customizes } = effects;
-  const session = open.get(request.session);
+  const { kind, session: id } = request;
+  const session = open.get(id);
   const isOpen = session?.isInTransaction ?? false;
-  const earlier = before.past.transactions.get(request.session)?.sensitivity ?? "none";
+  const earlier = before.past.transactions.get(id)?.sensitivity ?? "none";
   const isFinished = tags.length > 0 && !reply.isBlocked && !reply.isError && !session?.pipeline;
   const isBegin =
     isFinished &&
     earlier === "none" &&
     !session?.listens &&
     tags.every((tag) => /^(?:BEGIN|START TRANSACTION|SET)$/.test(tag));
-  const writes = events.flatMap((event) => (event[0] === "row" ? [event.slice(2, 5)] : []));
-  const sensitivity = !isOpen || isBegin ? "none" : await sensitivityOf(session!);
-  // Under READ COMMITTED, a statement that neither writes nor locks rows leaves nothing behind that depends on them.
-  const isRead =
-    events.length === 0 &&
-    !customizes &&
-    !/\bfor (?:update|share|no key|key share)|advisory|notify|set_config/.test(code);
+  const isClosed = kind === "close";
+  const isRollback = isClosed || (String(tags) === "ROLLBACK" && events.length === 0);
   return {
-    session: request.session,
-    ignoresRows:
-      sensitivity === "none" && earlier === "none" && isOpen && (isRead || (tags.length === 0 && !reply.isError)),
-    exchange: [request.kind, request.settings, request.bytes, request.now, reply.bytes, writes],
-    sensitivity,
+    session: id,
+    request:
+      kind === "send" || (session?.running && session.running.start !== request.now)
+        ? [request.settings, request.bytes, request.now]
+        : undefined,
+    answer: reply.bytes,
+    writes: events.flatMap((event) =>
+      event[0] === "row" ? [event.slice(2, 5)] : event[0] === "table" && code.includes("truncate") ? "truncate" : [],
+    ),
+    blockers: facts.find((one) => one.session === id)?.waitsFor ?? [],
+    sensitivity: !isOpen || isBegin ? "none" : earlier === "all" ? earlier : sensitivityOf(session!),
     customizes,
-    hasDdl: events.some(([kind]) => kind === "ddl"),
+    hasDdl: events.some(([event]) => event === "ddl"),
     isPrivate:
-      isBegin ||
-      (request.kind === "close" &&
-        before.sessions.some((one) => one.session === request.session && one.closing === "invisible")),
+      isBegin || (isClosed && before.sessions.some((one) => one.session === id && one.closing === "invisible")),
+    hidesEffects: customizes || hiddenEffect.test(code),
     testsLocks: /skip locked|nowait|try_advisory/.test(code),
     mayCommit:
-      request.kind !== "close" &&
-      (!isOpen || tags.includes("COMMIT") || (Boolean(reply.isBlocked) && /\b(?:commit|end)\b/.test(code))),
+      !isRollback &&
+      (!isOpen || tags.includes("COMMIT") || (Boolean(reply.isBlocked) && /\bcommit\b|(?:^|; ?)end\b/.test(code))),
     isOpen,
-    isClosed: request.kind === "close",
+    isClosed,
     before: before.data,
     after,
   };
 }
 
-/** A listener collects notifications while it is in a transaction, and an open cursor is in the middle of a request. */
-async function sensitivityOf(session: Session): Promise<Sensitivity> {
-  if (!session.canBeAsked || session.listens || session.mayHaveCursor) return "all";
-  const [level] = await session.show(["transaction_isolation"]);
-  return level === "serializable" ? "all" : level === "repeatable read" ? "commits" : "none";
+/** A listener collects notifications while it is in a transaction. */
+function sensitivityOf({ isolation, listens, mayHaveCursor }: Session): Sensitivity {
+  if (listens || mayHaveCursor || isolation === undefined || isolation === "serializable") return "all";
+  return isolation === "repeatable read" ? "commits" : "none";
 }

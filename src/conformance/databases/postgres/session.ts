@@ -8,10 +8,10 @@ import type { Write } from "./state-key.ts";
 
 type Timeouts = Readonly<Record<(typeof timeoutNames)[number], number>>;
 
-/** A backend without a session, and the timeouts with which its sessions start. */
+/** A backend without a session, and the settings with which its sessions start. */
 export interface Spare {
   readonly backend: Backend;
-  timeouts?: Timeouts;
+  defaults?: Pick<Session, "timeouts" | "isolation">;
 }
 
 export interface RunningRequest {
@@ -72,7 +72,10 @@ export class Session {
   /** When its last request ended. */
   idleStart = 0;
   timeouts!: Timeouts;
+  /** The level of its transaction, or of the next one. Undefined while the server cannot be asked. */
+  isolation: string | undefined;
   #setsTimeouts = false;
+  #setsIsolation = false;
 
   constructor(spare: Spare, settings: string) {
     this.spare = spare;
@@ -81,8 +84,8 @@ export class Session {
   }
 
   async open(): Promise<void> {
-    this.spare.timeouts ??= await this.#readTimeouts();
-    this.timeouts = this.spare.timeouts;
+    this.spare.defaults ??= { timeouts: await this.#readTimeouts(), isolation: await this.#readIsolation() };
+    Object.assign(this, this.spare.defaults);
   }
 
   get isInTransaction(): boolean {
@@ -120,6 +123,9 @@ export class Session {
     };
     const bytes = joined(messages.map(rewriteMessage));
     this.#setsTimeouts ||= /_timeout/i.test(bytes + code);
+    this.#setsIsolation ||= /isolation/i.test(bytes + code);
+    if (this.#setsIsolation && /isolation|\b(?:commit|rollback|end|abort|reset)\b/.test(code))
+      this.isolation = undefined;
     // If the request blocks, the server cannot be asked what it has set.
     for (const [, name, value] of bytes.matchAll(/\blockstep\.(\w+)"?\s*(?:=|to)\s*'?([\w. ]+)/gi))
       this.timeouts = { ...this.timeouts, [name!.toLowerCase()]: millisecondsOf(value!) };
@@ -148,7 +154,9 @@ export class Session {
       ...this.outbox.splice(0),
       ...answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, hasDdl))),
     ];
-    if (this.#setsTimeouts && this.canBeAsked) this.timeouts = await this.#readTimeouts();
+    if (this.#setsTimeouts && this.#canBeAsked) this.timeouts = await this.#readTimeouts();
+    if (this.#setsIsolation && this.#canBeAsked && (this.isolation === undefined || !this.isInTransaction))
+      this.isolation = await this.#readIsolation();
     return output;
   }
 
@@ -171,7 +179,7 @@ export class Session {
     if (discards || running || this.isCustomized || this.statements.size > 0) await backend.query("discard all");
   }
 
-  get canBeAsked(): boolean {
+  get #canBeAsked(): boolean {
     return this.status !== "E" && this.pipeline !== "failed" && !this.running;
   }
 
@@ -198,6 +206,10 @@ export class Session {
       const types = messagesIn(input).map(({ type }) => type);
       return types.includes("E") || types.filter((type) => "123TnCsI".includes(type)).length >= expected;
     };
+  }
+
+  async #readIsolation(): Promise<string> {
+    return String(await this.show(["transaction_isolation"]));
   }
 
   async #readTimeouts(): Promise<Timeouts> {

@@ -167,6 +167,3 @@ function instanceText(data: object, location: DataPath, depth: number): string {
     "or       run classes unchanged with `explore` (docs/tutorials/async-code.md) or `asyncProcess` (docs/code/async-process.md)",
   ]);
 }
-
-export const isRecord = (data: unknown): data is { readonly [name: string]: unknown } =>
-  typeof data === "object" && data !== null && !Array.isArray(data);

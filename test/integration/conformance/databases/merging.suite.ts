@@ -60,8 +60,12 @@ function caseOf(seed: number) {
     const level = levels[seed % 4] ?? pick(levels);
     const end = `${pick(["commit", "commit", "commit", "rollback"])}${pick(["", "; select id from item"])}`;
     if (size === 2 && !faults && sizes.length === 2 && at === 1)
-      return [`begin isolation level ${level}`, ...lines, end];
-    return [`begin isolation level ${level}; ${lines[0]}`, ...lines.slice(1), end];
+      return [[`begin isolation level ${level}`, ...lines, end]];
+    // A separate BEGIN would multiply the orders of the reference.
+    return [
+      [`begin; ${lines[0]}`, ...lines.slice(1), end],
+      { options: `-c default_transaction_isolation=${level.replace(" ", "\\ ")}` },
+    ];
   });
   return { scripts, faults };
 }
@@ -75,8 +79,13 @@ export function mergingTests(sample: Sample): void {
     "case %i has the same outcomes with and without merging",
     async (seed) => {
       const { scripts, faults } = caseOf(seed);
-      const expected = await outcomesOf(exact, scripts, { faults });
-      expect(await outcomesOf(merged, scripts, { faults }), JSON.stringify(scripts)).toEqual(expected);
+      const nodes = scripts.map(
+        (given) =>
+          ({ script }) =>
+            script(...given),
+      );
+      const expected = await outcomesOf(exact, nodes, { faults });
+      expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
     },
   );
 }
