@@ -40,7 +40,10 @@ const markBundledProtocols = {
     onLoad({ filter: /src[\\/]protocols[\\/][\w-]+[\\/]index\.ts$/ }, ({ path }) => {
       const [before, name, after] = readFileSync(path, "utf8").split(/^export default (\w+);$/m);
       if (name === undefined) throw new Error(`${path} must end with \`export default NAME;\``);
-      const marked = `export default { ...${name}, [Symbol.for("lockstep.bundledProtocol")]: ${name} };`;
+      const copy = `{ ...${name}, [Symbol.for("lockstep.bundledProtocol")]: ${name} }`;
+      // Programs may read the alias. It is not enumerable, because in a spread copy it would hide a new `byzantine`.
+      const alias = `${name}.byzantine ? { liars: { get() { return this.byzantine; }, set(code) { this.byzantine = code; } } } : {}`;
+      const marked = `export default Object.defineProperties(${copy}, ${alias});`;
       return { contents: `${before}${marked}${after}`, loader: "ts" };
     }),
 };

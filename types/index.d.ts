@@ -49,6 +49,8 @@ export interface CheckOptions extends ModelOptions {
    */
   readonly symmetry?: "off" | "auto";
   /** Memory limit of the search in bytes (default: 70% of free memory). */
+  readonly maxMemory?: number;
+  /** An alias of `maxMemory`. */
   readonly memory?: number;
   /**
    * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
@@ -58,7 +60,7 @@ export interface CheckOptions extends ModelOptions {
   readonly disk?: string | URL;
   /**
    * Whether to continue the search in `disk` from its last checkpoint. The promise rejects if there is no such search,
-   * or if the model or the options have changed, apart from limits, `memory` and `workers`.
+   * or if the model or the options have changed, apart from limits and `workers`.
    */
   readonly resume?: boolean;
   /** Seconds between checkpoints (default: so that they take at most a tenth of the time). */
@@ -119,6 +121,8 @@ export interface CheckResult {
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
+  readonly report: string;
+  /** An alias of `report`. */
   readonly card: string;
 }
 /**
@@ -131,8 +135,8 @@ export interface CheckResult {
  * the options are invalid; the error has the command line's message and a `diagnostics` array.
  *
  * @example
- * const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
- * if (verdict !== "holds") console.error(card);
+ * const { verdict, report } = await check("lock.spec", { set: { Clients: 3 } });
+ * if (verdict !== "holds") console.error(report);
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
@@ -885,8 +889,10 @@ export interface Options {
    * Maximum number of product states to explore. By default, a search ends at 100 million, or when the nodes have had
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
+  readonly maxStates?: number;
+  /** An alias of `maxStates`. */
   readonly pairs?: number;
-  /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
+  /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
@@ -894,7 +900,7 @@ export interface Options {
    */
   readonly maxMatchStates?: number;
   /**
-   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
    * search, with the definition's own settings.
    */
@@ -1012,6 +1018,8 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
    * The implementations that Byzantine nodes run in simulations and clusters. Their `start` and `restart` inputs carry
    * a `seed` for choosing how to misbehave.
    */
+  readonly byzantine?: ProcessesOf<NoInfer<Kinds>>;
+  /** An alias of `byzantine`. It takes precedence, so that it can replace the `byzantine` of a spread definition. */
   readonly liars?: ProcessesOf<NoInfer<Kinds>>;
   /**
    * For each message type that carries more data than in the model: a function that returns the fields that the model
@@ -1024,14 +1032,14 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
    * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
    * returns the in-flight messages of a type.
    */
-  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: NodeContext) => object;
+  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], sender: NodeContext) => object;
   /**
    * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
   /**
-   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `pairs` and
+   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
    * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
    */
   readonly searches?: {
@@ -1155,7 +1163,7 @@ export declare function rules<K extends Kind = Untyped, O extends Extensions = o
  * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
  * other property replaces the definition's, and an absent one is inherited.
  */
-export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
+export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }

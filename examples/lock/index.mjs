@@ -49,7 +49,7 @@ export default {
   // within: (states) => states.get("server")?.holder !== "c3",
 
   // The maximum number of product states (code and model) to explore, and whether reaching it counts as a pass.
-  // pairs: 1_000_000,
+  // maxStates: 1_000_000,
   // partial: false,
 
   // The maximum number of model states to visit in finding the model actions of one step of the code.
@@ -85,7 +85,7 @@ export default {
   // },
 
   // The code that Byzantine nodes run in simulation and clusters, if the model has `fault byzantine`.
-  // liars: { Server: { recover: () => ({}), step: (_, { from }) => ({ send: { type: "Grant", to: from } }) } },
+  // byzantine: { Server: { recover: () => ({}), step: (_, { from }) => ({ send: { type: "Grant", to: from } }) } },
 
   // The object that client histories must be linearizable for: register, kv, queue, lock or counter.
   // object: "lock",

@@ -2,13 +2,13 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { closest } from "../base/source/index.ts";
 import { serviceProcess } from "../conformance/explore/adapter/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import type { Reading } from "../conformance/protocol/runtime/index.ts";
 import { programOf } from "../host/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
+import { readOptions } from "./options.ts";
 
 /** Options of {@link asyncProcess}. */
 export interface AsyncProcessOptions {
@@ -31,13 +31,6 @@ export interface AsyncProcessOptions {
   readonly time?: Extract<Reading, { readonly clock: unknown }>;
 }
 
-const optionRules: { readonly [name in keyof Required<AsyncProcessOptions>]: [(value: unknown) => boolean, string] } = {
-  export: [(value) => typeof value === "string", "the name of an export"],
-  mergeIdle: [(value) => typeof value === "boolean", "true or false"],
-  maxHistory: [(value) => Number.isSafeInteger(value) && Number(value) > 0, "a positive integer"],
-  time: [(value) => "clock" in Object(value), 'a reading of the clock, such as `{ clock: "now", unit: 1000 }`'],
-};
-
 /**
  * Creates a process from an unchanged async class or function, for `lockstep`, `simulate` and clusters. `file` is a
  * JavaScript or TypeScript module that exports an {@link AsyncService}, relative to the calling file. It is loaded in a
@@ -52,26 +45,16 @@ export function asyncProcess(file: string | URL, options: AsyncProcessOptions = 
   const caller = callerOf(asyncProcess);
   if (typeof file !== "string" && typeof Object(file).href !== "string")
     throw errorAt(caller, "`asyncProcess` takes the path of a module that exports `{ start, receive, shows }`");
-  const problem = validateOptions(options);
-  if (problem !== undefined) throw errorAt(caller, problem);
+  const {
+    export: name = "default",
+    mergeIdle = true,
+    maxHistory = 5,
+    time,
+  } = readOptions("asyncProcess", options, caller);
   const folder = caller.file === undefined ? resolve(".") : dirname(caller.file);
   const path = String(file).startsWith("file:") ? fileURLToPath(String(file)) : resolve(folder, String(file));
   if (!existsSync(path)) throw errorAt(caller, `cannot find the service's module ${path}`);
-  const { export: name = "default", mergeIdle = true, maxHistory = 5, time } = options;
   const host = join(files.packageFolder, "dist", "service-host.js");
   const words = [process.execPath, host, path, name, String(mergeIdle)] as const;
   return serviceProcess(programOf(basename(path), words, resolve(".")), maxHistory, time);
-}
-
-function validateOptions(options: object): string | undefined {
-  const names = Object.keys(optionRules);
-  for (const [name, value] of Object.entries(Object(options))) {
-    if (!names.includes(name)) {
-      const near = closest(name, names);
-      return `unknown option \`${name}\`; ${near ? `did you mean \`${near}\`?` : `the options are ${names.join(", ")}`}`;
-    }
-    const [isValid, what] = optionRules[name as keyof AsyncProcessOptions];
-    if (value !== undefined && !isValid(value)) return `\`${name}\` must be ${what}`;
-  }
-  return undefined;
 }

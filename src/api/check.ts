@@ -27,6 +27,7 @@ import { libraryEnvironment } from "./environment.ts";
 import { checkJobOnDisk, diskOptionError } from "./internal/disk.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
 
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
@@ -47,6 +48,8 @@ export interface CheckOptions extends ModelOptions {
    */
   readonly symmetry?: "off" | "auto";
   /** Memory limit of the search in bytes (default: 70% of free memory). */
+  readonly maxMemory?: number;
+  /** An alias of `maxMemory`. */
   readonly memory?: number;
   /**
    * A folder to which the search spills when memory is short, and in which it saves checkpoints. A relative path is
@@ -56,7 +59,7 @@ export interface CheckOptions extends ModelOptions {
   readonly disk?: string | URL;
   /**
    * Whether to continue the search in `disk` from its last checkpoint. The promise rejects if there is no such search,
-   * or if the model or the options have changed, apart from limits, `memory` and `workers`.
+   * or if the model or the options have changed, apart from limits and `workers`.
    */
   readonly resume?: boolean;
   /** Seconds between checkpoints (default: so that they take at most a tenth of the time). */
@@ -114,13 +117,10 @@ export interface CheckResult {
   /**
    * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
    */
+  readonly report: string;
+  /** An alias of `report`. */
   readonly card: string;
 }
-
-const optionNames =
-  "model config set only maxStates maxDepth maxTime workers symmetry memory disk resume checkpointEvery signal".split(
-    " ",
-  );
 
 /**
  * Explores every reachable state of a model and checks its properties.
@@ -132,19 +132,19 @@ const optionNames =
  * the options are invalid; the error has the command line's message and a `diagnostics` array.
  *
  * @example
- * const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
- * if (verdict !== "holds") console.error(card);
+ * const { verdict, report } = await check("lock.spec", { set: { Clients: 3 } });
+ * if (verdict !== "holds") console.error(report);
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
-  const { signal, ...requested } = options;
+  const { signal, ...requested } = readOptions("check", options, caller);
   signal?.throwIfAborted();
-  const job = jobOf(model, options, optionNames, caller, { isSearched: true });
-  const invalid = diskOptionError(options);
+  const job = jobOf(model, requested, caller, { isSearched: true });
+  const invalid = diskOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
   try {
     const [request, environment] = [{ ...defaultRequest, ...requested }, libraryEnvironment(signal)];
-    const { disk } = options;
+    const { disk } = requested;
     const { value: result, diagnostics } =
       disk === undefined
         ? { value: await checkJob(job, request, environment), diagnostics: [] }
@@ -175,6 +175,7 @@ function resultData(result: JobResult): CheckResult {
   const { findings, limit, statistics } = verdict;
   const [first] = findings;
   const checks = checksOfResult(result);
+  const report = printableLines(failureReport(result, checks));
   const { states, transitions, depth, seconds } = statistics;
   const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
   const failure = first?.kind === "error" ? first.failure : undefined;
@@ -215,7 +216,8 @@ function resultData(result: JobResult): CheckResult {
     warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Diagnostic),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
     checks: checkItems(checks),
-    card: printableLines(failureReport(result, checks)),
+    report,
+    card: report,
   };
 }
 
@@ -239,7 +241,7 @@ function failureReport(result: JobResult, checks: readonly Checked[]): string {
     ...failed.map((failure) => diagnosticText(failure, paint, width)),
     verdictLine(job.name, job.model, verdict, checks, paint, width),
     ...fallbackNotes(result).map((text) => `  ${text}`),
-    ...(verdict.limit === "memory" ? [`  ${memoryAdvice(result, {})}`] : []),
+    ...(verdict.limit === "memory" ? [`  ${memoryAdvice(result, {}, "options")}`] : []),
     ...(disk ? diskWarnings(disk) : []).map((text) => `  ${text}`),
     ...(missed ? [`  expected ${missed.expected}; found ${missed.found}`] : []),
   ].join("\n");

@@ -31,8 +31,5 @@ export function errorWhileLoading(caller: Caller, suite: string, file: string, s
 }
 
 /** Creates the runner for one library call. The caller must call its `end` afterwards. */
-export function libraryRunner(caller: Caller, signal: AbortSignal | undefined, maxTime: unknown): LimitedRunner {
-  if (maxTime !== undefined && !(typeof maxTime === "number" && maxTime >= 0))
-    throw errorAt(caller, printableLines(`\`maxTime\` is ${String(maxTime)}; expected a number of seconds, 0 or more`));
-  return new LimitedRunner(libraryEnvironment(signal), { maxTime });
-}
+export const libraryRunner = (signal: AbortSignal | undefined, maxTime: number | undefined): LimitedRunner =>
+  new LimitedRunner(libraryEnvironment(signal), { maxTime });

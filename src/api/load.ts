@@ -6,6 +6,7 @@ import { reasonLines } from "../output/report/conformance/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { jobOf, type ModelText, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
 /**
@@ -35,8 +36,6 @@ export interface LoadOptions extends ModelOptions {
   readonly signal?: AbortSignal;
 }
 
-const optionNames = ["model", "config", "set", "signal"];
-
 /**
  * Loads a model so that a program can step through its states. Paths are resolved, and an invalid model rejects, as for
  * {@link check}.
@@ -47,9 +46,10 @@ const optionNames = ["model", "config", "set", "signal"];
  * for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
  */
 export async function load(model: string | URL | ModelText, options: LoadOptions = {}): Promise<LoadedModel> {
-  const { signal } = options;
+  const caller = callerOf(load);
+  const { signal, ...selection } = readOptions("load", options, caller);
   signal?.throwIfAborted();
-  const job = jobOf(model, options, optionNames, callerOf(load));
+  const job = jobOf(model, selection, caller);
   const machine = createMachine(job.model);
   return {
     name: job.model.name,

@@ -28,25 +28,10 @@ import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, wit
 import { libraryEnvironment } from "./environment.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 
 export type { SearchExtent };
-
-const optionNames = [
-  "config",
-  "set",
-  "values",
-  "pairs",
-  "partial",
-  "maxMatchStates",
-  "replay",
-  "replayFormat",
-  "maxTime",
-  "signal",
-  "search",
-  "engine",
-  "maxMemory",
-];
 
 /**
  * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
@@ -88,33 +73,41 @@ export function lockstep<Kinds = UntypedKinds>(
 async function compare(
   given: Protocol,
   processes: Protocol["processes"],
-  { replay, replayFormat, maxTime, signal, search, engine, maxMemory, ...options }: Options,
+  unvalidated: Options,
   caller: Caller,
 ): Promise<LockstepResult> {
   const fail = (message: string) => errorAt(caller, printableLines(message));
-  signal?.throwIfAborted();
   // This comes first, because a newer format may bring options that this version does not know.
-  const unreadable = validateReplayFormat(replayFormat);
+  const unreadable = validateReplayFormat(unvalidated?.replayFormat);
   if (unreadable !== undefined) throw fail(unreadable);
-  const path = resolveProtocolModel(given, options, optionNames, caller);
-  const invalid = validateSearchOptions({ search, engine, maxMemory, maxMatchStates: options.maxMatchStates });
-  if (invalid !== undefined) throw fail(invalid);
+  const {
+    replay,
+    replayFormat: _format,
+    maxTime,
+    signal,
+    search,
+    engine,
+    maxMemory,
+    ...options
+  } = readOptions("compare", unvalidated, caller);
+  signal?.throwIfAborted();
+  const path = resolveProtocolModel(given, caller);
   const selected = selectSearches(given, [search ?? []].flat());
   if ("problem" in selected) throw fail(selected.problem);
   const { names } = selected;
   if (replay && names.length > 1) throw fail("`replay` is a trace of one search; name only that one in `search`");
-  const { config, set, pairs, partial, ...others } = options;
-  const runner = libraryRunner(caller, signal, maxTime);
+  const { config, set, maxStates, partial, ...others } = options;
+  const runner = libraryRunner(signal, maxTime);
   const searched = await compareSearches({
     protocol: {
       ...given,
+      maxStates: given.maxStates ?? given.pairs,
+      pairs: undefined,
       ...(search === undefined ? options : others),
       processes: withReplacedCode(given.processes, processes),
     },
-    overrides: search === undefined ? {} : { config, set, pairs, partial },
-    maxMemory: memoryFor({ memory: maxMemory }, libraryEnvironment(signal)),
-    stateLimitHint: "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search",
-    memoryOption: "maxMemory",
+    overrides: search === undefined ? {} : { config, set, maxStates, partial },
+    maxMemory: memoryFor({ maxMemory }, libraryEnvironment(signal)),
     syntax: "options",
     ...{ names, path, files, replay, runner, engine },
   }).finally(() => runner.end());
@@ -164,16 +157,3 @@ const countsOf = ({ pairs, steps, cut, unsent, never, ...others }: Report): Repo
 /** Adds properties that are not enumerable, because tests compare whole results with `toEqual`. */
 const withExtent = <T extends object>(result: T, { cutBy, reachable }: SearchExtent): T & SearchExtent =>
   Object.defineProperties(result, { cutBy: { value: cutBy }, reachable: { value: reachable } }) as T & SearchExtent;
-
-function validateSearchOptions({ search, engine, maxMemory, maxMatchStates }: Options): string | undefined {
-  const names: readonly unknown[] = [search].flat();
-  if (search !== undefined && (names.length === 0 || names.some((name) => typeof name !== "string")))
-    return '`search` must be the name of a search, a list of names, or "all"';
-  if (engine !== undefined && engine !== "tables" && engine !== "interpreter")
-    return `\`engine\` is ${String(engine)}; expected "tables" or "interpreter"`;
-  if (maxMemory !== undefined && !(typeof maxMemory === "number" && maxMemory >= 2 ** 20))
-    return `\`maxMemory\` is ${String(maxMemory)}; expected a number of bytes, at least 2 ** 20`;
-  if (maxMatchStates !== undefined && !(Number.isSafeInteger(maxMatchStates) && maxMatchStates > 0))
-    return `\`maxMatchStates\` is ${String(maxMatchStates)}; expected a positive integer`;
-  return undefined;
-}

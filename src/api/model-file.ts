@@ -4,7 +4,7 @@
  */
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { closest, type Diagnostic } from "../base/source/index.ts";
+import type { Diagnostic } from "../base/source/index.ts";
 import type { Job } from "../checker/driver/index.ts";
 import type { Files } from "../host/files.ts";
 import { disk } from "../host/host.ts";
@@ -27,16 +27,9 @@ export const paint = createPaint(false);
 export function jobOf(
   of: string | URL | ModelText,
   options: ModelOptions & { readonly only?: readonly string[] },
-  names: readonly string[],
   caller: Caller,
   { isSearched = false } = {},
 ): Job {
-  const unknownOption = Object.keys(options).find((name) => !names.includes(name));
-  if (unknownOption !== undefined) {
-    const suggestion = closest(unknownOption, names);
-    const hint = suggestion === undefined ? `the options are ${names.join(", ")}` : `did you mean \`${suggestion}\`?`;
-    throw diagnosticsError(caller, [{ rule: "usage", message: `unknown option \`${unknownOption}\``, hint }]);
-  }
   const isText = typeof of === "object" && "text" in of;
   const path = isText ? of.file : pathOfModel(of, caller.file, disk);
   if (path === undefined) {

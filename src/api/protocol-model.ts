@@ -1,4 +1,4 @@
-/** Validates the protocol and options that a library function is given, and locates the protocol's model. */
+/** Validates the protocol that a library function is given, and locates the protocol's model. */
 import { resolve } from "node:path";
 import { type Protocol, validateDefinition } from "../conformance/protocol/definition/index.ts";
 import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
@@ -6,20 +6,9 @@ import { printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
 
-/**
- * Returns the path of the protocol's model. Throws if an option is not in `names`, the protocol is invalid, or the
- * model cannot be found.
- */
-export function resolveProtocolModel(
-  protocol: Protocol,
-  options: object,
-  names: readonly string[],
-  caller: Caller,
-): string {
+/** Returns the path of the protocol's model. Throws if the protocol is invalid or the model cannot be found. */
+export function resolveProtocolModel(protocol: Protocol, caller: Caller): string {
   const fail = (message: string) => errorAt(caller, printableLines(message));
-  const unknownOption = Object.keys(options).find((name) => !names.includes(name));
-  if (unknownOption !== undefined)
-    throw fail(`unknown option \`${unknownOption}\`; the options are ${names.join(", ")}`);
   const problem = validateDefinition(protocol);
   if (problem !== undefined) throw fail(`invalid protocol definition: ${problem}`);
   const path = pathOfProtocolModel(protocol, caller.file, files);

@@ -1,7 +1,8 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
-import { inspect } from "node:util";
+
+import { againValues, valueText } from "../base/options/index.ts";
 import type { CodeWarning, Options, Protocol } from "../conformance/protocol/definition/index.ts";
-import { endPrograms, runSeeds, validationModes } from "../conformance/simulation/index.ts";
+import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
 import {
   type Assumptions,
   assumptionFields,
@@ -14,6 +15,7 @@ import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { prepareCampaign } from "./internal/simulation.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 
 /** Options of {@link simulate}. */
@@ -56,8 +58,6 @@ export interface SimulateResult extends Assumptions {
   readonly warnings?: readonly CodeWarning[];
 }
 
-const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime", "sizes", "validate"];
-
 /**
  * Simulates a protocol: runs all its nodes and clients in virtual time, with the faults that its model declares, once
  * per seed. It also runs other cluster sizes, and validates a sample of the runs against the model. `options.set`
@@ -74,20 +74,17 @@ export async function simulate(
   options: SimulateOptions = {},
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
-  const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = options;
+  const given = readOptions("simulate", options, caller);
+  const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = given;
   const sized = sizes === undefined ? protocol : { ...protocol, sizes };
-  const path = resolveProtocolModel(sized, options, optionNames, caller);
-  if (validate !== undefined && !validationModes.includes(validate))
-    throw errorAt(caller, printableLines(`\`validate\` is ${String(validate)}; expected "sample", "all" or "none"`));
-  if (!(seeds > 0))
-    throw errorAt(caller, printableLines(`\`seeds\` is ${seeds}; expected a number of runs, 1 or more`));
+  const path = resolveProtocolModel(sized, caller);
   signal?.throwIfAborted();
   const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
-  const runner = libraryRunner(caller, signal, maxTime);
+  const runner = libraryRunner(signal, maxTime);
   try {
     const wanted = {
       ...{ config, set: [], fault: [], validate, pinned: Object.keys(set ?? {}) },
-      isOneRun: options.seed !== undefined && seeds === 1,
+      isOneRun: given.seed !== undefined && seeds === 1,
       isTimeUp: () => runner.isTimeUp,
     };
     const prepared = runner.runBriefly(() => prepareCampaign(definition, wanted, files));
@@ -106,7 +103,7 @@ export async function simulate(
       isModelDriven,
       missing,
       model,
-      skipValidation: 'validate: "none"',
+      syntax: "options" as const,
     };
     const checks = simulatedChecks(facts);
     if (allHold(checks)) {
@@ -120,10 +117,13 @@ export async function simulate(
       return withChecks(Object.defineProperty(statistics, "sizes", { value: sizeStatistics(result) }), checks);
     }
     if (!failure) signal?.throwIfAborted();
-    const resized = failure?.size
-      ? `, set: ${inspect({ ...set, ...failure.size.set }, { breakLength: Infinity })}`
-      : "";
-    const again = `simulate(…, { seed: ${failure?.seed}, seeds: 1${resized} })`;
+    const repeated = {
+      ...given,
+      seed: failure?.seed,
+      seeds: 1,
+      set: failure?.size ? { ...set, ...failure.size.set } : set,
+    };
+    const again = `simulate(…, ${valueText(againValues("simulate", repeated))})`;
     const text = simulatedRunsText({ ...facts, again, seconds: (performance.now() - began) / 1000 }, paint, width);
     throw withChecks(errorAt(caller, printableLines(text)), checks);
   } finally {

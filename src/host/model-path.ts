@@ -38,7 +38,7 @@ const bundledMark = Symbol.for("lockstep.bundledProtocol");
  */
 export function isAdaptedFromBundled(protocol: Protocol): boolean {
   const original = (protocol as { readonly [bundledMark]?: Protocol })[bundledMark];
-  const settings = ["model", "config", "set", "within", "pairs", "partial"] as const;
+  const settings = ["model", "config", "set", "within", "maxStates", "pairs", "partial"] as const;
   return (
     original?.searches !== undefined &&
     original.searches === protocol.searches &&

@@ -151,6 +151,6 @@ for (const [name, test] of Object.entries(commands)) it(`check ${name}`, test);
 
 it("every command has a smoke test", async () => {
   const { text } = await run(".", "--help");
-  const listed = /^Commands:\n(.*?)\n\n/ms.exec(text)![1]!.match(/(?<=^ {2})\w+/gm)!;
+  const listed = text.split("\n\n")[0]!.match(/(?<=^ {2})[a-z]+/gm)!;
   expect(Object.keys(commands).sort()).toEqual(listed.sort());
 });

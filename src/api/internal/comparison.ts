@@ -1,5 +1,6 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
+import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job } from "../../checker/driver/index.ts";
 import {
@@ -36,12 +37,8 @@ export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "leg
   readonly name?: string;
   /** A saved trace to replay instead of searching. */
   readonly replay?: readonly string[] | undefined;
-  /** The hint to show when the limit on product states is reached. */
-  readonly stateLimitHint: string;
-  /** The name of the option that raises the memory limit (default: `--memory`). */
-  readonly memoryOption?: string;
   /** How the user gives settings, for advice (default: `flags`). */
-  readonly syntax?: "flags" | "options";
+  readonly syntax?: OptionSyntax;
 }
 
 export interface ComparedFile {
@@ -100,7 +97,7 @@ async function compare(
   job: Job,
   selection: ModelChoice,
 ): ReturnType<PreparedComparison["run"]> {
-  const { protocol, path, name, search, replay, runner, legacy, stateLimitHint, memoryOption = "--memory" } = request;
+  const { protocol, path, name, search, replay, runner, legacy } = request;
   const { processes, contract = {}, goal, partial } = protocol;
   const { model } = job;
   const larger = () => enlarged(job, selection, request.files);
@@ -141,8 +138,6 @@ async function compare(
       isPartial: Boolean(partial),
       isReplay: replay !== undefined,
       progress: legacy?.progress,
-      stateLimitHint,
-      memoryOption,
       syntax: request.syntax ?? "flags",
     },
   });

@@ -17,22 +17,12 @@ interface DiskOptions {
   readonly disk?: string | URL;
   readonly resume?: boolean;
   readonly checkpointEvery?: number;
-  readonly memory?: number;
 }
 
-/** Returns a usage error if these options are invalid. They may come from JavaScript, so their types are checked too. */
-export function diskOptionError({ disk, resume, checkpointEvery, memory }: DiskOptions): Diagnostic | undefined {
-  const usage = (message: string): Diagnostic => ({ rule: "usage", message });
-  const isAtLeast = (value: unknown, min: number) => value === undefined || (typeof value === "number" && value >= min);
-  if (!isAtLeast(memory, 2 ** 20)) return usage("`memory` must be a number of bytes, and at least 2 ** 20");
-  if (!isAtLeast(checkpointEvery, 0)) return usage("`checkpointEvery` must be a number of seconds");
-  if (resume !== undefined && typeof resume !== "boolean") return usage("`resume` must be true or false");
-  if (disk === undefined) {
-    if (resume) return usage("`resume` requires `disk`");
-    return checkpointEvery === undefined ? undefined : usage("`checkpointEvery` requires `disk`");
-  }
-  const isFolder = disk instanceof URL ? disk.protocol === "file:" : typeof disk === "string" && disk !== "";
-  return isFolder ? undefined : usage("`disk` must be the path or file URL of a folder");
+/** Returns a usage error if an option lacks the `disk` that it needs. */
+export function diskOptionError({ disk, resume, checkpointEvery }: DiskOptions): Diagnostic | undefined {
+  if (disk !== undefined || (!resume && checkpointEvery === undefined)) return undefined;
+  return { rule: "usage", message: `\`${resume ? "resume" : "checkpointEvery"}\` requires \`disk\`` };
 }
 
 /** Checks one configuration in a folder. Returns diagnostics if the folder cannot be used. */
@@ -43,7 +33,7 @@ export async function checkJobOnDisk(
 ): Promise<Phase<JobResult>> {
   const { disk, resume = false, checkpointEvery: checkpointSeconds } = request;
   const path = typeof disk === "string" ? disk : fileURLToPath(disk);
-  const wanted = { path, resume, checks: [identityOf(job, request)], checkpointSeconds, resumeOption: "resume: true" };
+  const wanted = { path, resume, checks: [identityOf(job, request)], checkpointSeconds, syntax: "options" as const };
   const watch = new Supervisor(environment, request);
   const { value: folder, diagnostics } = await openDiskFolder(wanted, watch).finally(() => watch.end());
   if (!folder) return { diagnostics };

@@ -1,5 +1,6 @@
 /** Validates the options of `explore`, loads the files that they name, and runs the search. */
 import { resolve } from "node:path";
+import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
 import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
@@ -28,6 +29,8 @@ export interface ExplorationHost {
   readonly statedMaxTime?: number | undefined;
   /** Covers the loading of the model. */
   readonly cancellable?: <T>(work: () => T) => T;
+  /** How advice names options (default: `options`). */
+  readonly syntax?: OptionSyntax;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
@@ -36,7 +39,7 @@ type Invalid = { readonly problem: string } | { readonly diagnostics: readonly D
 
 export async function runExploration(options: unknown, host: ExplorationHost): Promise<Explored | Invalid> {
   const { scenario, statedMaxTime, realTime = Date.now(), cancellable = (work) => work() } = host;
-  const settings = settingsOf(options);
+  const settings = settingsOf(options, host.syntax ?? "options");
   if ("problem" in settings) return settings;
   const saved = settings.replay === undefined ? undefined : loadSavedFailure(settings.replay, host);
   if (saved && "problem" in saved) return saved;
@@ -46,7 +49,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   let runner: LimitedRunner | undefined;
   const createRunner = () => {
     runner = new LimitedRunner(host.environment, settings);
-    runner.limitMemory(memoryFor({ memory: settings.maxMemory }, host.environment));
+    runner.limitMemory(memoryFor(settings, host.environment));
     return runner;
   };
   const file = host.file ?? resolve("explore.js");

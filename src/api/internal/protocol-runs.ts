@@ -82,7 +82,7 @@ export function prepareRuns(
   if (unreachable !== undefined) return usageError(unreachable);
   if (simulator.isModelDriven && workload)
     return usageError(
-      `${model.name} has shared memory, or Byzantine processes without \`liars\`; only the model can simulate those, which is not possible with a \`workload\``,
+      `${model.name} has shared memory, or Byzantine processes without \`byzantine\`; only the model can simulate those, which is not possible with a \`workload\``,
       "remove `workload`, so that the model also drives the clients",
     );
   if (!simulator.isModelDriven && !isTraced && !hasRules(definition.protocol))

@@ -1,4 +1,4 @@
-/** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
+/** Runs user code under `--max-time`, `--max-memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
 import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
 import { restoreGlobals } from "../../conformance/compare/index.ts";

@@ -35,14 +35,14 @@ export interface CommandOptions extends LegacyOptions, Pick<ComparisonRequest, "
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
-  readonly maxPairs?: number;
+  readonly maxStates?: number;
 }
 
 /** The part of a request that follows from the protocol and the options of `compare`. */
 export const commandComparison = ({ name, protocol, model }: Definition, options: CommandOptions) => ({
   name,
   protocol,
-  overrides: { pairs: options.maxPairs },
+  overrides: { maxStates: options.maxStates },
   path: model,
   choice: {
     ...(options.config === undefined ? {} : { config: options.config }),
@@ -51,7 +51,6 @@ export const commandComparison = ({ name, protocol, model }: Definition, options
   },
   engine: options.engine,
   legacy: { leftOut: options.leftOut, progress: options.progress },
-  stateLimitHint: "the `--max-pairs` limit on product states was reached",
 });
 
 /** Returns the request for each of the named searches. */

@@ -4,20 +4,19 @@
  * returned.
  */
 
-import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
+import { Command, CommanderError } from "commander";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
-import { symmetries } from "../../checker/driver/index.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
-import { type CheckRequest, type TraceRequest, tableFormats, validateDiskOptions } from "./check/requests.ts";
+import { type CheckRequest, validateDiskOptions } from "./check/requests.ts";
 import { subcommandAliases, subcommands } from "./commands/index.ts";
-import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
+import { checkHelp, commandsHelp, examplesHelp, exitCodesHelp } from "./help.ts";
 import { concludeWithErrors } from "./invocation/conclude.ts";
-import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
-import { addReportOptions } from "./invocation/reports.ts";
+import { addFlags } from "./invocation/flags.ts";
+import { withPictures } from "./invocation/pictures.ts";
 import { withSafeguards } from "./invocation/safeguards.ts";
-import { atLeast, collect, memoryOption, queueOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
+import type { Subcommand, Work } from "./invocation/subcommand.ts";
 
 type Parsed =
   | { readonly kind: "work"; readonly work: Work; readonly paths: readonly string[] }
@@ -32,23 +31,6 @@ const notInQueue = (flag: string): Diagnostic => ({
   message: `\`--${flag}\` runs only on this machine and cannot be combined with \`--queue\``,
 });
 
-function parseTraceOption(text: string): TraceRequest {
-  if (text === "changes") return { full: false };
-  if (text === "full") return { full: true };
-  const range = /^(\d+)(?:-(\d+))?$/.exec(text);
-  const first = Number(range?.[1]);
-  const last = Number(range?.[2] ?? range?.[1]);
-  if (!range || last < first) throw new InvalidArgumentError("expected `changes`, `full`, or steps such as `3-7`");
-  return { full: false, first, last };
-}
-
-function parseSeconds(text: string): number {
-  const value = Number(text);
-  if (text.trim() === "" || !Number.isFinite(value) || value <= 0)
-    throw new InvalidArgumentError("expected a positive number of seconds");
-  return value;
-}
-
 /** Parses `args`, which exclude the program's name. `exists` reports whether a path is a file or folder. */
 export async function parseArguments(
   args: readonly string[],
@@ -58,7 +40,7 @@ export async function parseArguments(
   exists: (path: string) => boolean = () => false,
 ): Promise<Parsed> {
   const parse = async (names: readonly string[]) => {
-    const declared = names.map(async (name) => [name, await subcommands.get(name)?.()] as const);
+    const declared = names.map(async (name) => [name, await subcommands.get(name)?.load()] as const);
     return parseWith(await Promise.all(declared), args, command, version, columns);
   };
   const names = [...subcommands.keys()];
@@ -101,102 +83,27 @@ function parseWith(
         .showSuggestionAfterError(false)
         .allowExcessArguments(false)
         .configureOutput({ writeOut: (written) => (text += written), writeErr: () => {} })
-        // The descriptions state the defaults, so commander must not append them.
-        .configureHelp({ helpWidth, minWidthToWrap: 30, optionDescription: (option) => option.description })
+        // The descriptions state the defaults, so commander must not append them. `commandsHelp` lists the commands.
+        .configureHelp({
+          helpWidth,
+          minWidthToWrap: 30,
+          optionDescription: (option) => option.description,
+          visibleCommands: () => [],
+        })
     );
   };
-  const program = configure(new Command(command))
+  const program = addFlags(configure(new Command(command)), "check")
     // An option after a subcommand belongs to the subcommand, even if the main command has one of the same name.
     .enablePositionalOptions()
     .description(
       "Check models of distributed systems: explore every reachable state, and print a shortest counterexample if a property is violated.",
     )
+    .usage("[options] [paths...]")
     .argument("[paths...]", "models to check: .spec files, or folders to search for them")
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print this help")
     .helpCommand(false)
-    .option("-c, --config <name>", "check this configuration instead of `default`")
-    .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
-    .option(
-      "-f, --fault <fault.setting=value>",
-      "override a fault budget, e.g. crash.total=1 (repeatable)",
-      collect,
-      [],
-    )
-    .option("-a, --all", "check every configuration except `deep`, and compare each verdict with its `expect` clause")
-    .option("--continue", "continue after the first violation and report all of them")
-    .option("--only <property>", "check only this property (repeatable)", collect, [])
-    .addOption(new Option("--model <name>", "check only this model of the file").conflicts("replay"))
-    .option("--scenario <name>", "run only this scenario, without exploring the state space")
-    .option("--max-states <n>", "maximum number of states to explore", atLeast(1, true))
-    .option("--max-depth <n>", "maximum search depth; the initial state has depth 1", atLeast(1, true))
-    .option("--max-time <seconds>", "time limit in seconds", parseSeconds)
-    .option("-w, --workers <n>", "number of worker threads (default: one per CPU core)", atLeast(1, true))
-    .addOption(memoryOption())
-    .option("--disk <folder>", "spill to this folder when memory is short, and save checkpoints there")
-    .option("--resume", "continue the search in the --disk folder from its last checkpoint")
-    .option(
-      "--checkpoint-every <seconds>",
-      "time between checkpoints (default: so that they take at most a tenth of the time)",
-      atLeast(0, false),
-    )
-    .addOption(queueOption("configurations, family members and random walks"))
-    .option(
-      "--exact",
-      "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",
-    )
-    .option("--seed <n>", "random seed for the fingerprints or for --simulate", atLeast(0, true))
-    .option("--simulate", "run random walks instead of an exhaustive search, for models that are too large")
-    .option("--walks <n>", "number of walks for --simulate (default: 10,000)", atLeast(1, true))
-    .option("--depth <n>", "maximum number of states per walk for --simulate (default: 100)", atLeast(1, true))
-    .addOption(
-      new Option("--engine <which>", "`compiled` (default), or `interpreter` for the slow reference interpreter")
-        .choices(["compiled", "interpreter"])
-        .default("compiled"),
-    )
-    .addOption(
-      new Option(
-        "--symmetry <use>",
-        "`auto` (default) merges states that differ only by a permutation of members, where that is sound; `off` disables symmetry reduction",
-      ).choices(symmetries),
-    )
-    .option(
-      "--profile",
-      "report how often each action is enabled and fires, the sizes of variables, and where time is spent",
-    )
-    .option(
-      "--coverage [file.lcov]",
-      "report code that is never evaluated or never true; also write LCOV if a .lcov or .info file is given",
-    )
-    .option(
-      "--trace <what>",
-      "how to print counterexamples: `changes` (default), `full` states, or a range of steps N-M",
-      parseTraceOption,
-      {
-        full: false,
-      },
-    )
-    .option("--trace-out <file>", "save the counterexample in ITF format (.itf.json)")
-    .option(
-      "--replay <file>",
-      "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
-    )
-    .option("--dot", "print the state graph of a small model in Graphviz format instead of checking it")
-    .option("--as-run", "print the counterexample as a `run` scenario of the model")
-    .addOption(
-      new Option("--format <which>", "output format of the axiom table, when checking theories").choices(tableFormats),
-    )
-    .option(
-      "--models <folder>",
-      "folder of the models that claim the theories being checked (default: models/ next to their folder)",
-      collect,
-      [],
-    )
-    .option("--strict", "exit 15 on warnings, such as actions that are never enabled or vacuous implications")
-    .option("--watch", "check again whenever an input file changes")
-    .option("--json", "print one JSON document instead of text")
-    .option("-q, --quiet", "print only violations and errors");
-  addReportOptions(addPictureOptions(program))
+    .addHelpText("before", () => commandsHelp(command))
     .addHelpText("after", `${checkHelp(command)}\n${examplesHelp(command)}\n${exitCodesHelp}`)
     .action((paths: string[], options: Record<string, unknown>) => {
       const flags = {
@@ -234,7 +141,7 @@ function parseWith(
     });
   let chosen = program;
   for (const [name, subcommand] of declared) {
-    const child = configure(program.command(name));
+    const child = addFlags(configure(program.command(name)), name);
     const alias = subcommandAliases.get(name);
     if (alias) child.alias(alias);
     subcommand?.declare(child, (called) => {
@@ -249,7 +156,11 @@ function parseWith(
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "text", text };
     const invoked = program.commands.find((one) => [one.name(), ...one.aliases()].includes(args[0] ?? "")) ?? program;
-    return { kind: "error", diagnostic: usageDiagnostic(error, invoked, programs), json: args.includes("--json") };
+    return {
+      kind: "error",
+      diagnostic: usageDiagnostic(error, invoked, programs, args),
+      json: args.includes("--json"),
+    };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
   return { kind: "work", work: withSafeguards(chosen, work), paths: program.processedArgs[0] ?? [] };
@@ -266,7 +177,16 @@ function normalizeCoverageOption(args: readonly string[]): string[] {
 }
 
 /** Converts a commander error to a diagnostic. `commands` lists all commands, including `invoked`. */
-function usageDiagnostic(error: CommanderError, invoked: Command, commands: readonly Command[]): Diagnostic {
+function usageDiagnostic(
+  error: CommanderError,
+  invoked: Command,
+  commands: readonly Command[],
+  args: readonly string[],
+): Diagnostic {
+  const asTyped = (flag: string | undefined) => {
+    const alias = invoked.options.find(({ long }) => long === flag)?.short;
+    return alias?.startsWith("--") && args.some((arg) => arg.split("=")[0] === alias) ? alias : flag;
+  };
   const message =
     error.message
       .replace(/^error: /, "")
@@ -276,12 +196,12 @@ function usageDiagnostic(error: CommanderError, invoked: Command, commands: read
   if (invalid)
     return {
       rule: "usage",
-      message: `invalid value \`${invalid[2]}\` for \`${invalid[1]}\``,
-      expected: invalid[3]?.replace(/^(expected|Allowed choices are) /, ""),
+      message: `invalid value \`${invalid[2]}\` for \`${asTyped(invalid[1])}\``,
+      expected: invalid[3]?.replace(/^expected /, ""),
     };
   const missingValue = /option '(?:-\w, )?(--\S+) (\S+)' argument missing/.exec(message);
   if (missingValue)
-    return { rule: "usage", message: `\`${missingValue[1]}\` needs a value`, expected: missingValue[2] };
+    return { rule: "usage", message: `\`${asTyped(missingValue[1])}\` needs a value`, expected: missingValue[2] };
   const option = /unknown option '([^'=]*)/.exec(message)?.[1];
   const hint = option === undefined ? undefined : unknownOptionHint(option, invoked, commands);
   return {

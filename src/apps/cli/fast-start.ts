@@ -10,7 +10,7 @@ import type * as PlainCheck from "./plain-check.ts";
 /** The options that the script supports. Any other needs the whole program. */
 const plainOptions = new Set(
   `-a -c -f -q -s -w --all --as-run --config --continue --coverage --depth --engine --exact --fault --format --json --junit
-   --max-depth --max-states --max-time --memory --model --models --only --profile --quiet --sarif --seed --set --simulate --strict
+   --max-depth --max-memory --max-states --max-time --memory --model --models --only --profile --quiet --sarif --seed --set --simulate --strict
    --symmetry --trace --trace-out --walks --workers`.split(/\s+/),
 );
 

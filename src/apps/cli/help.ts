@@ -1,4 +1,16 @@
-/** The sections of `--help` that follow the list of options. */
+/** The sections of `--help` that surround the list of options. */
+import { subcommands } from "./commands/index.ts";
+
+/** Fits on a screen of 24 lines. */
+export function commandsHelp(command: string): string {
+  const main = { group: "Models", summary: "check every reachable state of a model (options below)" };
+  const entries = [["FILE.spec", main] as const, ...subcommands];
+  const lines = entries.flatMap(([name, { group, summary }], at) => [
+    ...(group === entries[at - 1]?.[1].group ? [] : [`${group}:`]),
+    `  ${name.padEnd(11)}${summary}`,
+  ]);
+  return [`Usage: ${command} COMMAND [options]   (COMMAND --help lists its options)`, ...lines, ""].join("\n");
+}
 
 export const checkHelp = (command: string) => `
 \`${command} FILE\` checks the configuration \`default\` (or the first one in the file) and runs its
@@ -15,7 +27,10 @@ Examples:
   ${command} --replay raft.itf.json                         replay a saved counterexample
   ${command} big.spec --disk states/                        search beyond memory; continue with --resume
   ${command} fmt models --check
-  ${command} new lock                                       create a starter model, lock.spec`;
+  ${command} new lock                                       create a starter model, lock.spec
+  ${command} explore system.mjs --fault crash=1             check async code
+  ${command} compare ./lock                                 check code against its model
+  ${command} conform lock.spec run.jsonl                    check a log`;
 
 export const exitCodesHelp = `
 Exit codes:

@@ -90,7 +90,7 @@ async function answerInChildProcess(
 
 const timedOutAnswer: ToolAnswer = {
   verdict: "inconclusive",
-  next: "The call timed out and was killed. Look for an infinite loop in the code, or raise `seconds`.",
+  next: "The call timed out and was killed. Look for an infinite loop in the code, or raise `maxTime`.",
 };
 
 const crashedAnswer: ToolAnswer = {

@@ -127,7 +127,7 @@ function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics 
         ? "Apply the edits of each `fix` in `diagnostics`, last to first, fix the remaining diagnostics by hand, and call again."
         : "Fix the errors in `diagnostics` and call again. Use `explain` for details on a rule.";
     case "inconclusive":
-      return "A limit was reached, so nothing is proved. Use smaller parameters (`set`) or one named `search` of a protocol, raise the limit named in `report` (`seconds` for time), or use `simulate`.";
+      return "A limit was reached, so nothing is proved. Use smaller parameters (`set`) or one named `search` of a protocol, raise the limit named in `report` (`maxStates`, `maxMemory` or `maxTime`), or use `simulate`.";
     case "unexpected":
       return "A scenario failed, or a `check` did not give its expected verdict (see `report`). Fix the model; change the expectation only if it is out of date.";
     case "failed":

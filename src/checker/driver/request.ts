@@ -25,7 +25,7 @@ export interface SearchRequest {
   /** The seed for the fingerprint keys, or for random walks. */
   readonly seed?: number;
   /** The memory limit in bytes. Defaults to 70% of free memory. */
-  readonly memory?: number;
+  readonly maxMemory?: number;
   /** The symmetry reduction to apply, and how to report it. */
   readonly renaming?: SymmetryPlan;
   /** Where the search spills its data and saves checkpoints. Without it, everything stays in memory. */
@@ -77,6 +77,6 @@ const freeMemoryFraction = 0.7;
 const assumedFreeMemory = 2 ** 30;
 
 /** Returns the memory limit of a search, in bytes. */
-export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: CheckerEnvironment): number {
-  return request.memory ?? Math.floor((computer?.freeMemory() ?? assumedFreeMemory) * freeMemoryFraction);
+export function memoryFor(request: Pick<SearchRequest, "maxMemory">, { computer }: CheckerEnvironment): number {
+  return request.maxMemory ?? Math.floor((computer?.freeMemory() ?? assumedFreeMemory) * freeMemoryFraction);
 }

@@ -79,7 +79,7 @@ async function compare(
   { protocol, model, larger, replay, runner, legacy, engine, onCalls }: ComparisonInput,
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
-  const { processes, within, pairs } = protocol;
+  const { processes, within, maxStates } = protocol;
   const lean = withoutGhosts(model);
   const recorder = new ReadRecorder(lean);
   const isCaching = engine !== "interpreter";
@@ -130,7 +130,7 @@ async function compare(
         side,
       ),
     protocol,
-    maxPairs: pairs ?? (protocol.partial ? defaultPartialStates : undefined),
+    maxPairs: maxStates ?? (protocol.partial ? defaultPartialStates : undefined),
     replay,
     runner,
     legacy,

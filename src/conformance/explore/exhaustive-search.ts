@@ -123,7 +123,8 @@ export class ExhaustiveSearch implements Search {
   }
 
   #stateLimit(reason: string): Inconclusive {
-    const advice = `raise \`maxStates\`, use fewer nodes or \`faults\`, or sample runs with \`seeds\`; ${loopAdvice(this.#settings)}`;
+    const { option } = this.#settings;
+    const advice = `raise ${option("maxStates")}, use fewer nodes or \`faults\`, or sample runs with ${option("seeds")}; ${loopAdvice(this.#settings)}`;
     return { cause: "maxStates", reason, advice };
   }
 }

@@ -62,5 +62,5 @@ export const loopAdvice = ({ until, mergeIdle, nodes }: Settings): string =>
 export const depthLimit = (settings: Settings, maxDepth: number): Inconclusive => ({
   cause: "maxDepth",
   reason: `a run has more than ${formatCount(maxDepth)} steps`,
-  advice: `raise \`maxDepth\`; ${loopAdvice(settings)}`,
+  advice: `raise ${settings.option("maxDepth")}; ${loopAdvice(settings)}`,
 });

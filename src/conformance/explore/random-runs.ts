@@ -99,7 +99,7 @@ export class RandomRuns implements Search {
         return {
           cause: "maxStates",
           reason: `the runs pass more than ${formatCount(maxStates)} states`,
-          advice: "raise `maxStates`, or use fewer `seeds`",
+          advice: `raise ${this.#settings.option("maxStates")}, or use fewer ${this.#settings.option("seeds")}`,
         };
       counts.states++;
       counts.depth = Math.max(counts.depth, run.steps.length);

@@ -225,16 +225,18 @@ export class SearchAttempt {
 
   #stopped({ limit, isHeapFull }: Stop): Inconclusive {
     const { settings, mode } = this.#input;
-    const smaller = `${mode === "exhaustive" ? "use fewer nodes or `faults`, or sample runs with `seeds`" : "or use fewer `seeds`"}; ${loopAdvice(settings)}`;
+    const smaller = `${mode === "exhaustive" ? "use fewer nodes or `faults`, or sample runs with" : "or use fewer"} ${settings.option("seeds")}; ${loopAdvice(settings)}`;
     if (limit === "interrupted")
       return { cause: "interrupted", reason: "the search was interrupted", advice: "run it again" };
     if (limit === "time")
       return {
         cause: "maxTime",
         reason: `the time limit of ${settings.statedMaxTime ?? settings.maxTime} s was reached`,
-        advice: `raise \`maxTime\`, ${smaller}`,
+        advice: `raise ${settings.option("maxTime")}, ${smaller}`,
       };
-    const raise = isHeapFull ? "give Node a larger heap (--max-old-space-size)" : "raise `maxMemory`";
+    const raise = isHeapFull
+      ? "give Node a larger heap (--max-old-space-size)"
+      : `raise ${settings.option("maxMemory")}`;
     return { cause: "maxMemory", reason: "the memory limit was reached", advice: `${raise}, ${smaller}` };
   }
 }

@@ -29,6 +29,7 @@ import {
   withWidenedTypes,
 } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
+import { byzantineCodeOf } from "../protocol/definition/index.ts";
 import type { Code, TypedData } from "../protocol/runtime/index.ts";
 import { enabledFaultsOf } from "./enabled-faults.ts";
 import { createRandom } from "./random.ts";
@@ -80,7 +81,7 @@ export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): 
   const isShared = model.variables.some(({ storage }) => storage === "shared");
   return (
     isShared ||
-    (model.byzantine !== undefined && !protocol.liars) ||
+    (model.byzantine !== undefined && !byzantineCodeOf(protocol)) ||
     (!workload && model.processes.some(({ name }) => !implemented.has(name))) ||
     (!workload && !isTraced && !hasRules(protocol))
   );
@@ -145,9 +146,9 @@ export function createSimulationConfig(
 }
 
 /** Returns all process implementations of a protocol, including the Byzantine ones. */
-export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | undefined)[] => [
-  ...Object.values(processes),
-  ...Object.values(liars),
+export const codeOf = (protocol: Protocol): readonly (object | undefined)[] => [
+  ...Object.values(protocol.processes),
+  ...Object.values(byzantineCodeOf(protocol) ?? {}),
 ];
 
 /**

@@ -5,6 +5,7 @@
  */
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { Phase } from "../../base/source/index.ts";
 import type { SearchIdentity, StorageFolder, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
@@ -31,8 +32,7 @@ export interface DiskRequest {
   readonly checks: readonly SearchIdentity[];
   /** The time between checkpoints. By default, the search chooses it. */
   readonly checkpointSeconds?: number;
-  /** How the caller spells the option that resumes, for messages. */
-  readonly resumeOption: string;
+  readonly syntax: OptionSyntax;
 }
 
 export interface DiskFolder extends StorageFolder {
@@ -77,8 +77,11 @@ export async function openDiskFolder(request: DiskRequest, watch: Supervisor): P
   }
 }
 
-const nothingToResume = ({ path, resumeOption }: DiskRequest) =>
-  new FolderError(`there is no search to resume in \`${path}\``, `to start one, remove \`${resumeOption}\``);
+const nothingToResume = ({ path, syntax }: DiskRequest) =>
+  new FolderError(
+    `there is no search to resume in \`${path}\``,
+    `to start one, remove ${optionNamer("check", syntax)("resume", true)}`,
+  );
 
 const inUse = ({ path }: DiskRequest, holder: LockHolder) =>
   new FolderError(
@@ -102,7 +105,7 @@ function start(request: DiskRequest, identities: readonly SavedIdentity[]): Mani
     if (unfinished.length > 0)
       throw new FolderError(
         `\`${request.path}\` holds an unfinished search of ${titlesOf(unfinished)}`,
-        `add \`${request.resumeOption}\` to continue it; ${startAgain(request)}`,
+        `add ${optionNamer("check", request.syntax)("resume", true)} to continue it; ${startAgain(request)}`,
       );
   }
   for (const folder of searches) deleteSearch(folder);

@@ -1,4 +1,6 @@
 /** Reports how a search used its `--disk` folder, and what to do when memory runs out. */
+
+import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { DiskUse, JobResult } from "../../checker/driver/index.ts";
 import { byteSize, plural } from "./text/numbers.ts";
 
@@ -57,18 +59,26 @@ export const fallbackNotes = ({ verdict: { fallback } }: JobResult): readonly st
   fallback ? [`checked with the slower interpreter, because ${fallbackReasons[fallback]}`] : [];
 
 /** Says what to do about a search that ran out of memory. */
-export function memoryAdvice({ verdict, disk, simulation }: JobResult, { exact, engine }: EngineOptions): string {
+export function memoryAdvice(
+  { verdict, disk, simulation }: JobResult,
+  { exact, engine }: EngineOptions,
+  syntax: OptionSyntax = "flags",
+): string {
+  const option = optionNamer("check", syntax);
   if (verdict.fallback) {
     const remedy = verdict.fallback === "no-webassembly" ? "run Node without `--jitless`" : "raise the system's limit";
-    return `${remedy}, or use \`--engine interpreter\` to let the interpreter go further`;
+    return syntax === "options"
+      ? remedy
+      : `${remedy}, or use \`--engine interpreter\` to let the interpreter go further`;
   }
   if (verdict.isAllocationRefused)
-    return "the system refused to allocate memory: raise `ulimit -v` if it is set, use `--workers 1`, or use `--disk` with a lower `--memory`";
-  const raise = "use `--memory` to raise the memory limit of the search";
-  const advice = disk ? `${raise}, together with \`--resume\`` : raise;
+    return `the system refused to allocate memory: raise \`ulimit -v\` if it is set, use ${option("workers", 1)}, or use ${option("disk")} with a lower ${option("maxMemory")}`;
+  const raise = `use ${option("maxMemory")} to raise the memory limit of the search`;
+  const advice = disk ? `${raise}, together with ${option("resume", true)}` : raise;
   // Marks are present once the search for safety violations is complete.
-  if (verdict.marks) return `${advice}; temporal properties need the state graph in memory, even with \`--disk\``;
+  if (verdict.marks)
+    return `${advice}; temporal properties need the state graph in memory, even with ${option("disk")}`;
   if (disk || simulation) return advice;
   const obstacle = exact ? "--exact" : engine === "interpreter" ? "--engine interpreter" : undefined;
-  return `${raise}, or \`--disk FOLDER\`${obstacle ? ` instead of \`${obstacle}\`` : ""} to search on disk`;
+  return `${raise}, or ${option("disk", "FOLDER")}${obstacle ? ` instead of \`${obstacle}\`` : ""} to search on disk`;
 }

@@ -85,7 +85,7 @@ const byzantineGenerals: Protocol = {
   runs: { Generals: 4 },
   sizes: [{ Generals: 5 }, { Generals: 6 }, { Generals: 7, M: 2 }],
   processes: { General: general },
-  liars: { General: traitor },
+  byzantine: { General: traitor },
   contract,
   goal: {
     requests: [{ type: "begin", once: true, ...{ order: "Attack" } }],

@@ -52,7 +52,7 @@ const pbft: Protocol = {
       ],
     },
   },
-  liars: { Replica: byzantineReplica },
+  byzantine: { Replica: byzantineReplica },
   values: { Request: (n) => requestOf(invocation(n)) },
   messages,
   forgery,

@@ -216,18 +216,18 @@ $ check lockstep two-phase-commit --config partitioned
 |   ≤ 1
 |   2,754 product states · 11,148 steps of the code · 0.0 s
 exit 0
-$ check lockstep two-phase-commit --search small --max-pairs 100 --quiet
+$ check lockstep two-phase-commit --search small --max-states 100 --quiet
 | ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
-|   Managers=3, crash ≤ 2: the `--max-pairs` limit on product states was reached;
+|   Managers=3, crash ≤ 2: the `--max-states` limit on product states was reached;
 |   no violation found so far
 |   105 product states · 111 steps of the code · 0.0 s
 |   never taken by the code: commit, on Ready, on Commit, on Abort
 |   not reached in the explored states: EveryoneCommits, EveryoneAborts
-|   undecided: conforms to TwoPhase (recovers): the `--max-pairs` limit on
+|   undecided: conforms to TwoPhase (recovers): the `--max-states` limit on
 |     product states was reached
-|   undecided: satisfies its contract: the `--max-pairs` limit on product states
+|   undecided: satisfies its contract: the `--max-states` limit on product states
 |     was reached
-|   undecided: reaches its goal: the `--max-pairs` limit on product states was
+|   undecided: reaches its goal: the `--max-states` limit on product states was
 |     reached
 exit 3
 $ check lockstep two-phase

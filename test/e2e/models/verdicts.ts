@@ -42,7 +42,7 @@ export async function verdictOf(whole: Model, { only, maxStates, symmetry = true
     workers: 1,
     exact: false,
     seed: 1,
-    memory: 2 ** 31,
+    maxMemory: 2 ** 31,
     maxStates,
     // No model's `expect states` clause exceeds this count.
     renaming:

@@ -83,7 +83,7 @@ async function check(lowered: () => Job, mode: Mode): Promise<Verdict> {
   const request = {
     ...usualRequest,
     deadlock: true,
-    memory: 2 ** 26,
+    maxMemory: 2 ** 26,
     ...requests[mode],
     ...(mode === "symmetry"
       ? { renaming: { ...allSymmetry(model), fewStates: model.actions.length % 3 === 0 ? 10 : 0 } }

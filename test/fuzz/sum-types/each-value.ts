@@ -85,7 +85,7 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
 export async function fuzzEachValue(seed: number, run: number, print = false) {
   const { text, claims, post } = rolled(writeModel, seed, run);
   if (print) console.log(`${text}\n${post.text}`);
-  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", memory: 2 ** 27 } as const;
+  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", maxMemory: 2 ** 27 } as const;
   const { states } = (await check(post.text, request)).verdict.statistics;
   if (states !== post.states)
     return { differences: [`${states} states, not ${post.states}`], shrunk: async () => post.text };

@@ -174,7 +174,7 @@ export async function fuzzSums(seed: number, run: number, print = false) {
   const model = modelIn(text);
   const differences = [...rolled(wrongRanges, seed, run)];
   for (const engine of ["interpreter", "compiled"] as const) {
-    const { findings, statistics } = (await check(model, { engine, memory: 2 ** 26 })).verdict;
+    const { findings, statistics } = (await check(model, { engine, maxMemory: 2 ** 26 })).verdict;
     const found = findings.map(
       (one) => ("failure" in one ? one.label?.action.name : "property" in one && one.property.name) || one.kind,
     );

@@ -68,10 +68,7 @@ async function open(path: string, checks: readonly (Job | Family)[], request: Ch
       checks.map((check) => (isJob(check) ? identityOf(check, asked) : identityOfFamily(check, asked))),
     );
     const { resume = false, checkpointEvery: checkpointSeconds } = request;
-    return await openDiskFolder(
-      { path, resume, checks: identities, checkpointSeconds, resumeOption: "--resume" },
-      watch,
-    );
+    return await openDiskFolder({ path, resume, checks: identities, checkpointSeconds, syntax: "flags" }, watch);
   } finally {
     watch.end();
   }
@@ -94,9 +91,9 @@ function withLastingInterrupt(given: Host): { readonly host: Host; readonly rele
   return { host: { ...given, onInterrupt }, release };
 }
 
-/** Returns the command line with `--resume`, and without the limits that were reached. */
+/** Returns the command line with `--resume`, and without the limits that were reached, except that on memory. */
 function resumeCommand(command: string, args: readonly string[], limits: ReadonlySet<string>): string {
-  const reached = [...limits].map((limit) => `--max-${limit}`);
+  const reached = [...limits].filter((limit) => limit !== "memory").map((limit) => `--max-${limit}`);
   const end = args.includes("--") ? args.indexOf("--") : args.length;
   const isDropped = (arg: string, at: number) =>
     arg === "--resume" || reached.some((flag) => arg.split("=")[0] === flag || args[at - 1] === flag);

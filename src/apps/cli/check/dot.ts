@@ -22,7 +22,7 @@ import { exitCodeOfError } from "../invocation/error-codes.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const supportedFlags =
-  "dot model config set fault only max-states max-depth max-time memory workers quiet continue exact".split(" ");
+  "dot model config set fault only max-states max-depth max-time max-memory workers quiet continue exact".split(" ");
 
 /** `flags` lists the names of the options given on the command line. */
 export async function writeDot(
@@ -76,7 +76,7 @@ function choose(
 }
 
 function draw(job: Job, request: CheckRequest, context: CommandContext, watch: Supervisor): ExitCode {
-  const { maxStates = maxNodes, maxDepth, memory } = request;
+  const { maxStates = maxNodes, maxDepth, maxMemory } = request;
   const stepper = watch.cancellable(() => new Stepper(job, createMachine(job.model)));
   const [failure] = stepper.initial.failures;
   if (failure) {
@@ -85,7 +85,7 @@ function draw(job: Job, request: CheckRequest, context: CommandContext, watch: S
     ]);
     return exitCodes.modelError;
   }
-  const limits = { bytes: memory, levels: maxDepth ?? Number.POSITIVE_INFINITY };
+  const limits = { bytes: maxMemory, levels: maxDepth ?? Number.POSITIVE_INFINITY };
   const graph = watch.cancellable(() =>
     new ExploredGraph(stepper, limits).search(({ extent }) => extent.states > maxStates),
   );
@@ -98,7 +98,7 @@ function draw(job: Job, request: CheckRequest, context: CommandContext, watch: S
     `\`${context.host.command} view ${shellQuote(job.path)}\` groups the states`,
     ...(depth > 1 ? [`\`--max-depth ${depth - 1}\` draws the first ${count(graph.levels.at(-1)!)}`] : []),
     ...(job.model.parameters.length > 0 ? ["`--set` makes the model smaller"] : []),
-    `\`${end === "memory" ? "--memory" : "--max-states"}\` raises the limit`,
+    `\`${end === "memory" ? "--max-memory" : "--max-states"}\` raises the limit`,
   ];
   const message = `${job.name} is too large to draw: it has more ${end === "memory" ? "states than fit in memory" : `than ${count(maxStates)} states`}`;
   context.printDiagnostics([{ rule: "usage", message, hint: remedies.join("; ") }]);

@@ -2,7 +2,6 @@
 
 import { asRun, explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
 import { type Job, type JobResult, witnessesOf } from "../../../checker/driver/index.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   allHold,
   type Checked,
@@ -29,6 +28,7 @@ import {
   verdictMark,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { againLine } from "../invocation/flags.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
@@ -134,27 +134,15 @@ function formatFinding(
 
 /** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
 export function reproduceCommand(job: Job, request: CheckRequest, command: string, saved: boolean): string {
-  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellQuote(request.traceOut)}`;
-  const options = [
-    ...(request.model === undefined ? [] : ["--model", request.model]),
-    ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
-    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellQuote(text)]),
-    ...request.fault.flatMap((text) => ["--fault", shellQuote(text)]),
-    ...request.only.flatMap((name) => ["--only", name]),
-    ...simulationArguments(request),
-  ];
-  return [command, shellQuote(job.path), ...options].join(" ");
+  if (saved && request.traceOut !== undefined) return againLine(command, "check", [], { replay: request.traceOut });
+  return againLine(command, "check", [job.path], {
+    ...request,
+    config: job.configuration.name === "default" ? undefined : job.configuration.name,
+    set: [...job.member, ...request.set],
+    seed: request.simulate ? request.seed : undefined,
+    replay: undefined,
+  });
 }
-
-const simulationArguments = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>
-  simulate
-    ? [
-        "--simulate",
-        ...Object.entries({ walks, depth, seed }).flatMap(([name, value]) =>
-          value === undefined ? [] : [`--${name}`, String(value)],
-        ),
-      ]
-    : [];
 
 /**
  * The step that caused a model error or a failed assertion. It has no successor state, so the trace ends just before

@@ -56,8 +56,7 @@ export const memberRequest = (request: CheckRequest): JobRequest => ({
 export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): boolean =>
   quiet || (json && !errors.isTerminal);
 
-export const tableFormats = ["text", "md", "html", "json"] as const;
-type TableFormat = (typeof tableFormats)[number];
+type TableFormat = "text" | "md" | "html" | "json";
 
 /** How to print a trace: the changes in each step, full states, or only steps `first` to `last`. */
 export interface TraceRequest {

@@ -49,7 +49,7 @@ async function checkUntilSaved(
   const { code, errors } = await runInSubprocess(args, host, { sharesOutput: true, signal: stop.signal, onInput });
   if (stop.signal.aborted) note("Stopped.");
   else if (code === undefined)
-    note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--memory`.");
+    note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--max-memory`.");
   if (hasInputs && !stop.signal.aborted) {
     note("\nWatching for changes. Press Ctrl-C to exit.");
     await stopped;

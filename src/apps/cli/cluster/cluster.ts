@@ -22,11 +22,11 @@ import {
 } from "../../../conformance/cluster/index.ts";
 import { conclusionOf, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 import { type CommandResult, runCommandLoop } from "./command-loop.ts";
 import { legacyWaits, storedNodeCount } from "./legacy.ts";
 import { mergeFiles } from "./merge.ts";
-import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
+import { exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
 import { loadSystem, type RunnableSystem, type SystemRequest } from "./runnable-system.ts";
 
 interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
@@ -43,37 +43,10 @@ interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzanti
 
 export const cluster: Subcommand = {
   declare(command, call) {
-    addSystemOptions(
-      command
-        .description("Run a cluster of nodes as local processes, with an interactive client")
-        .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
-        .option(
-          "--nodes <n>",
-          "number of nodes, for the process type whose count is a model parameter",
-          atLeast(1, true),
-        )
-        .option("--data <folder>", "folder for the nodes' durable state (default: a temporary folder, deleted on exit)")
-        .option(
-          "--key <file>",
-          "shared secret of nodes and clients, created if missing (default: `key` in the data folder)",
-        )
-        .option(
-          "--trace-dir <folder>",
-          "write the logs of nodes and clients to this folder, and merge them into trace.jsonl",
-        )
-        .option("--connect <addresses>", "connect to running nodes instead of starting them, e.g. :7001,:7002,:7003")
-        .option(
-          "--do <commands>",
-          'run these commands and exit instead of prompting, e.g. "put x 1; get x" (repeatable)',
-          collect,
-          [],
-        )
-        .option(
-          "--answer-timeout <seconds>",
-          "how long to wait for the response to a request (default: 10)",
-          atLeast(0, false),
-        ),
-    ).action((protocol: string, request: ClusterRequest) => call((context) => runCluster(protocol, request, context)));
+    command
+      .description("Run a cluster of nodes as local processes, with an interactive client")
+      .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
+      .action((protocol: string, request: ClusterRequest) => call((context) => runCluster(protocol, request, context)));
   },
 };
 

@@ -15,7 +15,6 @@ export const merge: Subcommand = {
     command
       .description("Merge the logs of several nodes into one, preserving all ordering constraints")
       .argument("<files...>", "the log of each node and of the clients")
-      .requiredOption("--out <file>", "output file")
       .action((files: string[], { out }: { out: string }) => call((context) => mergeFiles(files, out, context)));
   },
 };

@@ -1,7 +1,6 @@
 /** `node PROTOCOL`: runs one node of a protocol in this process until it is stopped. */
 import { once } from "node:events";
 import { dirname, join, relative, resolve } from "node:path";
-import { Option } from "commander";
 import {
   addressesOf,
   type Failure,
@@ -12,9 +11,9 @@ import {
 } from "../../../conformance/cluster/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 import { legacyWaits } from "./legacy.ts";
-import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
+import { exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
 import { loadSystem, type SystemRequest } from "./runnable-system.ts";
 
 interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
@@ -33,35 +32,9 @@ interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"
 
 export const node: Subcommand = {
   declare(command, call) {
-    addSystemOptions(
-      command
-        .description("Run one node of a protocol")
-        .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
-        .requiredOption("--node <name>", "this node's name, or its position in --peers starting at 1")
-        .requiredOption(
-          "--peers <addresses>",
-          "addresses of all nodes, including this one, e.g. :7001,:7002,:7003 or s1=:7001,…",
-        )
-        .requiredOption("--data <folder>", "folder for the node's durable state")
-        .option(
-          "--key <file>",
-          "shared secret of nodes and clients, created if missing (default: `key` next to the data folder)",
-        )
-        .option("--trace-file <file>", "log the node's transitions to this file as JSON Lines"),
-    )
-      .addOption(new Option("--until-input-ends", "exit when stdin is closed"))
-      .addOption(
-        new Option("--model-is-sent", "receive the model from `cluster` instead of reading its file").hideHelp(),
-      )
-      .addOption(
-        new Option("--cut <peer>", "start with the link to this peer cut").argParser(collect).default([]).hideHelp(),
-      )
-      .addOption(new Option("--lose-unsynced", "for tests: lose unsynced writes on a crash, as in a power failure"))
-      .addOption(
-        new Option("--die-after <n>", "for tests: crash before effect or message number n + 1").argParser(
-          atLeast(0, true),
-        ),
-      )
+    command
+      .description("Run one node of a protocol")
+      .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
       .action((protocol: string, request: NodeRequest) => call((context) => runNode(protocol, request, context)));
   },
 };

@@ -174,7 +174,7 @@ function validateByzantineNodes(wanted: readonly string[], model: Model, protoco
   const max = Math.max(0, ...possible.map(({ length }) => length));
   const hint =
     max === 0
-      ? "this requires `fault byzantine` in the model and `liars` in the definition"
+      ? "this requires `fault byzantine` in the model and `byzantine` in the definition"
       : `${model.name} allows at most ${max} of ${[...new Set(possible.flat())].sort().join(", ")}`;
   return { rule: "usage", message: `${wanted.join(" and ")} cannot be Byzantine`, hint };
 }

@@ -3,7 +3,6 @@
  * sends. The analyzer is loaded only here, so that other commands do not pay for loading a compiler.
  */
 
-import type { Command } from "commander";
 import { parseSettings } from "../../../api/internal/settings.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import { selectJobs } from "../../../checker/driver/index.ts";
@@ -27,8 +26,8 @@ import {
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
-import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
-import { collect, type Subcommand } from "../invocation/subcommand.ts";
+import type { ReportRequest } from "../invocation/reports.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import { checksOfCode } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
@@ -52,39 +51,12 @@ interface CodeRequest extends ReportRequest {
 
 export const code: Subcommand = {
   declare(command, call) {
-    const offered: Command = command
+    command
       .description("Statically check code against a model: trace points, and persistence before sending")
       .argument("<paths...>", "TypeScript or JavaScript files or folders")
-      .requiredOption("-m, --model <file>", "the model that the code implements")
-      .option(
-        "--trace-point <name>",
-        "function that logs a trace point, e.g. `trace` or `log.trace` (repeatable)",
-        collect,
-        [],
-      )
-      .option("--update <name>", "function that changes the state, e.g. `update` (repeatable)", collect, [])
-      .option("--persist <name>", "function that makes changes durable, e.g. `persist` (repeatable)", collect, [])
-      .option("--restore <name>", "function that restores the state from disk (repeatable)", collect, [])
-      .option(
-        "--send <name>",
-        "function that sends a message, e.g. `send`, `broadcast`, `reply` or `answer` (repeatable)",
-        collect,
-        [],
-      )
-      .option(
-        "--variable <model=code>",
-        "map a durable variable of the model to its name in the code (repeatable)",
-        collect,
-        [],
-      )
-      .option("--untraced <action>", "an action that needs no trace point (repeatable)", collect, [])
-      .option("--unchecked <variable>", "a durable variable that this code does not have (repeatable)", collect, [])
-      .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
-      .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print only violations and errors");
-    addReportOptions(offered).action((paths: string[], options: Omit<CodeRequest, "paths">) =>
-      call((context) => checkCodeOf({ ...options, paths }, context)),
-    );
+      .action((paths: string[], options: Omit<CodeRequest, "paths">) =>
+        call((context) => checkCodeOf({ ...options, paths }, context)),
+      );
   },
 };
 

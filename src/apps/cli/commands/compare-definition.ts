@@ -22,9 +22,10 @@ import {
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { againLine } from "../invocation/flags.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./code-coverage.ts";
-import { type LockstepRequest, reproduceCommand, wantedSearches } from "./compare-request.ts";
+import { type LockstepRequest, wantedSearches } from "./compare-request.ts";
 import { testText } from "./compare-test.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-compare.ts";
 
@@ -92,7 +93,8 @@ async function compare(
     onResult(compared, question) {
       if (results.length === 0 && !request.json && !request.quiet)
         context.printDiagnostics(compared.deprecations, "warning");
-      const again = reproduceCommand(wanted, isNameNeeded ? question.search?.name : undefined, request, context);
+      const search = isNameNeeded ? question.search?.name : undefined;
+      const again = againLine(host.command, "compare", [wanted], { ...request, search });
       const result: ComparisonResult = { seconds: (host.now() - started) / 1000, ...compared.result, again };
       results.push(result);
       const file = request.run.length === 0 ? found.file : undefined;

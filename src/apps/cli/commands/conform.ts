@@ -26,15 +26,15 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import type { ReportRequest } from "../invocation/reports.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 import { type LoadedModel, loadModel, type ModelRequest } from "./conform-model.ts";
 
 interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
   readonly log: string;
-  readonly maxStates: number;
-  readonly gap: number;
+  readonly maxStates?: number;
+  readonly gap?: number;
   readonly work?: number;
   readonly advise?: boolean;
   readonly json?: boolean;
@@ -43,48 +43,13 @@ interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
 
 export const conformCommand: Subcommand = {
   declare(command, call) {
-    const offered = command
+    command
       .description("Check the log of a running system against a model (docs/reference/formats.md)")
       .argument("<model>", "the model, a .spec file")
       .argument("<log>", "the log: a file (plain or gzip), a pipe, or - for stdin (docs/reference/formats.md)")
-      .option("--map <file.ts>", "module that maps the log's names to the model's; it is executed")
-      .option(
-        "-s, --set <parameter=value>",
-        "set a parameter that is missing from the log's header (repeatable)",
-        collect,
-        [],
-      )
-      .option(
-        "--fault <fault.setting=value>",
-        "allow a fault that may have occurred, e.g. restart.total=2 (repeatable)",
-        collect,
-        [],
-      )
-      .option(
-        "--max-states <n>",
-        `maximum number of search nodes (default: ${defaultLimits.places.toLocaleString("en-US")})`,
-        atLeast(1, true),
-        defaultLimits.places,
-      )
-      .option("--max-time <seconds>", "time limit in seconds", atLeast(0.001, false))
-      .option(
-        "--gap <n>",
-        `maximum number of missing events in an open-ended gap (default: ${defaultLimits.gap})`,
-        atLeast(0, true),
-        defaultLimits.gap,
-      )
-      .option(
-        "--work <n>",
-        "skip states so that invariants are evaluated about this many times (default: check every state)",
-        atLeast(0, true),
-      )
-      .option("--advise", "suggest the unlogged variable whose logging would shrink the search most")
-      .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print only violations and errors");
-    addReportOptions(addPictureOptions(offered)).action(
-      (model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
+      .action((model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
         call(withPictures(options, (context) => conformLog({ ...options, model, log }, context))),
-    );
+      );
   },
 };
 
@@ -138,7 +103,12 @@ async function checkLog(
       ...model,
       path: request.log,
       open: log.open,
-      limits: { ...defaultLimits, places: request.maxStates, work: request.work, gap: request.gap },
+      limits: {
+        ...defaultLimits,
+        places: request.maxStates ?? defaultLimits.places,
+        work: request.work,
+        gap: request.gap ?? defaultLimits.gap,
+      },
       advise: request.advise === true,
       seekRemedies: true,
       clock: () => watch.seconds,

@@ -1,7 +1,6 @@
 /** `explore FILE`: runs `explore` on the systems that a module defines. The exit code reflects the worst verdict. */
 
 import { basename, resolve } from "node:path";
-import { InvalidArgumentError, Option } from "commander";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -10,7 +9,6 @@ import { Cancelled } from "../../../checker/search/index.ts";
 import type { Counterexample, ExploreOutcome } from "../../../conformance/explore/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   type CodeCoverage,
   codeCoverageJson,
@@ -29,10 +27,11 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { againLine } from "../invocation/flags.ts";
 import { concludeWhileLoading } from "../invocation/load-code.ts";
-import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
-import { atLeast, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
+import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import type { ReportRequest } from "../invocation/reports.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
 import { printCoverage, startCoverage } from "./code-coverage.ts";
 import { type AsyncSystem, loadSystems } from "./explore-module.ts";
@@ -50,64 +49,24 @@ interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly maxStates?: number;
   readonly maxDepth?: number;
   readonly maxTime?: number;
-  readonly memory?: number;
+  readonly maxMemory?: number;
   readonly traceOut?: string;
   readonly replay?: string;
 }
 
 export const exploreCommand: Subcommand = {
   declare(command, call) {
-    const offered = command
+    command
       .description("Run async code in every order of its calls, timers, failures and crashes")
       .argument(
         "<file>",
         "JavaScript or TypeScript module that exports options for `explore`, or a script that calls it",
       )
-      .option("--only <export>", "explore only this export (default: every export that has `nodes`)")
-      .option("-f, --fault <fault=n>", "override the budget of `crash`, `fail` or `late` (repeatable)", collectBudget)
-      .option("--strict", "fail a condition that returns a falsy value other than false")
-      .option("--seeds <n>", "make this many random runs instead of an exhaustive search", atLeast(1, true))
-      .option("--seed <n>", "seed of the first random run; without --seeds, only this seed is run", atLeast(1, true))
-      .option("--max-states <n>", "stop after this many states", atLeast(1, true))
-      .option("--max-depth <n>", "do not follow runs beyond this many steps", atLeast(1, true))
-      .option("--max-time <seconds>", "time limit in seconds, for all exports together", atLeast(0, false))
-      .addOption(memoryOption())
-      .option(
-        "--coverage [file.lcov]",
-        "report branches of the code that no schedule took; also write LCOV if a .lcov or .info file is given",
-      )
-      .option("--trace-out <file>", "save the first failure as JSON, for --replay")
-      .addOption(
-        new Option("--replay <file>", "run only a saved failure; it fails until the code is fixed").conflicts([
-          "seeds",
-          "seed",
-        ]),
-      )
-      .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print only violations and errors");
-    addReportOptions(addPictureOptions(offered)).action((path: string, request: ExploreRequest) =>
-      call(withPictures(request, (context) => new ExploreRun(path, request, context).start())),
-    );
+      .action((path: string, request: ExploreRequest) =>
+        call(withPictures(request, (context) => new ExploreRun(path, request, context).start())),
+      );
   },
 };
-
-function collectBudget(text: string, before: Budgets = {}): Budgets {
-  const [, fault, budget] = /^\s*(crash|fail|late)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
-  if (fault === undefined) throw new InvalidArgumentError("expected `crash=N`, `fail=N` or `late=N`");
-  return { ...before, [fault]: Number(budget) };
-}
-
-/** The flags for the options that the advice of an inconclusive search may name. */
-const flags: Readonly<Record<string, string>> = {
-  maxStates: "--max-states",
-  maxDepth: "--max-depth",
-  maxTime: "--max-time",
-  maxMemory: "--memory",
-  seeds: "--seeds",
-};
-
-const withFlags = (text: string): string =>
-  text.replace(/`(\w+)`/g, (whole, name: string) => (Object.hasOwn(flags, name) ? `\`${flags[name]}\`` : whole));
 
 /** One invocation of the command. It prints each result as soon as it is known. */
 class ExploreRun {
@@ -202,6 +161,7 @@ class ExploreRun {
       scenario: system.scenario,
       realTime: system.realTime,
       statedMaxTime: this.#request.maxTime,
+      syntax: "flags",
       files: host,
       environment,
       cancellable: (work) => withinLimit(host, this.#request, work),
@@ -217,16 +177,15 @@ class ExploreRun {
     else if ("diagnostics" in result) this.#fail(...result.diagnostics);
     if (!("outcome" in result)) return undefined;
     const { outcome } = result;
-    const worded = outcome.verdict === "inconclusive" ? { ...outcome, advice: withFlags(outcome.advice) } : outcome;
     const saved = this.#saveFirstFailure(outcome);
     const again = outcome.verdict === "violated" ? this.#again(system, outcome.counterexample, saved) : undefined;
-    this.#report({ name, file: this.#path, outcome: worded, showPath, again });
+    this.#report({ name, file: this.#path, outcome, showPath, again });
     return outcome;
   }
 
   #withOverrides(options: unknown): unknown {
     if (typeof options !== "object" || options === null) return options;
-    const { fault, strict, seeds, seed, maxStates, maxDepth, maxTime, memory, replay } = this.#request;
+    const { fault, strict, seeds, seed, maxStates, maxDepth, maxTime, maxMemory, replay } = this.#request;
     const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
       faults: fault && { ...(options as { faults?: object }).faults, ...fault },
@@ -235,7 +194,7 @@ class ExploreRun {
       maxStates,
       maxDepth,
       maxTime: maxTime && Math.max(0, maxTime - elapsed),
-      maxMemory: memory,
+      maxMemory,
       replay: replay && resolve(replay),
     };
     const given = Object.entries(overrides).filter(([, value]) => value !== undefined);
@@ -255,23 +214,15 @@ class ExploreRun {
   }
 
   #again({ exportName }: AsyncSystem, { seed, isShortest }: Counterexample, saved = this.#request.replay): string {
-    const { maxStates, maxTime } = this.#request;
-    const isSampled = !isShortest && seed === undefined;
-    const option = (flag: string, value: string | number | undefined) =>
-      value === undefined ? [] : [flag, shellQuote(String(value))];
-    return [
-      this.#context.host.command,
-      "explore",
-      shellQuote(this.#path),
-      ...option("--only", exportName),
-      ...Object.entries(this.#request.fault ?? {}).flatMap((budget) => option("--fault", budget.join("="))),
-      ...(this.#request.strict ? ["--strict"] : []),
-      // The limits decide when random runs take over.
-      ...(isSampled && saved === undefined
-        ? [...option("--max-states", maxStates), ...option("--max-time", maxTime)]
-        : []),
-      ...(saved === undefined ? option("--seed", seed) : option("--replay", saved)),
-    ].join(" ");
+    // The limits decide when random runs take over.
+    const needsLimits = !isShortest && seed === undefined && saved === undefined;
+    return againLine(this.#context.host.command, "explore", [this.#path], {
+      ...this.#request,
+      ...(!needsLimits && { maxStates: undefined, maxTime: undefined }),
+      only: exportName,
+      seed: saved === undefined ? seed : undefined,
+      replay: saved,
+    });
   }
 
   #report(exploration: Exploration): void {

@@ -3,7 +3,6 @@
  * errors are not changed.
  */
 import { normalize } from "node:path";
-import { Option } from "commander";
 import type { Diagnostic, Source } from "../../../base/source/index.ts";
 import { createLibrary, expandPaths, readSource } from "../../../host/files.ts";
 import { type File, parse, print as printFile } from "../../../language/syntax/index.ts";
@@ -25,10 +24,6 @@ export const fmt: Subcommand = {
     command
       .description("Format models, and rewrite deprecated syntax")
       .argument("<files...>", "files or folders")
-      .option("--check", "list the files that would change, and exit 1 if there are any")
-      .addOption(new Option("--ascii", "write operators in ASCII: `forall`, `in`").conflicts("unicode"))
-      .option("--unicode", "write operators as Unicode symbols: `∀`, `∈`")
-      .option("--write", "update the files in place instead of printing them")
       .action((files: string[], request: FormatRequest) => call((context) => format(files, request, context)));
   },
 };

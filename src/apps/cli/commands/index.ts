@@ -4,28 +4,103 @@
  */
 import type { Subcommand } from "../invocation/subcommand.ts";
 
-type Load = () => Promise<Subcommand>;
+interface SubcommandEntry {
+  readonly group: "Models" | "Code" | "Logs" | "Tools";
+  /** One short line for the list of commands. */
+  readonly summary: string;
+  load(): Promise<Subcommand>;
+}
 
-export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
-  ["view", async () => (await import("./view.ts")).view],
-  ["fmt", async () => (await import("./fmt.ts")).fmt],
-  ["show", async () => (await import("./show.ts")).show],
-  ["explain", async () => (await import("./explain.ts")).explainCommand],
-  ["new", async () => (await import("./new.ts")).newModel],
-  ["explore", async () => (await import("./explore.ts")).exploreCommand],
-  ["conform", async () => (await import("./conform.ts")).conformCommand],
-  ["types", async () => (await import("./types.ts")).types],
-  ["compare", async () => (await import("./compare.ts")).lockstep],
-  ["simulate", async () => (await import("./simulate.ts")).simulateCommand],
-  ["code", async () => (await import("./code.ts")).code],
-  ["node", async () => (await import("../cluster/node.ts")).node],
-  ["cluster", async () => (await import("../cluster/cluster.ts")).cluster],
-  ["merge", async () => (await import("../cluster/merge.ts")).merge],
-  ["history", async () => (await import("./history.ts")).history],
-  ["worker", async () => (await import("./worker.ts")).worker],
-  ["lsp", async () => (await import("./lsp.ts")).lsp],
-  ["mcp", async () => (await import("./mcp.ts")).mcp],
-]);
+export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
+  Object.entries<SubcommandEntry>({
+    new: {
+      group: "Models",
+      summary: "create a starter model, or a protocol with a model and code",
+      load: async () => (await import("./new.ts")).newModel,
+    },
+    view: {
+      group: "Models",
+      summary: "edit a model and step through its states in the browser",
+      load: async () => (await import("./view.ts")).view,
+    },
+    fmt: { group: "Models", summary: "format models", load: async () => (await import("./fmt.ts")).fmt },
+    show: {
+      group: "Models",
+      summary: "print a variant of a model in full",
+      load: async () => (await import("./show.ts")).show,
+    },
+    explore: {
+      group: "Code",
+      summary: "run async code in every order, with faults; needs no model",
+      load: async () => (await import("./explore.ts")).exploreCommand,
+    },
+    compare: {
+      group: "Code",
+      summary: "check code against its model in every reachable state",
+      load: async () => (await import("./compare.ts")).lockstep,
+    },
+    simulate: {
+      group: "Code",
+      summary: "test a protocol's code in random runs with faults",
+      load: async () => (await import("./simulate.ts")).simulateCommand,
+    },
+    code: {
+      group: "Code",
+      summary: "check source text against a model, without running it",
+      load: async () => (await import("./code.ts")).code,
+    },
+    types: {
+      group: "Code",
+      summary: "generate TypeScript types from a model",
+      load: async () => (await import("./types.ts")).types,
+    },
+    cluster: {
+      group: "Code",
+      summary: "run a protocol as local processes, with a shell",
+      load: async () => (await import("../cluster/cluster.ts")).cluster,
+    },
+    node: {
+      group: "Code",
+      summary: "run one node of a protocol",
+      load: async () => (await import("../cluster/node.ts")).node,
+    },
+    conform: {
+      group: "Logs",
+      summary: "check the log of a real run against a model",
+      load: async () => (await import("./conform.ts")).conformCommand,
+    },
+    history: {
+      group: "Logs",
+      summary: "check that a history of operations is linearizable",
+      load: async () => (await import("./history.ts")).history,
+    },
+    merge: {
+      group: "Logs",
+      summary: "merge the logs of several nodes",
+      load: async () => (await import("../cluster/merge.ts")).merge,
+    },
+    explain: {
+      group: "Tools",
+      summary: "explain a rule, keyword or statistic",
+      load: async () => (await import("./explain.ts")).explainCommand,
+    },
+    worker: {
+      group: "Tools",
+      summary: "run the jobs that --queue submits",
+      load: async () => (await import("./worker.ts")).worker,
+    },
+    lsp: {
+      group: "Tools",
+      summary: "run the language server for editors",
+      load: async () => (await import("./lsp.ts")).lsp,
+    },
+    mcp: {
+      group: "Tools",
+      summary: "run the MCP server for coding agents",
+      load: async () => (await import("./mcp.ts")).mcp,
+    },
+  }),
+);
 
-/** The second name of a subcommand, by its key in `subcommands`. Help lists both names; hints use the key. */
+/** The second name of a subcommand, by its key in `subcommands`. Its own help lists both names; hints use the key. */
 export const subcommandAliases: ReadonlyMap<string, string> = new Map([["compare", "lockstep"]]);

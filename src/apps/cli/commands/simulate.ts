@@ -3,21 +3,13 @@
  * violates a property or the model. The exit code reflects the verdict.
  */
 
-import { Option } from "commander";
 import type { Definition } from "../../../api/internal/definition.ts";
 import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import {
-  endPrograms,
-  hasRules,
-  runSeeds,
-  type ValidationMode,
-  validationModes,
-} from "../../../conformance/simulation/index.ts";
+import { endPrograms, hasRules, runSeeds, type ValidationMode } from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../host/files.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import {
   type SimulatedRuns,
   simulatedChecks,
@@ -27,10 +19,11 @@ import {
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type CodeRequest, concludeWhileLoading, loadCode, uncomparedOption } from "../invocation/load-code.ts";
-import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
-import { atLeast, collect, queueOption, type Subcommand } from "../invocation/subcommand.ts";
+import { againLine } from "../invocation/flags.ts";
+import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import type { ReportRequest } from "../invocation/reports.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface SimulateRequest extends ReportRequest, PictureRequest, RunOptions, CodeRequest {
   readonly seeds?: number;
@@ -45,48 +38,12 @@ const defaultSeeds = 100;
 
 export const simulateCommand: Subcommand = {
   declare(command, call) {
-    const offered = command
+    command
       .description("Run a protocol's nodes and clients in a deterministic simulation with injected faults")
       .argument("<protocol>", "folder whose `index.ts` or `index.js` defines the protocol, or a model file with --run")
-      .option(
-        "-r, --run <process=command>",
-        "run an external program as the implementation of this process type (repeatable)",
-        collect,
-        [],
-      )
-      .addOption(uncomparedOption())
-      .option(
-        "--seeds <n>",
-        `number of runs at the definition's own size, one per seed (default: ${defaultSeeds}, or as many as --max-time allows); other cluster sizes get fewer`,
-        atLeast(1, true),
-      )
-      .option(
-        "--seed <n>",
-        "seed of the first run; without --seeds, only this seed is run, at one size",
-        atLeast(0, true),
-      )
-      .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
-      .addOption(queueOption("the seeds"))
-      .addOption(
-        new Option(
-          "--validate <runs>",
-          "which runs to validate against the model (default: a sample, or the whole run with --seed)",
-        ).choices(validationModes),
-      )
-      .option("--trace-out <file>", "save the log of a single run, for `conform`")
-      .option(
-        "--nodes <n>",
-        "run only this number of nodes, for the process type whose count is a model parameter",
-        atLeast(1, true),
-      )
-      .option("-c, --config <name>", "use this configuration of the model")
-      .option("-s, --set <parameter=value>", "override a model parameter (repeatable)", collect, [])
-      .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
-      .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print only violations and errors");
-    addReportOptions(addPictureOptions(offered)).action((protocol: string, request: SimulateRequest) =>
-      call(withPictures(request, (context) => start(protocol, request, context))),
-    );
+      .action((protocol: string, request: SimulateRequest) =>
+        call(withPictures(request, (context) => start(protocol, request, context))),
+      );
   },
 };
 
@@ -180,8 +137,8 @@ async function simulate(
     missing: simulator.missing,
     isModelDriven: simulator.isModelDriven,
     seconds: (host.now() - began) / 1000,
-    again: reproduceCommand(wanted, failure?.seed ?? 0, repeated, context),
-    skipValidation: "--validate none",
+    again: againLine(host.command, "simulate", [wanted], { ...repeated, seed: failure?.seed ?? 0, seeds: undefined }),
+    syntax: "flags",
   };
   // A run that was stopped has no log, and must not overwrite an earlier one.
   const failed =
@@ -205,22 +162,4 @@ function reportRuns(
   if (!request.json && (!request.quiet || isNotable)) print(simulatedRunsText(runs, paint, width));
   const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
   return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
-}
-
-function reproduceCommand(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {
-  const option = (flag: string, value: string | number | undefined) =>
-    value === undefined ? [] : [flag, shellQuote(String(value))];
-  return [
-    host.command,
-    "simulate",
-    shellQuote(wanted),
-    ...request.run.flatMap((text) => option("--run", text)),
-    ...option("--uncompared", request.uncompared?.join(",")),
-    ...option("--seed", seed),
-    ...option("--nodes", request.nodes),
-    ...option("--config", request.config),
-    ...request.set.flatMap((text) => option("--set", text)),
-    ...request.fault.flatMap((text) => option("--fault", text)),
-    ...option("--trace-out", request.traceOut),
-  ].join(" ");
 }

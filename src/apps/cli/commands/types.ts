@@ -12,7 +12,7 @@ import { configurations, defaultConfiguration, link, lower } from "../../../lang
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
-import { collect, type Subcommand } from "../invocation/subcommand.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface TypesRequest {
   readonly mapping?: boolean;
@@ -25,9 +25,6 @@ export const types: Subcommand = {
     command
       .description("Generate TypeScript types from a model, for the code that implements it")
       .argument("<model>", "the model, a .spec file")
-      .option("--mapping", "generate types for a `conform` mapping instead")
-      .option("-o, --out <file.ts>", "write to this file instead of stdout")
-      .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
       .action((model: string, request: TypesRequest) => call((context) => writeTypes(model, request, context)));
   },
 };

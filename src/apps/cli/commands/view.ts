@@ -12,7 +12,7 @@ import { serve } from "../../web/server/server.ts";
 import { type ReadSite, siteReader } from "../../web/server/site.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
-import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface ViewOptions {
   readonly config?: string;
@@ -29,14 +29,6 @@ export const view: Subcommand = {
     command
       .description("Open a model in the web UI to edit it, step through counterexamples and explore its states")
       .argument("[file]", "model to open (default: the bundled examples)")
-      .option("--config <name>", "configuration to select initially")
-      .option(
-        "--port <n>",
-        `port on localhost (default: ${defaultPort}, or any free port if that is in use)`,
-        atLeast(0, true),
-      )
-      .option("--no-open", "print the URL without opening a browser")
-      .option("--out <folder>", "export the web UI as a static site instead of serving it")
       .action((file: string | undefined, options: ViewOptions) => call((context) => show(file, options, context)));
   },
 };

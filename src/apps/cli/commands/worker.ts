@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { QueueError } from "../../../host/queue/job-queue.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface WorkerRequest {
   readonly protocols: readonly string[];
@@ -28,12 +28,6 @@ export const worker: Subcommand = {
     command
       .description("Run the jobs that commands with --queue submit to Redis or Valkey")
       .argument("<url>", "the queue: redis://[USER@]HOST[:PORT][/DATABASE], or rediss://… for TLS")
-      .option("--protocols <folder>", "also run the protocols in this folder (repeatable)", collect, [])
-      .option(
-        "--concurrency <n>",
-        "number of jobs to run at once; they share the cores and the memory (default: one per CPU core)",
-        atLeast(1, true),
-      )
       .addHelpText("after", help)
       .action((url: string, request: WorkerRequest) => call((context) => work(url, request, context)));
   },

@@ -1,6 +1,5 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
-import { Option } from "commander";
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
@@ -27,12 +26,6 @@ export interface CodeRequest {
   /** The URL of the job queue. It may contain a password, so it is never printed. */
   readonly queue?: string;
 }
-
-export const uncomparedOption = (): Option =>
-  new Option(
-    "--uncompared <variables>",
-    "variables of the model that the code does not show, such as `votes,Server.next` (repeatable)",
-  ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
 
 export interface LoadedCode extends Definition {
   /** With `--queue`, what the code read while it loaded. */

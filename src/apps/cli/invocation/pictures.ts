@@ -1,9 +1,9 @@
 /**
- * The options `--html FILE` and `--mermaid`, for every command that produces traces. A command adds the options, wraps
+ * The options `--html FILE` and `--mermaid`, for every command that produces traces. A command wraps
  * its work in `withPictures`, and passes each result to `context.listener`. The rendering code is loaded only if one of
  * the options is given.
  */
-import { type Command, Option } from "commander";
+
 import { saveText } from "../../../host/files.ts";
 import { exitCodes, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
@@ -14,17 +14,6 @@ export interface PictureRequest {
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
-
-export const addPictureOptions = (command: Command): Command =>
-  command
-    .option("--html <file>", "save the result as a standalone HTML page with interactive traces")
-    .addOption(
-      new Option("--mermaid", "print the trace as a Mermaid sequence diagram; other output goes to stderr").conflicts([
-        "json",
-        "asRun",
-        "dot",
-      ]),
-    );
 
 export function withPictures({ html, mermaid, json, quiet }: PictureRequest, work: Work): Work {
   if (html === undefined && !mermaid) return work;

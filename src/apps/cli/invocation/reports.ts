@@ -1,6 +1,5 @@
-/** The report files that every checking command can write. To add a format, add a row to `reportFormats`. */
+/** The report files that every checking command can write. To add a format, add a row to `reportFormats` and to the option table. */
 import { basename } from "node:path";
-import type { Command } from "commander";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
@@ -16,19 +15,15 @@ interface ReportInput {
 }
 
 interface ReportFormat {
-  /** The option's description in `--help`. */
-  readonly help: string;
   readonly render: (input: ReportInput) => string;
 }
 
 /** Each key is a lower-case word that names both the option (`--junit <file>`) and the field of `ReportRequest`. */
 const reportFormats = {
   junit: {
-    help: "write a JUnit XML report with one test case per check",
     render: ({ conclusion }) => junitText(conclusion.checks),
   },
   sarif: {
-    help: "write the problems found as SARIF 2.1.0, for code scanning",
     render: ({ conclusion, warnings, file, version }) =>
       sarifText(conclusion, { version, warnings, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
   },
@@ -38,15 +33,9 @@ type FormatName = keyof typeof reportFormats;
 
 export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
-/** The options that `addReportOptions` adds (an output path per format), and `--json`. */
+/** An output path per format, and `--json`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
   readonly json?: boolean;
-}
-
-/** Adds an option for each report format to `command`. */
-export function addReportOptions(command: Command): Command {
-  for (const name of reportFormatNames) command.option(`--${name} <file>`, reportFormats[name].help);
-  return command;
 }
 
 /** Writes the reports that `request` asks for. Returns a diagnostic for each file that could not be written. */

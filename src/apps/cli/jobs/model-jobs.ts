@@ -32,7 +32,7 @@ export const modelBatchSchema = z.object({
     maxDepth: whole.optional(),
     maxTime: z.number().nonnegative().optional(),
     workers: whole.optional(),
-    memory: whole.optional(),
+    maxMemory: whole.optional(),
     seed: whole.optional(),
     walks: whole.optional(),
     depth: whole.optional(),

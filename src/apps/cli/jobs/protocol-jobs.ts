@@ -18,8 +18,8 @@ export const searchBatchSchema = z.strictObject({
   /** Parsing drops all other options of the command. */
   options: z.object({
     ...settings,
-    maxPairs: whole.optional(),
-    memory: whole.optional(),
+    maxStates: whole.optional(),
+    maxMemory: whole.optional(),
     engine: z.enum(["tables", "interpreter"]).optional(),
     leftOut: z.boolean().optional(),
     progress: whole.optional(),

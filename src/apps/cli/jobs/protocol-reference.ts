@@ -12,6 +12,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { isProgram } from "../../../conformance/compare/index.ts";
 import { shortPath } from "../../../conformance/interception/index.ts";
 import type { CodeWarning, Protocol } from "../../../conformance/protocol/definition/index.ts";
+import { byzantineCodeOf } from "../../../conformance/protocol/definition/index.ts";
 import { digestOf, digestOfModule } from "../../../host/code-inputs/file-inputs.ts";
 import { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import { InputExchange, inputReportSchema } from "../../../host/code-inputs/input-report.ts";
@@ -75,8 +76,8 @@ const assumptionsOf = (assumed: readonly string[]): CodeWarning[] =>
     call: "--queue",
   }));
 
-const usesPrograms = ({ processes, liars = {} }: Protocol): boolean =>
-  [...Object.values(processes), ...Object.values(liars)].some(isProgram);
+const usesPrograms = (protocol: Protocol): boolean =>
+  [...Object.values(protocol.processes), ...Object.values(byzantineCodeOf(protocol) ?? {})].some(isProgram);
 
 /** Returns the usage error for a protocol that workers cannot run. */
 export function validateQueuedProtocol({ protocol, inputs }: LoadedCode): Diagnostic | undefined {

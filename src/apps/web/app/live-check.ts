@@ -7,7 +7,7 @@ import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
-export const linkLimits = { maxTime: 30, memory: 256 * 2 ** 20 };
+export const linkLimits = { maxTime: 30, maxMemory: 256 * 2 ** 20 };
 /** In milliseconds: the pause in typing before a check starts, and how long a check runs before progress is shown. */
 const delays = { typing: 250, progress: 300 };
 
@@ -24,7 +24,7 @@ export interface OpenOptions {
 
 const fromLink: NoVerdict = {
   title: "This model was opened from a link",
-  detail: `It does not run until you start it. The check runs in this browser, limited to ${linkLimits.maxTime} seconds and ${linkLimits.memory / 2 ** 20} MB of memory for the search.`,
+  detail: `It does not run until you start it. The check runs in this browser, limited to ${linkLimits.maxTime} seconds and ${linkLimits.maxMemory / 2 ** 20} MB of memory for the search.`,
 };
 
 const failure = (error: Error): CheckAnswer => ({

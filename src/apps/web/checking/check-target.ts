@@ -39,7 +39,7 @@ export interface CheckedTarget {
  * Counting steps revisits all states without symmetry reduction. It is done before the verdict is shown for up to
  * `atOnce` states, and afterwards for up to `afterwards` states, within `limits`.
  */
-const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, memory: 256 * 2 ** 20 } };
+const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, maxMemory: 256 * 2 ** 20 } };
 
 /** Returns neither a value nor diagnostics if the file has only theories. */
 export async function checkTarget(

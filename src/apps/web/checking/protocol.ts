@@ -28,7 +28,7 @@ export interface CheckRequest extends Sources {
   /** The command that starts Lockstep in a terminal. */
   readonly command?: string;
   /** In seconds and bytes. */
-  readonly limits?: { readonly maxTime: number; readonly memory: number };
+  readonly limits?: { readonly maxTime: number; readonly maxMemory: number };
 }
 
 /** The facts about a file that are known without evaluating anything. */

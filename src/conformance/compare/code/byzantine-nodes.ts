@@ -5,6 +5,7 @@
 import { createMachine, type ImmutableSet } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
+import { byzantineCodeOf } from "../../protocol/definition/index.ts";
 import type { Code, ModelNames, Self, TypedData } from "../../protocol/runtime/index.ts";
 import { nodesOf } from "./membership.ts";
 
@@ -12,10 +13,12 @@ import { nodesOf } from "./membership.ts";
  * Returns each set of nodes that may be Byzantine together: those that an initial state of the model allows and that
  * all have a Byzantine implementation.
  */
-export function byzantineSetsOf(model: Model, { processes, liars = {} }: Protocol): readonly (readonly string[])[] {
+export function byzantineSetsOf(model: Model, protocol: Protocol): readonly (readonly string[])[] {
+  const { processes } = protocol;
+  const implementations = byzantineCodeOf(protocol) ?? {};
   const { byzantine } = model;
   if (!byzantine) return [[]];
-  const candidates = nodesOf(model, processes).flatMap(({ code, me }) => (liars[code] ? [me] : []));
+  const candidates = nodesOf(model, processes).flatMap(({ code, me }) => (implementations[code] ? [me] : []));
   const found = new Map<string, readonly string[]>();
   for (const state of createMachine(model).initialStates().states) {
     const chosen = state.get(byzantine.variable) as ImmutableSet<string>;
@@ -34,9 +37,11 @@ export const processesOf = ({ names }: Self): readonly string[] => Object.values
  */
 export function withByzantineImplementation<
   Node extends { readonly me: Self; readonly code: Code; readonly names: ModelNames },
->(node: Node, { processes, liars = {} }: Protocol, seed: number): Node {
+>(node: Node, protocol: Protocol, seed: number): Node {
+  const { processes } = protocol;
+  const implementations = byzantineCodeOf(protocol) ?? {};
   const isOwn = (kind: string) => [kind, ...(processes[kind]?.also ?? [])].some((one) => one in node.me.names);
-  const byzantineCode = liars[Object.keys(liars).find(isOwn)!]!;
+  const byzantineCode = implementations[Object.keys(implementations).find(isOwn)!]!;
   const code: Code = {
     readings: byzantineCode.readings,
     recover: (disk, me) => byzantineCode.recover(disk, me),
@@ -48,12 +53,14 @@ export function withByzantineImplementation<
 
 /** Returns an error message if no run can have the Byzantine processes that the model requires. */
 export function validateByzantineImplementations(model: Model, protocol: Protocol): string | undefined {
-  if (!protocol.liars) return undefined;
-  const unknownKind = Object.keys(protocol.liars).find((kind) => !protocol.processes[kind]);
-  if (unknownKind !== undefined) return `\`liars\` has an entry for ${unknownKind}, but \`processes\` does not`;
+  const implementations = byzantineCodeOf(protocol);
+  const property = protocol.liars ? "liars" : "byzantine";
+  if (!implementations) return undefined;
+  const unknownKind = Object.keys(implementations).find((kind) => !protocol.processes[kind]);
+  if (unknownKind !== undefined) return `\`${property}\` has an entry for ${unknownKind}, but \`processes\` does not`;
   if (byzantineSetsOf(model, protocol).length > 0) return undefined;
   const [failure] = createMachine(model).initialStates().failures;
   if (failure)
     return `cannot determine the Byzantine nodes, because ${model.name} has no initial state: ${failure.message}`;
-  return `\`liars\` has no implementation for the processes that are Byzantine in ${model.name}`;
+  return `\`${property}\` has no implementation for the processes that are Byzantine in ${model.name}`;
 }

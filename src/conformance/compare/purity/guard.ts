@@ -155,7 +155,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
       }),
     );
 
-  const { processes, liars, goal } = protocol;
+  const { processes, byzantine, liars, goal } = protocol;
   return {
     ...protocol,
     ...members(protocol, ["within", "linearizable"], pure),
@@ -163,6 +163,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
     ...members(protocol, ["properties", "timing"], factory),
     ...tables(protocol, ["contract", "messages", "output", "values"]),
     processes: code(processes),
+    ...(byzantine && { byzantine: code(byzantine) }),
     ...(liars && { liars: code(liars) }),
     ...(goal && { goal: inheriting(goal, members(goal, ["missing", "isAnswer"], pure, "goal.")) }),
   };

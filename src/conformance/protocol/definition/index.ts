@@ -1,4 +1,5 @@
 /** The definition of a protocol, as users write it: its types, the `rules` helper, and its validation. */
+export { byzantineCodeOf } from "./byzantine.ts";
 export type * from "./client.ts";
 export type { Command, CommandClient, CommandRun, Membership } from "./commands.ts";
 export type * from "./deprecated.ts";

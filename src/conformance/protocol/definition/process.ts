@@ -133,8 +133,10 @@ export interface Options {
    * Maximum number of product states to explore. By default, a search ends at 100 million, or when the nodes have had
    * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
+  readonly maxStates?: number;
+  /** An alias of `maxStates`. */
   readonly pairs?: number;
-  /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
+  /** Accept a search that reaches the `maxStates` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
    * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
@@ -142,7 +144,7 @@ export interface Options {
    */
   readonly maxMatchStates?: number;
   /**
-   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `maxStates`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
    * search, with the definition's own settings.
    */

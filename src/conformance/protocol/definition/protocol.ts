@@ -26,6 +26,8 @@ export interface Protocol<Kinds = UntypedKinds>
    * The implementations that Byzantine nodes run in simulations and clusters. Their `start` and `restart` inputs carry
    * a `seed` for choosing how to misbehave.
    */
+  readonly byzantine?: ProcessesOf<NoInfer<Kinds>>;
+  /** An alias of `byzantine`. It takes precedence, so that it can replace the `byzantine` of a spread definition. */
   readonly liars?: ProcessesOf<NoInfer<Kinds>>;
   /**
    * For each message type that carries more data than in the model: a function that returns the fields that the model
@@ -36,14 +38,14 @@ export interface Protocol<Kinds = UntypedKinds>
    * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
    * returns the in-flight messages of a type.
    */
-  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: NodeContext) => object;
+  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], sender: NodeContext) => object;
   /**
    * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
   /**
-   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `pairs` and
+   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `maxStates` and
    * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
    */
   readonly searches?: { readonly [name: string]: Search };
@@ -117,7 +119,7 @@ export interface Protocol<Kinds = UntypedKinds>
  * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
  * other property replaces the definition's, and an absent one is inherited.
  */
-export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
+export interface Search extends Pick<Options, "config" | "set" | "maxStates" | "pairs" | "partial"> {
   /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
   readonly within?: Protocol["within"] | null;
 }

@@ -7,9 +7,18 @@ export const allSearches = "all";
 
 /** Returns the definition with the settings of `search` in place of its own. */
 export function withSearch(protocol: Protocol, search: Search): Protocol {
-  const { config = protocol.config, pairs = protocol.pairs, partial = protocol.partial } = search;
+  const { config = protocol.config, partial = protocol.partial } = search;
   const { within = protocol.within } = search;
-  return { ...protocol, config, pairs, partial, set: { ...protocol.set, ...search.set }, within: within ?? undefined };
+  const maxStates = search.maxStates ?? search.pairs ?? protocol.maxStates ?? protocol.pairs;
+  return {
+    ...protocol,
+    config,
+    maxStates,
+    pairs: undefined,
+    partial,
+    set: { ...protocol.set, ...search.set },
+    within: within ?? undefined,
+  };
 }
 
 /** Resolves the names that a user asked for, in the definition's order. Returns an error message if one is unknown. */

@@ -1,5 +1,6 @@
 /** Validates a protocol definition at run time, since it may be JavaScript that no compiler has checked. */
 
+import { aliasConflict } from "../../../base/options/index.ts";
 import { closest } from "../../../base/source/index.ts";
 import { isRecord } from "../runtime/index.ts";
 import { builtInCommands, type Command } from "./commands.ts";
@@ -32,14 +33,16 @@ export const optionalProcessProperties: readonly string[] = [
   "uses",
 ];
 
+const aliases = { liars: "byzantine", pairs: "maxStates" } as const;
+
 /** Every property that a definition may have. */
-export const protocolProperties: { readonly [name in keyof Required<Protocol>]: PropertyRule } = {
+export const protocolProperties: { readonly [name in Exclude<keyof Protocol, keyof typeof aliases>]: PropertyRule } = {
   model: {
     isValid: (value) => [isText, isUrl].some((is) => is(isRecord(value) && "file" in value ? value.file : value)),
     what: "the path of the model file",
   },
   processes: { isValid: isRecord, what: "an object with the implementation of each process type" },
-  liars: {
+  byzantine: {
     isValid: (value) =>
       isRecord(value) &&
       Object.values(value).every((one) => isRecord(one) && [one.recover, one.step].every(isFunction)),
@@ -60,7 +63,7 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
     isValid: (value) => isRecord(value) && Object.keys(value).length > 0,
     what: "an object with at least one named search, such as `{ small: {}, large: { set: { Clients: 3 } } }`",
   },
-  pairs: { isValid: isCount, what: "a positive integer" },
+  maxStates: { isValid: isCount, what: "a positive integer" },
   partial: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   maxMatchStates: { isValid: isCount, what: "a positive integer" },
   contract: { isValid: functions, what: "an object with one function per rule" },
@@ -96,11 +99,11 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   },
 };
 
-const searchProperties: { readonly [name in keyof Required<Search>]: PropertyRule } = {
+const searchProperties: { readonly [name in Exclude<keyof Search, keyof typeof aliases>]: PropertyRule } = {
   config: protocolProperties.config,
   set: protocolProperties.set,
   within: { isValid: (value) => value === null || isFunction(value), what: "a function, or null for no bound" },
-  pairs: protocolProperties.pairs,
+  maxStates: protocolProperties.maxStates,
   partial: protocolProperties.partial,
 };
 
@@ -153,12 +156,14 @@ function validateCommand(name: string, command: unknown): string | undefined {
 
 function validateProperties(value: object, rules: { readonly [name: string]: PropertyRule }): string | undefined {
   for (const [name, part] of Object.entries(value)) {
-    const known = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    const main = Object.hasOwn(aliases, name) ? aliases[name as keyof typeof aliases] : name;
+    const known = Object.hasOwn(rules, main) ? rules[main] : undefined;
     if (!known) {
       const suggestion = closest(name, Object.keys(rules));
       return `unknown property \`${name}\`; ${suggestion ? `did you mean \`${suggestion}\`?` : `the properties are ${Object.keys(rules).join(", ")}`}`;
     }
     if (part !== undefined && !known.isValid(part)) return `\`${name}\` must be ${known.what}`;
   }
-  return undefined;
+  const { maxStates, pairs } = value as Search;
+  return maxStates && pairs && maxStates !== pairs ? aliasConflict("maxStates", "pairs") : undefined;
 }

@@ -189,8 +189,8 @@ describe("the library", () => {
 
   test.each([
     [{ resume: true }, "`resume` requires `disk`"],
-    [{ disk: "" }, "`disk` must be the path"],
-    [{ memory: "2GiB" as never }, "`memory` must be a number"],
+    [{ disk: "" }, '`disk` is ""; expected a path'],
+    [{ memory: "2GiB" as never }, '`memory` is "2GiB"; expected a number'],
   ])("rejects %j", (options, message) => expect(check(text, options)).rejects.toThrow(message));
 });
 

@@ -240,7 +240,7 @@ describe("the function", () => {
 
   it.each([
     [{ search: "none" }, "no search `none`"],
-    [{ search: [] }, "`search` must be"],
+    [{ search: [] }, "`search` is []; expected"],
     [{ search: "all", replay: [] }, "a trace of one search"],
     [{ engine: "fast" }, '"tables" or "interpreter"'],
     [{ maxMemory: "2GB" }, "a number of bytes"],

@@ -100,7 +100,7 @@ function injectFailures(fails: () => boolean): void {
 }
 
 const parallel = { workers: 2, spreadFrom: 4 };
-const onDisk = () => ({ storage: new MemoryStorage(), memory: 2 ** 24 });
+const onDisk = () => ({ storage: new MemoryStorage(), maxMemory: 2 ** 24 });
 
 describe.each(["once", "from then on"])("an allocation that fails %s", (mode) => {
   it.each<[string, string, () => Partial<SearchRequest>]>([

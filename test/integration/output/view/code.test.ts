@@ -45,7 +45,6 @@ describe("code", () => {
         path: modelPathOf(protocol),
         files,
         runner: pollingRunner(),
-        stateLimitHint: "more",
       });
       if (!("result" in compared)) throw new Error(JSON.stringify(compared));
       const { rows, calm } = compared.result.explanation!;

@@ -57,7 +57,7 @@ it("is inconclusive when stopped, even if the definition allows a partial search
   const enough = definition("enough", "server", "pairs: 40, partial: true");
   expect(await run([enough])).toMatchObject({
     exit: 0,
-    text: expect.stringContaining("the `--max-pairs` limit on product states was reached"),
+    text: expect.stringContaining("the `--max-states` limit on product states was reached"),
   });
   expect(await run([enough, "--max-time", "0"])).toMatchObject({
     exit: 3,

@@ -20,7 +20,7 @@ const request = {
   deadlock: true,
   exact: false,
   workers: 1,
-  memory: 2 ** 28,
+  maxMemory: 2 ** 28,
 } as const;
 
 const models = ["chang-roberts", "dining-philosophers", "ewd840", "nbacc-ray97", "peterson", "tcommit", "two-phase"];

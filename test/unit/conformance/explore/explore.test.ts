@@ -339,11 +339,11 @@ it.each([
   [{ stores: { log: Log } }, "`() => new Log()`"],
   [{ stalls: [100] }, "`stalls` needs `faults: { late: 1 }`"],
   [{ seeds: 0 }, "`seeds` is 0"],
-  [{ random: [1] }, "`random` is [ 1 ]"],
+  [{ random: [1] }, "`random` is [1]"],
   [{ shows: { apq() {} } }, "did you mean `app`?"],
   [{ model: "pay.spec" }, "`model` needs `as`"],
   [{ model: "missing.spec", as() {} }, "cannot find the model `missing.spec`"],
-  [{ now: "soon" }, "`now` is 'soon'"],
+  [{ now: "soon" }, '`now` is "soon"'],
   [{ env: { PORT: 80 } }, "`env.PORT` is 80"],
   [{ signal: 1 }, "`signal` is 1"],
 ])("refuses invalid options (%#)", async (options, message) => {

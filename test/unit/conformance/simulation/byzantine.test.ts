@@ -23,7 +23,7 @@ const model = readFileSync(file, "utf8");
 const rumour = (enough: number): Protocol => ({
   model: "../compare/rumour.spec",
   processes: { Server: server, Reader: reader(enough) },
-  liars: { Server: byzantineServer },
+  byzantine: { Server: byzantineServer },
   contract: { "servers know the truth": ({ after }) => (after.value === 0 ? "it does not" : undefined) },
   properties: () => ({
     NoLie: (states) => [...states].find(([, { believed, value }]) => believed === 0 || value === 0)?.[0],

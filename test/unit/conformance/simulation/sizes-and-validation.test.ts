@@ -186,7 +186,7 @@ describe("validation", () => {
       },
     };
     const result = await runSeeds(limited, { ...campaign, from: 1, seeds: 2, runner: pollingRunner() });
-    const facts = { ...campaign, code: "ballot", file: model, from: 1, result, missing: [], skipValidation: "none" };
+    const facts = { ...campaign, code: "ballot", file: model, from: 1, result, missing: [], syntax: "flags" as const };
     expect(simulatedChecks(facts).at(-1)).toMatchObject({
       verdict: "undecided",
       reason: expect.stringContaining("seed 1 and 1 other run could not be validated: too many search nodes"),

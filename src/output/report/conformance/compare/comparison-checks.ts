@@ -1,4 +1,6 @@
 /** Builds the list of checks for a lock-step run: conformance to the model, the contract, the goal and the output. */
+
+import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { count, plural } from "../../text/numbers.ts";
@@ -37,13 +39,15 @@ export interface ComparisonReportInput {
     readonly isReplay: boolean;
     /** The deprecated `--progress`. */
     readonly progress?: number | undefined;
-    /** The message for a search that reached its limit on product states. It names the option that raises the limit. */
-    readonly stateLimitHint: string;
-    /** The name of the option that raises the memory limit. */
-    readonly memoryOption: string;
-    /** How the user gives settings: as `--set` flags, or in the `set` option. */
-    readonly syntax: "flags" | "options";
+    readonly syntax: OptionSyntax;
   };
+}
+
+export function stateLimitHint(syntax: OptionSyntax): string {
+  const option = optionNamer("compare", syntax);
+  return syntax === "flags"
+    ? `the ${option("maxStates")} limit on product states was reached`
+    : `more product states remain; raise ${option("maxStates")}, or set ${option("partial")} to accept an incomplete search`;
 }
 
 const ruleByKind = {
@@ -96,7 +100,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
   if (statistics.undecidedStep) return { verdict: "undecided", reason: statistics.undecidedStep.title };
   if (explanation && (!isSearched || explanation.kind === "call")) return afterViolation;
   if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
-  if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: requested.stateLimitHint };
+  if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: stateLimitHint(requested.syntax) };
   if (requested.isReplay) return { verdict: "holds" };
   if (empty) return { verdict: "undecided", reason: emptySearchReason(empty, statistics, requested.syntax) };
   if (stop && !claims && isComplete && cut > 0) return undecidedByStop(stop, "while checking the `reachable` claims");
@@ -133,5 +137,5 @@ function goalOutcome(facts: ComparisonReportInput): CheckOutcome {
   }
   return isComplete || facts.asked.isPartial
     ? { verdict: "holds" }
-    : { verdict: "undecided", reason: facts.asked.stateLimitHint };
+    : { verdict: "undecided", reason: stateLimitHint(facts.asked.syntax) };
 }

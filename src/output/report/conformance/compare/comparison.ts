@@ -3,6 +3,7 @@
  * compared, the bounds, and what was not compared.
  */
 
+import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
@@ -20,7 +21,7 @@ import { codeWarningLines } from "../code/code-warnings.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { outputNotes } from "../code/output-checks.ts";
 import { firstUndecidedReason } from "../code/stopped-checks.ts";
-import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
+import { type ComparisonReportInput, comparisonChecks, stateLimitHint } from "./comparison-checks.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
 
@@ -42,7 +43,7 @@ export function comparisonResult(
   const checks = comparisonChecks(facts);
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
-  const unexplored = facts.statistics.isComplete ? undefined : facts.asked.stateLimitHint;
+  const unexplored = facts.statistics.isComplete ? undefined : stateLimitHint(facts.asked.syntax);
   const limit = kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
   return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
 }
@@ -120,10 +121,10 @@ function readingNotes(readings: readonly ReadingDomain[]): readonly string[] {
   return texts.length === 0 ? [] : [`readings tried: ${texts.join(" · ")}`];
 }
 
-const memoryAdvice = ({ isHeapFull }: Stop, option: string): string =>
+const memoryAdvice = ({ isHeapFull }: Stop, syntax: OptionSyntax): string =>
   isHeapFull
     ? "the JavaScript heap is full; enlarge it with `NODE_OPTIONS=--max-old-space-size=MEGABYTES`"
-    : `use \`${option}\` to raise the memory limit of the search`;
+    : `use ${optionNamer("compare", syntax)("maxMemory")} to raise the memory limit of the search`;
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */
 function notesOf({ kind, statistics, seconds, model, search, asked, checks }: ComparisonResult): readonly string[] {
@@ -142,7 +143,7 @@ function notesOf({ kind, statistics, seconds, model, search, asked, checks }: Co
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
     ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
-    ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.memoryOption)] : []),
+    ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.syntax)] : []),
     ...outputNotes(checks),
     ...legacyNotes(statistics),
   ];

@@ -2,6 +2,8 @@
  * Reports how far a lock-step search got within its bounds: which bound cut how many steps, which `reachable` claims the
  * code reached, and which bound to raise if the search is too shallow to mean anything.
  */
+
+import { type OptionSyntax, valueText } from "../../../../base/options/index.ts";
 import type { Bound, ComparisonOutcome, RaisedSettings } from "../../../../conformance/compare/index.ts";
 import { count } from "../../text/numbers.ts";
 
@@ -73,7 +75,7 @@ const listNote = (title: string, items: readonly string[] = []): readonly string
 export function emptySearchReason(
   { bound, settings, lacks }: EmptySearch,
   { claims }: ComparisonOutcome,
-  syntax: "flags" | "options",
+  syntax: OptionSyntax,
 ): string {
   const which = claims?.reached.length ? "`reachable` claim that depends on its steps" : "`reachable` claim";
   const problem =
@@ -84,12 +86,12 @@ export function emptySearchReason(
   return `${problem}; raise ${Object.keys(settings).join(" and ")} with \`${settingsText(settings, syntax)}\``;
 }
 
-function settingsText(settings: RaisedSettings, syntax: "flags" | "options"): string {
+function settingsText(settings: RaisedSettings, syntax: OptionSyntax): string {
   const entries = Object.entries(settings);
   const isBudget = (name: string) => name.includes(".");
   return syntax === "flags"
     ? entries.map(([name, value]) => `${isBudget(name) ? "--fault" : "--set"} ${name}=${value}`).join(" ")
-    : `set: { ${entries.map(([name, value]) => `${isBudget(name) ? `"${name}"` : name}: ${value}`).join(", ")} }`;
+    : `set: ${valueText(settings)}`;
 }
 
 /** The `raise` field of the JSON report and of the library's error. */

@@ -2,6 +2,8 @@
  * Builds the list of checks for simulated runs: safety rules, linearizability, the goal, the final output, responses to
  * clients, conformance to the model, and the other cluster sizes.
  */
+
+import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
 import {
   type CampaignResult,
   maxRunSteps,
@@ -23,8 +25,7 @@ export interface SimulationReportInput {
   readonly code: string;
   readonly file: string;
   readonly model: Model;
-  /** How the user turns validation off, such as `--validate none`. */
-  readonly skipValidation: string;
+  readonly syntax: OptionSyntax;
   /** The first seed. */
   readonly from: number;
   readonly result: CampaignResult;
@@ -91,9 +92,9 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   return failure ? checks : [...checks, ...assumptionChecks({ ...scope, merged: result.merged }, item)];
 }
 
-function validationOutcome({ result, skipValidation }: SimulationReportInput): CheckOutcome {
+function validationOutcome({ result, syntax }: SimulationReportInput): CheckOutcome {
   const limited = runsWith(result, "undecided");
-  if (limited) return undecided(`${limited}; \`${skipValidation}\` skips this check`);
+  if (limited) return undecided(`${limited}; ${optionNamer("simulate", syntax)("validate", "none")} skips this check`);
   const inapplicable = runsWith(result, "inapplicable");
   if (validatedRuns(result) > 0) {
     const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;

@@ -1,5 +1,6 @@
 /** Formats the verdict of simulated runs as text and JSON. */
 
+import { optionNamer } from "../../../../base/options/index.ts";
 import type { Diagnostic } from "../../../../base/source/index.ts";
 import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
@@ -69,7 +70,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
 }
 
 /** Says how to turn off a check that a definition gets without asking for it, in case its failure is no bug. */
-function adviceOn({ result: { failure }, skipValidation }: SimulatedRuns): readonly string[] {
+function adviceOn({ result: { failure }, syntax }: SimulatedRuns): readonly string[] {
   return [
     ...(failure?.size?.isDerived
       ? [
@@ -78,7 +79,7 @@ function adviceOn({ result: { failure }, skipValidation }: SimulatedRuns): reado
       : []),
     ...(failure?.conformance
       ? [
-          `found by validating the run against the model; if only a bound of the model is too small, raise it in the definition's \`runs\`, or pass \`${skipValidation}\``,
+          `found by validating the run against the model; if only a bound of the model is too small, raise it in the definition's \`runs\`, or pass ${optionNamer("simulate", syntax)("validate", "none")}`,
         ]
       : []),
   ];

@@ -69,7 +69,7 @@ describe("a whole check", () => {
     const expected = await checked(model, {});
     expect(expected.limit).toBeUndefined();
     expect(await checked(model, { storage: new MemoryStorage() })).toEqual(expected);
-    const short = await checked(model, { storage: new MemoryStorage(), memory: tiny });
+    const short = await checked(model, { storage: new MemoryStorage(), maxMemory: tiny });
     expect(short).toMatchObject({ states: expected.states, limit: "memory" });
     expect(new Set(short.properties.map(({ verdict }) => verdict))).toEqual(new Set(["holds", "unknown"]));
   });
@@ -111,10 +111,12 @@ describe("a whole check", () => {
       }
       invariant Small: ∀ one ∈ Sender: one.count ≤ 24`;
     const storage = new MemoryStorage();
-    expect(await checked(modelIn(text), { storage, memory: tiny, maxStates: 100 })).toMatchObject({ limit: "states" });
+    expect(await checked(modelIn(text), { storage, maxMemory: tiny, maxStates: 100 })).toMatchObject({
+      limit: "states",
+    });
     expect(storage.clearings.length).toBeGreaterThan(1);
     const again = storage.reopen();
-    expect(await checked(modelIn(text), { storage: again, memory: tiny })).toEqual(await checked(modelIn(text), {}));
+    expect(await checked(modelIn(text), { storage: again, maxMemory: tiny })).toEqual(await checked(modelIn(text), {}));
     expect(again.clearings).toEqual([]);
   });
 });

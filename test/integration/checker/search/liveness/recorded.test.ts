@@ -123,7 +123,7 @@ describe("a graph recorded during the search", () => {
     const classes = stepClasses(machine.model);
     const outcomes = new Set<string>();
     for (let megabytes = 1; megabytes <= 24; megabytes += 1) {
-      const asked = { ...usualRequest, memory: megabytes * 2 ** 20 };
+      const asked = { ...usualRequest, maxMemory: megabytes * 2 ** 20 };
       const { verdict, graph } = await checkSafety(machine, asked, host, classes);
       const alone = await checkSafety(machine, asked, host);
       expect(verdict.limit, `${megabytes} MiB`).toBe(alone.verdict.limit);

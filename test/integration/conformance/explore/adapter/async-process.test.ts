@@ -91,5 +91,5 @@ it("rejects a missing module and invalid options at once", () => {
   expect(() => asyncProcess("./absent.mjs")).toThrow("cannot find the service's module");
   expect(() => asyncProcess({ start() {} } as never)).toThrow("takes the path of a module");
   expect(() => asyncProcess(example, { maxHistroy: 3 } as never)).toThrow("did you mean `maxHistory`?");
-  expect(() => asyncProcess(example, { maxHistory: 0 })).toThrow("must be a positive integer");
+  expect(() => asyncProcess(example, { maxHistory: 0 })).toThrow("`maxHistory` is 0; expected a whole number");
 });

@@ -27,11 +27,13 @@ export async function compareBehaviours(text: string, exact = false, renames = t
   // Even without reduction, the checker examines only one of several symmetric cases. Ordering the members turns that
   // off.
   const ordered = text.replace(/(?:symmetric )?(\b\w\[1\.\.\d\])/g, "$1 ordered");
-  const unreduced = await check(ordered, { memory });
+  const unreduced = await check(ordered, { maxMemory: memory });
   if (unreduced.verdict.properties.every(({ verdict }) => verdict === "unknown"))
     throw new NothingCompared("no property is decided");
   const all = said(unreduced);
-  const orbits = said(await check(model, { memory, exact, renaming: renames ? allSymmetry(model) : undefined }));
+  const orbits = said(
+    await check(model, { maxMemory: memory, exact, renaming: renames ? allSymmetry(model) : undefined }),
+  );
   return all.flatMap((line, at) =>
     line === orbits[at] ? [] : [`without symmetry: ${line}; with symmetry: ${orbits[at]}`],
   );

@@ -1,0 +1,15 @@
+/** Applies the option table to the options of a library call. */
+import { type CommandName, validateOptions } from "../base/options/index.ts";
+import { jsonDiagnostic, printableLines } from "../output/report/index.ts";
+import { type Caller, errorAt } from "./caller.ts";
+
+/** Returns the options under their main names. Throws if one is invalid, or warns if a release accepted its value. */
+export function readOptions<Options>(command: CommandName, given: Options, caller: Caller): Options {
+  const result = validateOptions(command, given);
+  if ("problem" in result) {
+    const diagnostics = [jsonDiagnostic({ rule: "usage", message: result.problem })];
+    throw Object.assign(errorAt(caller, printableLines(result.problem)), { diagnostics });
+  }
+  for (const warning of result.warnings) process.emitWarning(printableLines(warning), "LockstepWarning");
+  return result.options as Options;
+}

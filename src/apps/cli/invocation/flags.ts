@@ -1,0 +1,51 @@
+/** The option table on the command line: declares its flags to commander, and writes `again` lines. */
+import { type Command, InvalidArgumentError, Option } from "commander";
+import {
+  againValues,
+  type CommandName,
+  flagsFor,
+  type OptionSpec,
+  type OptionValues,
+  optionGroups,
+  optionsOf,
+} from "../../../base/options/index.ts";
+import { shellQuote } from "../../../host/shell-quote.ts";
+
+export function addFlags(command: Command, name: string): Command {
+  const specs = Object.values(optionsOf(name));
+  for (const group of [...optionGroups, undefined])
+    for (const spec of specs) if (spec.flag && spec.group === group) command.addOption(optionOf(spec.flag, spec));
+  return command;
+}
+
+function optionOf(
+  flag: string,
+  { type, help, aliases, group, conflicts = [], isRequired = false, ...spec }: OptionSpec,
+): Option {
+  const description = `${help}${type?.isRepeatable ? " (repeatable)" : ""}${aliases?.flag ? `; alias: ${aliases.flag}` : ""}`;
+  const option = new Option(flag, description)
+    .default(spec.default)
+    .conflicts([...conflicts])
+    .makeOptionMandatory(isRequired)
+    .hideHelp(help === undefined);
+  // Commander keeps a second long flag in `short`.
+  option.short ??= aliases?.flag;
+  if (group) option.helpGroup(`${group}:`);
+  if (!type?.parse) return option;
+  return option.argParser((text, before) => {
+    const value = type.parse?.(text, before);
+    if (type.isValid(value)) return value;
+    throw new InvalidArgumentError(`expected ${type.expectedText ?? type.expected}`);
+  });
+}
+
+/** Returns the command line that reproduces a result. */
+export function againLine<Name extends CommandName>(
+  program: string,
+  name: Name,
+  operands: readonly string[],
+  values: OptionValues<Name>,
+): string {
+  const words = [...(name === "check" ? [] : [name]), ...operands, ...flagsFor(name, againValues(name, values)).flat()];
+  return [program, ...words.map(shellQuote)].join(" ");
+}

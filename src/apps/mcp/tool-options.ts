@@ -1,0 +1,59 @@
+/** The option table in MCP: the schemas of tool arguments, and their aliases. */
+import * as z from "zod/v4";
+import {
+  aliasConflict,
+  type CommandName,
+  type OptionName,
+  type OptionSpec,
+  optionsOf,
+} from "../../base/options/index.ts";
+
+/** With the default of `suggestSeconds`, this is less than one minute, the default timeout of MCP clients. */
+export const defaultSeconds = 25;
+
+const maxTime = z
+  .number()
+  .positive()
+  .max(3600)
+  .optional()
+  .describe(`time limit for the verdict, in seconds (default: ${defaultSeconds})`);
+
+function schemaOf({ flag = "", type }: OptionSpec): z.ZodType {
+  const json = type?.json ?? (flag.includes("<") ? "string" : "boolean");
+  const error = type && `expected ${type.expected}`;
+  if (json === "string") return z.string().min(1);
+  if (json === "strings") return z.array(z.string(), error);
+  if (json === "boolean") return z.boolean();
+  return "min" in json ? z.int(error).min(json.min, error) : z.enum(json.choices, error);
+}
+
+/** The input of a tool: its `own` arguments, the options of `command` in `names`, and `maxTime`. */
+export function toolInput<Command extends CommandName, Own extends z.ZodRawShape>(
+  command: Command,
+  names: readonly OptionName<Command>[],
+  own: Own,
+) {
+  const shape: Record<string, z.ZodType> = {};
+  const aliases = new Map<string, string>();
+  for (const name of [...names, "maxTime"]) {
+    const spec = optionsOf(command)[name]!;
+    const schema =
+      name === "maxTime"
+        ? maxTime
+        : schemaOf(spec)
+            .optional()
+            .describe(spec.mcpHelp ?? spec.help!);
+    shape[name] = schema;
+    if (!spec.aliases?.mcp) continue;
+    shape[spec.aliases.mcp] = schema.describe(`alias of \`${name}\``);
+    aliases.set(name, spec.aliases.mcp);
+  }
+  return z.strictObject({ ...own, ...shape } as Own).transform((given, context) => {
+    const values: Record<string, unknown> = { ...given };
+    for (const [name, alias] of aliases) {
+      values[name] ??= values[alias];
+      if (values[alias] !== undefined && values[alias] !== values[name]) context.addIssue(aliasConflict(name, alias));
+    }
+    return values as typeof given & { readonly maxTime?: number };
+  });
+}

@@ -1,0 +1,193 @@
+/** The options of the commands and functions that check code against a model. */
+import { group } from "./option.ts";
+import * as shared from "./shared-options.ts";
+import * as types from "./value-types.ts";
+
+const programs = group("What to check", {
+  run: {
+    ...shared.repeatable(
+      "-r, --run <process=command>",
+      "run an external program as the implementation of this process type",
+    ),
+    mcpHelp: 'external programs that implement processes: ["Server=python3 server.py"]',
+    again: true,
+  },
+  uncompared: {
+    flag: "--uncompared <variables>",
+    type: types.texts,
+    help: "variables of the model that the code does not show, such as `votes,Server.next`",
+    again: true,
+  },
+});
+
+const engine = types.oneOf("tables", "interpreter");
+const searchNames = types.valueType(
+  'the name of a search, a list of names, or "all"',
+  (value) => types.text.isValid(value) || (types.isListOf(value, types.text.isValid) && value.length > 0),
+);
+const valueFunctions = types.valueType(
+  "an object of functions, such as `{ Value: (n) => … }`",
+  (value) => types.isOptionsObject(value) && Object.values(value).every(types.callback.isValid),
+);
+
+export const compare = {
+  ...programs,
+  ...group("What to check", {
+    search: {
+      ...shared.repeatable(
+        "--search <name>",
+        "run only this named search of the protocol (default: all, unless --config, --set, --fault or --model asks for a single search)",
+      ),
+      library: searchNames,
+      again: true,
+    },
+    model: { flag: "--model <file>", help: "check against this model instead of the protocol's own", again: true },
+  }),
+  config: shared.config,
+  set: shared.set,
+  fault: shared.fault,
+  values: {
+    library: types.lenient(valueFunctions, (value) =>
+      types.isOptionsObject(value) ? { value } : types.ignoredIfEmpty(value),
+    ),
+  },
+  maxStates: {
+    ...shared.maxStates,
+    library: types.lenientNumber(types.limit),
+    aliases: { library: "pairs", flag: "--max-pairs", mcp: "maxPairs" },
+    help: "maximum number of product states in each search (pairs of a code state and a model state)",
+  },
+  maxTime: { ...shared.maxTime, help: "time limit in seconds, for all searches together" },
+  maxMemory: shared.maxMemory,
+  maxMatchStates: { library: types.count },
+  partial: { library: { ...types.boolean, fallback: (value: unknown) => ({ value: Boolean(value) }) } },
+  ...group("Search", {
+    engine: {
+      flag: "--engine <which>",
+      type: engine,
+      library: engine,
+      help: "`tables` (default), or `interpreter` for the slow reference search",
+      again: true,
+    },
+    queue: shared.queue("the searches"),
+  }),
+  replay: { library: types.lenient(types.texts, (value) => (value ? undefined : types.ignored)) },
+  replayFormat: { library: types.text },
+  ...group("Counterexamples", {
+    testOut: { flag: "--test-out <file>", help: "save the trace to a violation as a test" },
+  }),
+  ...shared.pictures,
+  ...shared.reports,
+  coverage: shared.coverage("branches of the code that no explored step took"),
+  ...group("Deprecated", {
+    leftOut: { flag: "--left-out", help: "count the model steps that the code never takes", again: true },
+    progress: {
+      flag: "--progress <n>",
+      type: types.integer(0),
+      help: "check the goal from every n-th product state only; 0 disables the check",
+      again: true,
+    },
+  }),
+  signal: shared.signal,
+};
+
+const validation = types.oneOf("sample", "all", "none");
+const runCount: types.ValueType = {
+  ...types.limit,
+  expected: "a number of runs, 1 or more (`seed` selects the first seed)",
+  fallback(value) {
+    const runs = Math.ceil(Number(types.asNumber(value)?.value));
+    return runs > 0 ? { value: runs } : undefined;
+  },
+};
+
+export const simulate = {
+  ...programs,
+  ...group("Random runs", {
+    seed: {
+      flag: "--seed <n>",
+      type: types.integer(0),
+      library: types.lenientNumber(types.integer(0)),
+      help: "seed of the first run; without --seeds, only this seed is run, at one size",
+      mcpHelp: "the first seed",
+      again: true,
+    },
+    seeds: {
+      flag: "--seeds <n>",
+      type: types.count,
+      library: runCount,
+      help: "number of runs at the definition's own size, one per seed (default: 100, or as many as --max-time allows); other cluster sizes get fewer",
+      again: true,
+    },
+    validate: {
+      flag: "--validate <runs>",
+      type: validation,
+      library: validation,
+      help: "which runs to validate against the model (default: a sample, or the whole run with --seed)",
+      mcpHelp: "for `protocol`: the runs to validate against the model",
+    },
+    queue: shared.queue("the seeds"),
+  }),
+  ...group("What to check", {
+    nodes: {
+      flag: "--nodes <n>",
+      type: types.count,
+      help: "run only this number of nodes, for the process type whose count is a model parameter",
+      again: true,
+    },
+  }),
+  config: shared.config,
+  set: shared.set,
+  fault: shared.fault,
+  sizes: {
+    library: types.valueType("a list of objects of parameters, such as `[{ Servers: 4 }, { Servers: 5 }]`", (value) =>
+      types.isListOf(value, types.isOptionsObject),
+    ),
+  },
+  maxTime: shared.maxTime,
+  ...shared.pictures,
+  ...shared.reports,
+  ...group("Output", {
+    traceOut: { flag: "--trace-out <file>", help: "save the log of a single run, for `conform`", again: true },
+  }),
+  signal: shared.signal,
+};
+
+export const asyncProcess = {
+  export: { library: { ...types.text, expected: "the name of an export" } },
+  mergeIdle: { library: types.boolean },
+  maxHistory: { library: types.count },
+  time: {
+    library: types.valueType(
+      'a reading of the clock, such as `{ clock: "now", unit: 1000 }`',
+      (value) => "clock" in Object(value),
+    ),
+  },
+};
+
+export const code = {
+  ...group("What to check", {
+    model: { flag: "-m, --model <file>", help: "the model that the code implements", isRequired: true },
+    set: shared.set,
+    untraced: shared.repeatable("--untraced <action>", "an action that needs no trace point"),
+    unchecked: shared.repeatable("--unchecked <variable>", "a durable variable that this code does not have"),
+  }),
+  ...group("Input", {
+    tracePoint: shared.repeatable(
+      "--trace-point <name>",
+      "function that logs a trace point, e.g. `trace` or `log.trace`",
+    ),
+    update: shared.repeatable("--update <name>", "function that changes the state, e.g. `update`"),
+    persist: shared.repeatable("--persist <name>", "function that makes changes durable, e.g. `persist`"),
+    restore: shared.repeatable("--restore <name>", "function that restores the state from disk"),
+    send: shared.repeatable(
+      "--send <name>",
+      "function that sends a message, e.g. `send`, `broadcast`, `reply` or `answer`",
+    ),
+    variable: shared.repeatable(
+      "--variable <model=code>",
+      "map a durable variable of the model to its name in the code",
+    ),
+  }),
+  ...shared.reports,
+};

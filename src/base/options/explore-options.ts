@@ -1,0 +1,113 @@
+/** The options of `explore`. */
+import { group } from "./option.ts";
+import * as shared from "./shared-options.ts";
+import * as types from "./value-types.ts";
+
+const budgets: types.ValueType = {
+  ...types.record("`crash=N`, `fail=N` or `late=N`"),
+  parse(text, before: object = {}) {
+    const [, fault, budget] = /^\s*(crash|fail|late)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
+    return fault && { ...before, [fault]: Number(budget) };
+  },
+  isRepeatable: true,
+};
+
+const isNumbers = (value: unknown, isInRange: (item: number) => boolean): value is readonly number[] =>
+  types.isListOf(value, (item) => Number.isFinite(item) && isInRange(item as number));
+
+const stalls = types.valueType("a list of milliseconds, such as `[1000]`", (value) => isNumbers(value, (ms) => ms > 0));
+const random = types.valueType(
+  "a list of numbers from 0 to below 1, such as `[0, 0.999]`",
+  (value) => isNumbers(value, (item) => item >= 0 && item < 1) && value.length > 0,
+);
+const seeds = types.valueType(
+  "a number of runs, or a list of seeds",
+  (value) => types.count.isValid(value) || (isNumbers(value, types.integer(0).isValid) && value.length > 0),
+);
+const time = types.valueType(
+  'a Date, milliseconds since 1970, or a text such as "2030-01-01T00:00Z"',
+  (value) =>
+    ["Number", "String", "Date"].includes(types.tagOf(value)) && Number.isFinite(new Date(value as Date).getTime()),
+);
+const model = types.valueType("the path of a model", (value) =>
+  types.path.isValid(types.isOptionsObject(value) ? value.file : value),
+);
+const savedFailure = types.valueType(
+  "the `replay` property of an error, or the path of a saved trace",
+  (value) => types.path.isValid(value) || types.isOptionsObject(value),
+);
+
+export const explore = {
+  stores: { library: types.record("an object such as `{ db: new Map() }`") },
+  nodes: { library: types.record("an object of functions, such as `{ app: ({ db }) => run(db) }`") },
+  faults: { library: types.record("an object such as `{ crash: 1, fail: 1, late: 1 }`") },
+  always: { library: types.callback },
+  atEnd: { library: types.callback },
+  stalls: { library: stalls },
+  until: { library: types.number("a number of milliseconds, 0 or more", (ms) => ms >= 0) },
+  ordered: { library: types.boolean },
+  random: { library: random },
+  shows: { library: types.record("an object with a function for each node") },
+  mergeIdle: { library: types.boolean },
+  reduce: { library: types.boolean },
+  now: { library: time },
+  env: { library: types.record('an object such as `{ REGION: "eu" }`') },
+  share: { library: { ...types.texts, expected: 'a list of package names, such as `["effect"]`' } },
+  model: { library: model },
+  as: { library: types.callback },
+  config: { library: types.text },
+  set: { library: shared.settings },
+  ...group("What to check", {
+    only: {
+      flag: "--only <export>",
+      help: "explore only this export (default: every export that has `nodes`)",
+      again: true,
+    },
+    fault: {
+      flag: "-f, --fault <fault=n>",
+      type: budgets,
+      help: "override the budget of `crash`, `fail` or `late`",
+      again: true,
+    },
+    strict: {
+      flag: "--strict",
+      library: types.boolean,
+      help: "fail a condition that returns a falsy value other than false",
+      again: true,
+    },
+  }),
+  maxStates: { ...shared.maxStates, again: true },
+  maxDepth: { ...shared.maxDepth, help: "do not follow runs beyond this many steps", again: true },
+  maxTime: { ...shared.maxTime, help: "time limit in seconds, for all exports together", again: true },
+  maxMemory: shared.maxMemory,
+  ...group("Random runs", {
+    seeds: {
+      flag: "--seeds <n>",
+      type: types.count,
+      library: seeds,
+      help: "make this many random runs instead of an exhaustive search",
+    },
+    seed: {
+      flag: "--seed <n>",
+      type: types.integer(0),
+      help: "seed of the first random run; without --seeds, only this seed is run",
+      again: true,
+    },
+  }),
+  ...group("Counterexamples", {
+    traceOut: { flag: "--trace-out <file>", library: types.path, help: "save the first failure as JSON, for --replay" },
+    replay: {
+      flag: "--replay <file>",
+      library: savedFailure,
+      help: "run only a saved failure; it fails until the code is fixed",
+      conflicts: ["seeds", "seed"],
+      again: true,
+    },
+  }),
+  ...shared.pictures,
+  html: { ...shared.pictures.html, library: types.path },
+  ...shared.reports,
+  coverage: shared.coverage("branches of the code that no schedule took"),
+  signal: { library: types.signal },
+  name: { library: types.text },
+};

@@ -1,0 +1,169 @@
+/** The options of the commands and functions that work on models. */
+import { group } from "./option.ts";
+import * as shared from "./shared-options.ts";
+import * as types from "./value-types.ts";
+
+const traceView: types.ValueType = {
+  ...types.record("`changes`, `full`, or steps such as `3-7`"),
+  parse(text) {
+    if (text === "changes" || text === "full") return { full: text === "full" };
+    const range = /^(\d+)(?:-(\d+))?$/.exec(text);
+    const [first, last] = [Number(range?.[1]), Number(range?.[2] ?? range?.[1])];
+    return first <= last ? { full: false, first, last } : undefined;
+  },
+};
+
+const symmetry = types.oneOf("off", "auto");
+
+export const check = {
+  ...group("What to check", {
+    model: {
+      flag: "--model <name>",
+      library: types.lenient(types.text),
+      help: "check only this model of the file",
+      conflicts: ["replay"],
+      again: true,
+    },
+    config: { ...shared.config, help: "check this configuration instead of `default`" },
+    set: shared.set,
+    fault: shared.fault,
+    only: {
+      ...shared.repeatable("--only <property>", "check only this property"),
+      library: { ...types.texts, expected: 'a list of property names, such as `["Agreement"]`' },
+      again: true,
+    },
+    all: {
+      flag: "-a, --all",
+      help: "check every configuration except `deep`, and compare each verdict with its `expect` clause",
+    },
+    scenario: { flag: "--scenario <name>", help: "run only this scenario, without exploring the state space" },
+    models: shared.repeatable(
+      "--models <folder>",
+      "folder of the models that claim the theories being checked (default: models/ next to their folder)",
+    ),
+    strict: {
+      flag: "--strict",
+      help: "exit 15 on warnings, such as actions that are never enabled or vacuous implications",
+    },
+    watch: { flag: "--watch", help: "check again whenever an input file changes" },
+  }),
+  maxStates: { ...shared.maxStates, library: types.lenientNumber(types.limit) },
+  maxDepth: { ...shared.maxDepth, library: types.lenientNumber(types.limit) },
+  maxTime: { ...shared.maxTime, type: types.positiveSeconds, library: types.lenient(types.seconds, types.asNumber) },
+  maxMemory: shared.maxMemory,
+  ...group("Search", {
+    continue: { flag: "--continue", help: "continue after the first violation and report all of them" },
+    workers: {
+      flag: "-w, --workers <n>",
+      type: types.count,
+      library: types.lenientNumber(types.count),
+      help: "number of worker threads (default: one per CPU core)",
+    },
+    exact: {
+      flag: "--exact",
+      help: "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",
+    },
+    engine: {
+      flag: "--engine <which>",
+      type: types.oneOf("compiled", "interpreter"),
+      default: "compiled",
+      help: "`compiled` (default), or `interpreter` for the slow reference interpreter",
+    },
+    symmetry: {
+      flag: "--symmetry <use>",
+      type: symmetry,
+      library: { ...symmetry, fallback: () => ({ value: "auto" }) },
+      help: "`auto` (default) merges states that differ only by a permutation of members, where that is sound; `off` disables symmetry reduction",
+    },
+  }),
+  ...group("Random runs", {
+    simulate: {
+      flag: "--simulate",
+      help: "run random walks instead of an exhaustive search, for models that are too large",
+      again: true,
+    },
+    walks: { flag: "--walks <n>", type: types.count, help: "number of random walks (default: 10,000)", again: true },
+    depth: {
+      flag: "--depth <n>",
+      type: types.count,
+      help: "maximum number of states per walk (default: 100)",
+      again: true,
+    },
+    seed: {
+      flag: "--seed <n>",
+      type: types.integer(0),
+      help: "random seed for the fingerprints or for --simulate",
+      again: true,
+    },
+  }),
+  ...group("Disk and queue", {
+    disk: {
+      flag: "--disk <folder>",
+      library: types.path,
+      help: "spill to this folder when memory is short, and save checkpoints there",
+    },
+    resume: {
+      flag: "--resume",
+      library: types.boolean,
+      help: "continue the search in the --disk folder from its last checkpoint",
+    },
+    checkpointEvery: {
+      flag: "--checkpoint-every <seconds>",
+      type: types.seconds,
+      library: types.seconds,
+      help: "time between checkpoints (default: so that they take at most a tenth of the time)",
+    },
+    queue: shared.queue("configurations, family members and random walks"),
+  }),
+  ...group("Counterexamples", {
+    trace: {
+      flag: "--trace <what>",
+      type: traceView,
+      default: { full: false },
+      help: "how to print counterexamples: `changes` (default), `full` states, or a range of steps N-M",
+    },
+    traceOut: { flag: "--trace-out <file>", help: "save the counterexample in ITF format (.itf.json)" },
+    replay: {
+      flag: "--replay <file>",
+      help: "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
+      again: true,
+    },
+    asRun: { flag: "--as-run", help: "print the counterexample as a `run` scenario of the model" },
+  }),
+  ...shared.pictures,
+  ...shared.reports,
+  ...group("Output", {
+    profile: {
+      flag: "--profile",
+      help: "report how often each action is enabled and fires, the sizes of variables, and where time is spent",
+    },
+    coverage: shared.coverage("code that is never evaluated or never true"),
+    dot: { flag: "--dot", help: "print the state graph of a small model in Graphviz format instead of checking it" },
+    format: {
+      flag: "--format <which>",
+      type: types.oneOf("text", "md", "html", "json"),
+      help: "output format of the axiom table, when checking theories",
+    },
+  }),
+  signal: shared.signal,
+};
+
+export const load = { model: check.model, config: shared.config, set: shared.set, signal: shared.signal };
+
+export const view = {
+  config: { flag: "--config <name>", help: "configuration to select initially" },
+  port: {
+    flag: "--port <n>",
+    type: types.integer(0),
+    help: "port on localhost (default: 5625, or any free port if that is in use)",
+  },
+  noOpen: { flag: "--no-open", help: "print the URL without opening a browser" },
+  out: { flag: "--out <folder>", help: "export the web UI as a static site instead of serving it" },
+};
+
+export const fmt = {
+  check: { flag: "--check", help: "list the files that would change, and exit 1 if there are any" },
+  ascii: { flag: "--ascii", help: "write operators in ASCII: `forall`, `in`", conflicts: ["unicode"] },
+  unicode: { flag: "--unicode", help: "write operators as Unicode symbols: `∀`, `∈`" },
+  write: { flag: "--write", help: "update the files in place instead of printing them" },
+};

@@ -1,0 +1,50 @@
+/** One row of the option table. Its key in the table is its name in the library, in MCP and in parsed requests. */
+import type { ValueType } from "./value-types.ts";
+
+/** The headings of `--help`, in order. */
+export const optionGroups = [
+  "What to check",
+  "What to run",
+  "Files",
+  "Client",
+  "Input",
+  "Limits",
+  "Search",
+  "Random runs",
+  "Disk and queue",
+  "Counterexamples",
+  "Output",
+  "Testing",
+  "Deprecated",
+] as const;
+
+export interface OptionSpec {
+  /** In commander's notation: `-c, --config <name>`. Absent if only the library has the option. */
+  readonly flag?: string;
+  /** The type of the flag's value. By default, it is any text, or a boolean if the flag has no argument. */
+  readonly type?: ValueType;
+  /** The type that the library function takes. Absent if it does not have the option. */
+  readonly library?: ValueType;
+  /** Other names that are accepted. A flag can have either a short form or an alias. */
+  readonly aliases?: { readonly library?: string; readonly flag?: string; readonly mcp?: string };
+  /** A flag without help is hidden. */
+  readonly help?: string;
+  /** Replaces `help` in the schemas of MCP tools. */
+  readonly mcpHelp?: string;
+  readonly group?: (typeof optionGroups)[number];
+  /** Whether the `again` line repeats the option. It lists options in the order of the table. */
+  readonly again?: boolean;
+  /** The value if the flag is not given. */
+  readonly default?: unknown;
+  readonly isRequired?: boolean;
+  /** The options whose flags cannot be combined with this one. */
+  readonly conflicts?: readonly string[];
+}
+
+export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
+
+/** Puts options under a heading of `--help`. */
+export const group = <Name extends string>(heading: OptionSpec["group"], options: Record<Name, OptionSpec>) =>
+  Object.fromEntries(
+    Object.entries<OptionSpec>(options).map(([name, option]) => [name, { ...option, group: heading }]),
+  ) as OptionSpecs as Readonly<Record<Name, OptionSpec>>;

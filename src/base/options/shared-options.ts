@@ -1,0 +1,85 @@
+/** The rows of the option table that several commands have. */
+import { group, type OptionSpec } from "./option.ts";
+import * as types from "./value-types.ts";
+
+export const repeatable = (flag: string, help?: string): OptionSpec => ({ flag, help, type: types.texts, default: [] });
+
+export const settings = types.record("an object such as `{ Clients: 3 }`");
+
+export const { config, set, fault } = group("What to check", {
+  config: {
+    flag: "-c, --config <name>",
+    library: types.lenient(types.text),
+    help: "use this configuration of the model",
+    again: true,
+  },
+  set: {
+    ...repeatable("-s, --set <parameter=value>", "override a parameter"),
+    library: types.lenient(settings, types.ignoredIfEmpty),
+    again: true,
+  },
+  fault: {
+    ...repeatable("-f, --fault <fault.setting=value>", "override a fault budget, e.g. crash.total=1"),
+    again: true,
+  },
+});
+
+export const { maxStates, maxDepth, maxTime, maxMemory } = group("Limits", {
+  maxStates: {
+    flag: "--max-states <n>",
+    type: types.limit,
+    library: types.limit,
+    help: "maximum number of states to explore",
+  },
+  maxDepth: {
+    flag: "--max-depth <n>",
+    type: types.limit,
+    library: types.limit,
+    help: "maximum search depth; the initial state has depth 1",
+  },
+  maxTime: {
+    flag: "--max-time <seconds>",
+    type: types.seconds,
+    library: types.seconds,
+    aliases: { mcp: "seconds" },
+    help: "time limit in seconds",
+  },
+  maxMemory: {
+    flag: "--max-memory <size>",
+    type: types.bytes,
+    library: types.bytes,
+    aliases: { library: "memory", flag: "--memory" },
+    help: "memory limit for the search, e.g. 2GiB or 500MB (default: 70% of free memory)",
+    mcpHelp: "memory limit for the search, in bytes",
+  },
+});
+
+export const signal: OptionSpec = { library: types.lenient(types.signal) };
+
+/** `work` names what becomes jobs. */
+export const queue = (work: string): OptionSpec => ({
+  flag: "--queue <url>",
+  help: `run ${work} as jobs on the workers of this Redis server, e.g. redis://host:6379`,
+});
+
+export const coverage = (what: string): OptionSpec => ({
+  flag: "--coverage [file.lcov]",
+  help: `report ${what}; also write LCOV if a .lcov or .info file is given`,
+  group: "Output",
+});
+
+export const pictures = group("Counterexamples", {
+  html: { flag: "--html <file>", help: "save the result as a standalone HTML page with interactive traces" },
+  mermaid: {
+    flag: "--mermaid",
+    help: "print the trace as a Mermaid sequence diagram; other output goes to stderr",
+    conflicts: ["json", "asRun", "dot"],
+  },
+});
+
+export const reports = group("Output", {
+  json: { flag: "--json", help: "print one JSON document instead of text" },
+  quiet: { flag: "-q, --quiet", help: "print only violations and errors" },
+  junit: { flag: "--junit <file>", help: "write a JUnit XML report with one test case per check" },
+  sarif: { flag: "--sarif <file>", help: "write the problems found as SARIF 2.1.0, for code scanning" },
+});

@@ -1,0 +1,34 @@
+/** The options of every command and library function. The function `lockstep` has those of `compare`. */
+import { cluster, node } from "./cluster-options.ts";
+import { asyncProcess, code, compare, simulate } from "./code-options.ts";
+import { explore } from "./explore-options.ts";
+import { conform, history, merge } from "./log-options.ts";
+import { check, fmt, load, view } from "./model-options.ts";
+import type { OptionSpecs } from "./option.ts";
+import { lsp, types, worker } from "./tool-options.ts";
+
+export const optionTable = {
+  check,
+  load,
+  view,
+  fmt,
+  explore,
+  compare,
+  simulate,
+  asyncProcess,
+  code,
+  cluster,
+  node,
+  conform,
+  history,
+  merge,
+  types,
+  worker,
+  lsp,
+} satisfies Record<string, OptionSpecs>;
+
+export type CommandName = keyof typeof optionTable;
+export type OptionName<Command extends CommandName> = keyof (typeof optionTable)[Command] & string;
+export type OptionValues<Command extends CommandName> = { readonly [Name in OptionName<Command>]?: unknown };
+
+export const optionsOf = (command: string): OptionSpecs => optionTable[command as CommandName] ?? {};

@@ -1,0 +1,24 @@
+/** The options of the supporting commands. */
+import { repeatable, set } from "./shared-options.ts";
+import { count } from "./value-types.ts";
+
+export const types = {
+  mapping: { flag: "--mapping", help: "generate types for a `conform` mapping instead" },
+  out: { flag: "-o, --out <file.ts>", help: "write to this file instead of stdout" },
+  set: { ...set, group: undefined },
+};
+
+export const worker = {
+  protocols: repeatable("--protocols <folder>", "also run the protocols in this folder"),
+  concurrency: {
+    flag: "--concurrency <n>",
+    type: count,
+    help: "number of jobs to run at once; they share the cores and the memory (default: one per CPU core)",
+  },
+};
+
+export const lsp = {
+  stdio: { flag: "--stdio", help: "communicate over stdin and stdout (the default)" },
+  // Accepted because some clients always pass it. It is unused: the server exits when stdin closes.
+  clientProcessId: { flag: "--clientProcessId <pid>" },
+};

@@ -1,0 +1,74 @@
+/** Validates the options of a library function, which may come from untyped code. */
+import { closest } from "../source/index.ts";
+import { valueText } from "./format.ts";
+import { type CommandName, optionsOf } from "./table.ts";
+import { ignoredIfEmpty, isOptionsObject, tagOf } from "./value-types.ts";
+
+/** Names that a user might expect, and that are too far from the real ones for `closest`. */
+const synonyms = new Map([
+  ["same", "mergeIdle"],
+  ["states", "maxStates"],
+  ["pairs", "maxStates"],
+  ["maxPairs", "maxStates"],
+  ["depth", "maxDepth"],
+  ["timeout", "maxTime"],
+  ["seconds", "maxTime"],
+  ["runs", "seeds"],
+  ["invariant", "always"],
+  ["fifo", "ordered"],
+  ["crashes", "crash"],
+  ["failures", "fail"],
+]);
+
+const shown = (value: unknown): string => valueText(value).replace(/(?<=^.{80}).+/s, "…");
+
+export const mismatch = (name: string, value: unknown, expected: string): string =>
+  `\`${name}\` is ${shown(value)}; expected ${expected}`;
+
+export const aliasConflict = (name: string, alias: string): string =>
+  `\`${alias}\` is another name for \`${name}\`, and their values differ; give only \`${name}\``;
+
+export function unknownName(kind: string, name: string, names: readonly string[]): string {
+  const suggestion = names.find((known) => known === synonyms.get(name)) ?? closest(name, names);
+  const hint = suggestion === undefined ? `the ${kind}s are ${names.join(", ")}` : `did you mean \`${suggestion}\`?`;
+  return `unknown ${kind} \`${name}\`; ${hint}`;
+}
+
+type Validated =
+  | { readonly options: Record<string, unknown>; readonly warnings: readonly string[] }
+  | { readonly problem: string };
+
+/** Returns the options under their main names, with a warning for each invalid value that has a fallback. */
+export function validateOptions(command: CommandName, given: unknown): Validated {
+  if (!isOptionsObject(given) && tagOf(given) !== "Module") {
+    const problem = `the options are ${shown(given)}; expected an object`;
+    // `paths.map(check)` passes an index.
+    return ignoredIfEmpty(given) ? { options: {}, warnings: [`${problem}. They are ignored`] } : { problem };
+  }
+  const values = given as Record<string, unknown>;
+  const rows = Object.entries(optionsOf(command)).filter(([, { library }]) => library);
+  const unknown = Object.keys(values).find(
+    (key) => !rows.some(([name, { aliases }]) => key === name || key === aliases?.library),
+  );
+  const names = rows.map(([name]) => name);
+  if (unknown !== undefined) return { problem: unknownName("option", unknown, names) };
+  const options: Record<string, unknown> = {};
+  const warnings: string[] = [];
+  for (const [name, { library: type, aliases }] of rows) {
+    const alias = aliases?.library ?? name;
+    if (!(name in values || alias in values)) continue;
+    const key = values[name] === undefined ? alias : name;
+    const value = values[key];
+    if (key !== alias && values[alias] !== undefined && values[alias] !== value)
+      return { problem: aliasConflict(name, alias) };
+    options[name] = value;
+    if (value === undefined || type!.isValid(value)) continue;
+    const problem = mismatch(key, value, type!.expected);
+    const fallback = type!.fallback?.(value);
+    if (!fallback) return { problem };
+    options[name] = fallback.value;
+    const effect = fallback.value === undefined ? "It is ignored" : `It is read as ${shown(fallback.value)}`;
+    warnings.push(fallback.value === value ? problem : `${problem}. ${effect}`);
+  }
+  return { options, warnings };
+}

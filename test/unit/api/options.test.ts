@@ -1,0 +1,120 @@
+/** Tests that the library, the command line and MCP take their options from one table. */
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { objectFiles } from "../../../src/api/internal/objects.ts";
+import { subcommands } from "../../../src/apps/cli/commands/index.ts";
+import { againLine } from "../../../src/apps/cli/invocation/flags.ts";
+import { main } from "../../../src/apps/cli/main.ts";
+import { commandTools } from "../../../src/apps/mcp/tools.ts";
+import { optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
+import { defaultLimits } from "../../../src/conformance/logs/index.ts";
+import { byzantineCodeOf } from "../../../src/conformance/protocol/definition/index.ts";
+import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
+import { createFakeHost } from "../apps/cli/fake-host.ts";
+
+const example = new URL("../../../examples/lock/index.mjs", import.meta.url);
+const lock: Protocol = { ...(await import(example.href)).default, model: new URL("lock.spec", example) };
+const counter = { file: "m.spec", text: "model M state x: 0..9 = 0 action up { x := (x + 1) mod 10 }" };
+const calls = {
+  async check(options: object) {
+    const { report, card } = await check(counter, { workers: 1, ...options });
+    expect(card).toBe(report);
+    if (report) throw new Error(report);
+  },
+  lockstep: (options: object) => lockstep(lock, {}, options),
+  simulate: (options: object) => simulate(lock, { seeds: 1, sizes: [], ...options }),
+  explore: (options: object) =>
+    explore({ stores: { db: new Map() }, nodes: { a: ({ db }) => db.set("k", 1) }, ...options }),
+};
+
+afterEach(() => void vi.restoreAllMocks());
+
+describe("the library", () => {
+  it.each(["check", "lockstep", "explore"] as const)("has the same limits in `%s`", async (name) => {
+    await expect(calls[name]({ maxStates: 1, maxMemory: 2 ** 30, maxTime: 600 })).rejects.toThrow("inconclusive");
+    await expect(calls[name]({ memory: "1GB" })).rejects.toThrow('`memory` is "1GB"; expected a number of bytes');
+    await expect(calls[name]({ memory: 2 ** 29, maxMemory: 2 ** 30 })).rejects.toThrow("give only `maxMemory`");
+  });
+
+  it("rejects a value that no release accepted", async () => {
+    for (const call of Object.values(calls))
+      await expect(call({ maxTime: "10s" })).rejects.toThrow('`maxTime` is "10s"; expected a number of seconds');
+    await expect(calls.check({ only: "Small" })).rejects.toMatchObject({ diagnostics: [{ rule: "usage" }] });
+  });
+
+  it.each([
+    ["check", { maxStates: "many" }, "It is ignored"],
+    ["check", { maxTime: "600" }, "It is read as 600"],
+    ["check", { symmetry: false }, 'expected "off" or "auto". It is read as "auto"'],
+    ["lockstep", { pairs: "many" }, '`pairs` is "many"'],
+    ["simulate", { seed: "abc" }, "It is ignored"],
+    ["simulate", { seeds: [2] }, "It is read as 2"],
+  ] as const)("warns about %s(%j), which a release accepted", async (name, options, message) => {
+    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    await calls[name](options);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(message), "LockstepWarning");
+  });
+
+  it("validates every option", () => {
+    for (const command of ["check", "load", "compare", "simulate", "explore", "asyncProcess"] as const)
+      for (const name of Object.keys(optionsOf(command)))
+        expect(JSON.stringify(validateOptions(command, { [name]: Symbol() }))).toContain(`\`${name}\``);
+  });
+
+  it("names options in advice, not flags", async () => {
+    await expect(calls.check({ maxMemory: 2 ** 20 })).rejects.toThrow("use `maxMemory`");
+  });
+
+  it("lets either name override the other in a definition", async () => {
+    await expect(lockstep({ ...lock, maxStates: 5 })).rejects.toThrow("`maxStates`");
+    expect((await lockstep({ ...lock, maxStates: 5 }, {}, { pairs: 1000 })).pairs).toBe(129);
+    const searches = { whole: { maxStates: 1000 } };
+    expect((await lockstep({ ...lock, pairs: 5, searches }, {}, { search: "whole" })).pairs).toBe(129);
+    await expect(lockstep({ ...lock, maxStates: 5, pairs: 6 })).rejects.toThrow("give only `maxStates`");
+    expect(byzantineCodeOf({ ...lock, byzantine: {}, liars: lock.processes })).toBe(lock.processes);
+  });
+});
+
+describe("the command line", () => {
+  async function run(...args: readonly string[]): Promise<string> {
+    const host = createFakeHost(new Map());
+    await main(args, host);
+    return host.written.map(({ text }) => text).join("");
+  }
+
+  it("lists every command on the first screen of its help", async () => {
+    const help = await run("--help");
+    const screen = help.split("\n").slice(0, 24);
+    expect(screen.filter((line) => line.endsWith(":"))).toEqual(["Models:", "Code:", "Logs:", "Tools:"]);
+    expect(screen.filter((line) => line.length > 80)).toEqual([]);
+    for (const name of subcommands.keys()) expect(screen.join("\n")).toContain(`\n  ${name} `);
+    expect(help).toContain("Limits:\n  --max-states");
+  });
+
+  it("states the real defaults and objects", () => {
+    expect(optionTable.conform.maxStates.help).toContain(`: ${defaultLimits.places.toLocaleString("en")})`);
+    expect(optionTable.conform.gap.help).toContain(`: ${defaultLimits.gap})`);
+    expect(optionTable.history.object.help).toContain(objectFiles.join(", "));
+  });
+
+  it.each(["--memory", "--max-memory", "--max-pairs", "--max-states"])("names %s as it was typed", async (flag) => {
+    expect(await run("compare", "x", `${flag}=y`)).toContain(`invalid value \`y\` for \`${flag}\``);
+  });
+
+  it("repeats the options that affect a result", () => {
+    const values = { json: true, strict: true, fault: { crash: 1, late: 0 }, seed: 0 };
+    expect(againLine("check", "explore", ["a b.mjs"], values)).toBe(
+      "check explore 'a b.mjs' --fault crash=1 --fault late=0 --strict --seed 0",
+    );
+  });
+});
+
+it("MCP takes the same limits, and their aliases", () => {
+  const { input, use } = commandTools.lockstep!;
+  const line = (limits: object) => use(input.parse({ protocol: "p", maxMemory: 2e6, ...limits })).args.join(" ");
+  for (const limits of [
+    { maxStates: 5, maxTime: 9 },
+    { maxPairs: 5, seconds: 9 },
+  ])
+    expect(line(limits)).toBe("compare --max-states=5 --max-time=9 --max-memory=2000000 -- p");
+  expect(() => line({ maxTime: 1, seconds: 2 })).toThrow("give only `maxTime`");
+});
