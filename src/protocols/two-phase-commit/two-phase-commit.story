@@ -225,8 +225,8 @@ $ check lockstep two-phase-commit --search small --max-states 100 --quiet
 |   not reached in the explored states: EveryoneCommits, EveryoneAborts
 |   undecided: conforms to TwoPhase (recovers): the `--max-states` limit on
 |     product states was reached
-|   undecided: satisfies its contract: the `--max-states` limit on product states
-|     was reached
+|   undecided: satisfies its contract: the `--max-states` limit on product
+|     states was reached
 |   undecided: reaches its goal: the `--max-states` limit on product states was
 |     reached
 exit 3
