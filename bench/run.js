@@ -10,6 +10,7 @@
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
 //   -- --explore          benchmark only `explore`
+//   -- --databases        benchmark `explore` on PostgreSQL
 //   -- --cluster [FOLDER]  benchmark clusters under load, optionally against another build in FOLDER
 //   -- --queue            measure how many states a second a Redis server could carry
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
@@ -19,6 +20,7 @@ import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { measureCluster } from "./cluster.js";
+import { measureDatabases } from "./databases.js";
 import { measureDisk } from "./disk.js";
 import { measureEditor } from "./editor.js";
 import { measureExplore } from "./explore.js";
@@ -31,7 +33,7 @@ import { measureStartup } from "./startup.js";
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
   console.log(
-    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--disk] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--cluster [FOLDER]] [--queue] [WORD …]",
+    "usage: npm run bench -- [--large] [--checkers] [--startup [FOLDER]] [--disk] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--explore] [--databases] [--cluster [FOLDER]] [--queue] [WORD …]",
   );
   process.exit();
 }
@@ -264,6 +266,7 @@ try {
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
+  else if (process.argv.includes("--databases")) await measureDatabases();
   else if (process.argv.includes("--explore")) measureExplore();
   else if (isDisk) measureDisk(root, folder, isWanted);
   else if (isStartup) measureStartup(root, words[0], folder);

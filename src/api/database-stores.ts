@@ -1,7 +1,6 @@
 /** `postgres` and `redis`: stores for `explore` that are real, private servers. */
 import { join, resolve } from "node:path";
-import { types } from "node:util";
-import { closest } from "../base/source/index.ts";
+import { isOptionsObject, validateOptions } from "../base/options/index.ts";
 import {
   createdStores,
   DatabaseThread,
@@ -74,31 +73,13 @@ export function redis<Data = RedisData>(options: ServerOptions = {}): Promise<Se
   return enqueue("redis", options, callerOf(redis));
 }
 
-const optionRules: Readonly<Record<string, readonly [expected: string, isValid: (value: unknown) => boolean]>> = {
-  setup: ["text or a function", (value) => typeof value === "string" || typeof value === "function"],
-  bin: ["the path of a folder", (value) => typeof value === "string"],
-  exact: ["true or false", (value) => typeof value === "boolean"],
-  now: [
-    "a time",
-    (value) => (typeof value !== "object" || types.isDate(value)) && new Date(value as Date).getTime() >= 0,
-  ],
-};
-
-/** Never quotes a value, which may hold a password. */
+/** An address is never quoted, since it may hold a password. */
 function problemWith(options: unknown): string | undefined {
-  const noUrl = "Lockstep starts a private server, and never connects to an existing one; create the data with `setup`";
-  if (Object.prototype.toString.call(options) !== "[object Object]")
-    return `expected options such as \`{ setup }\`. ${noUrl}`;
-  const names = Object.keys(optionRules);
-  for (const [name, value] of Object.entries(options as object)) {
-    if (/^(?:url|uri|connection\w*|host|port|database|socket)$/.test(name))
-      return `there is no option \`${name}\`. ${noUrl}`;
-    const near = closest(name, names);
-    if (!names.includes(name))
-      return `unknown option \`${name}\`; ${near ? `did you mean \`${near}\`?` : `the options are ${names.join(", ")}`}`;
-    if (value !== undefined && !optionRules[name]![1](value)) return `\`${name}\` must be ${optionRules[name]![0]}`;
-  }
-  return undefined;
+  const isAddress = (name: string) => /^(?:url|uri|connection\w*|host|port|database|socket)$/.test(name);
+  if (!isOptionsObject(options) || Object.keys(options).some(isAddress))
+    return "expected options such as `{ setup }`. Lockstep starts a private server, and accepts no URL of an existing one";
+  const validated = validateOptions("server", options);
+  return "problem" in validated ? validated.problem : undefined;
 }
 
 let sharedThread: DatabaseThread | undefined;

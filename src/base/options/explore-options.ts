@@ -1,4 +1,4 @@
-/** The options of `explore`. */
+/** The options of `explore` and of its stores. */
 import { group } from "./option.ts";
 import * as shared from "./shared-options.ts";
 import * as types from "./value-types.ts";
@@ -36,6 +36,16 @@ const savedFailure = types.valueType(
   "the `replay` property of an error, or the path of a saved trace",
   (value) => types.path.isValid(value) || types.isOptionsObject(value),
 );
+
+/** The options of `postgres` and `redis`. */
+export const server = {
+  setup: {
+    library: types.valueType("text or a function", (value) => typeof value === "string" || typeof value === "function"),
+  },
+  bin: { library: types.text },
+  exact: { library: types.boolean },
+  now: { library: time },
+};
 
 export const explore = {
   stores: { library: types.record("an object such as `{ db: new Map() }`") },

@@ -4,8 +4,8 @@ import { type StatementText, wireProtocols } from "../databases/index.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
 import { columns, type Row } from "./rows.ts";
 import type { RunStep } from "./run.ts";
-import { decode, type PendingCall, partsOfConnection } from "./runtime/index.ts";
-import { isClose, type ServerTable, type ServerTableStep } from "./servers/index.ts";
+import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
+import { bytesOf, isClose, type ServerTable, type ServerTableStep } from "./servers/index.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
@@ -15,8 +15,6 @@ function textOf({ search }: ServerTable, call: PendingCall, earlier: readonly st
   if (call.method !== "send") return { text: isClose(call) ? "(disconnects)" : "(listens)", parameters: [] };
   return wireProtocols[search.server.kind].describe(bytesOf(call), earlier);
 }
-
-const bytesOf = ({ args }: PendingCall): string => (decode(args) as string[])[2] ?? "";
 
 /** Completes "NODE waits for", if a call goes to a server. */
 export function awaitedStatement(system: System, row: Row, call: PendingCall): string | undefined {

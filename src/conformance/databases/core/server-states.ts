@@ -118,7 +118,7 @@ export class ServerStates {
     const add = () => this.#histories.push(history) - 1;
     const id = history.isExact || key === undefined ? add() : cached(this.#ids, key, add);
     if (history.length < this.#histories[id]!.length) this.#histories[id] = history;
-    [this.#current, this.#currentId] = [history, id];
+    [this.#current, this.#currentId] = [history.seen.needsReset ? undefined : history, id];
     const idOf = (text: string) => cached(this.#textIds, text, () => this.#textIds.size);
     const viewKey = entries.map(({ name, json, expiresAt = "" }) => `${idOf(name)} ${idOf(json)} ${expiresAt}`).join();
     return {

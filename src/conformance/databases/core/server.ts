@@ -35,6 +35,8 @@ export interface WireProtocol {
   createFramer(greeting: string): Framer;
   /** `earlier` are the previous requests of the connection, which may have prepared the statement. */
   describe(bytes: string, earlier: readonly string[]): StatementText;
+  /** Whether a session's first request neither sees nor affects anything else, so that it can run with the next one. */
+  isDeferrable?(bytes: string): boolean;
 }
 
 export interface StatementText {
@@ -104,6 +106,8 @@ export interface Observation {
   readonly key: string | undefined;
   /** The sessions that the machine still holds. One that is not listed is like a new one, and its number is not used again. */
   readonly sessions: readonly SessionFacts[];
+  /** Whether the sessions had to be ended in order to read the data. */
+  readonly needsReset?: boolean;
   /** The committed data. */
   readonly entries: readonly Entry[];
 }

@@ -4,7 +4,7 @@ import type { Observation, Reply, ServerRequest, SessionFacts } from "../core/se
 import { endOfWait, expiryOf, refuseQueueCycles, type Waits, waitsOf } from "./lock-waits.ts";
 import { joined } from "./messages.ts";
 import type { Session } from "./session.ts";
-import type { Sessions } from "./sessions.ts";
+import type { Effects, Sessions } from "./sessions.ts";
 import { type KeyStep, noPast, type Past, pastAfter, ranksOf, rowsKey, type Sensitivity } from "./state-key.ts";
 import type { CommittedData } from "./working-copy.ts";
 
@@ -20,15 +20,21 @@ export interface ObservedStep {
 }
 
 export async function observe(sessions: Sessions, step: ObservedStep | undefined): Promise<PostgresObservation> {
-  const { copy, open } = sessions;
-  const data = await copy.read(step?.before.data);
+  const { copy, effects, isExact } = sessions;
+  const open = new Map(sessions.open);
   const waits = await waitsOf(copy, open.values());
   await refuseQueueCycles(copy, open.values(), waits);
   const facts = Array.from(open.keys(), (id) => factsOf(id, open, waits));
-  if (sessions.isExact) return { key: undefined, sessions: facts, entries: data.tables, data, past: noPast };
+  const keepsRows =
+    step && !isExact && !copy.hasDdl && !mayHaveCommitted(effects, open.get(step.request.session), step.request);
+  const readable = await copy.read(keepsRows ? step.before.data.tables : undefined);
+  if (!readable) await sessions.releaseAll();
+  const data = readable ?? (await copy.read(undefined))!;
+  const seen = { entries: data.tables, data, needsReset: !readable };
+  if (isExact) return { ...seen, key: undefined, sessions: facts, past: noPast };
   const isStep = step && step.request.kind !== "receive";
   const past = isStep
-    ? pastAfter(step.before.past, keyStepOf(sessions, step, data, facts))
+    ? pastAfter(step.before.past, keyStepOf({ open, effects }, step, data, facts))
     : (step?.before.past ?? noPast);
   const allWrites = [...open.values()].flatMap(({ writes }) => writes);
   const keyed = facts.map((one) => {
@@ -52,10 +58,18 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
   return {
     key: digest(rowsKey(data), data.sequences, past.schema, parts),
     sessions: keyed,
-    entries: data.tables,
-    data,
+    ...seen,
     past,
   };
+}
+
+function mayHaveCommitted(
+  { code, tags, events }: Effects,
+  session: Session | undefined,
+  { kind }: ServerRequest,
+): boolean {
+  if (kind === "close" || (String(tags) === "ROLLBACK" && events.length === 0)) return false;
+  return !session?.isInTransaction || /\bcommit\b|(?:^|; ?)end(?: work| transaction| and chain)? ?(?:;|$)/.test(code);
 }
 
 function factsOf(id: number, open: ReadonlyMap<number, Session>, waits: Waits): SessionFacts {
@@ -82,7 +96,7 @@ const hiddenEffect =
   /\b(?:for (?:update|share|no key|key share)|do update|merge|lock|truncate|rollback|exception|return null|set local)\b|advisory|notify|set_config/;
 
 function keyStepOf(
-  { open, effects }: Sessions,
+  { open, effects }: Pick<Sessions, "open" | "effects">,
   { before, request, reply }: ObservedStep,
   after: CommittedData,
   facts: readonly SessionFacts[],
@@ -99,7 +113,6 @@ function keyStepOf(
     !session?.listens &&
     tags.every((tag) => /^(?:BEGIN|START TRANSACTION|SET)$/.test(tag));
   const isClosed = kind === "close";
-  const isRollback = isClosed || (String(tags) === "ROLLBACK" && events.length === 0);
   return {
     session: id,
     request:
@@ -118,9 +131,7 @@ function keyStepOf(
       isBegin || (isClosed && before.sessions.some((one) => one.session === id && one.closing === "invisible")),
     hidesEffects: customizes || hiddenEffect.test(code),
     testsLocks: /skip locked|nowait|try_advisory/.test(code),
-    mayCommit:
-      !isRollback &&
-      (!isOpen || tags.includes("COMMIT") || (Boolean(reply.isBlocked) && /\bcommit\b|(?:^|; ?)end\b/.test(code))),
+    mayCommit: mayHaveCommitted(effects, session, request),
     isOpen,
     isClosed,
     before: before.data,

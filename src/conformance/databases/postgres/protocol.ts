@@ -68,7 +68,16 @@ function describe(bytes: string, earlier: readonly string[]): StatementText {
   };
 }
 
-export const postgresProtocol: WireProtocol = { createFramer: (greeting) => new PostgresFramer(greeting), describe };
+function isBegin(bytes: string): boolean {
+  const { text, isPreparation } = describe(bytes, []);
+  return !isPreparation && /^(?:begin|start transaction)[\w ,]*;?$/i.test(text);
+}
+
+export const postgresProtocol: WireProtocol = {
+  createFramer: (greeting) => new PostgresFramer(greeting),
+  describe,
+  isDeferrable: isBegin,
+};
 
 const maxRows = 5;
 const booleanType = 16;

@@ -176,7 +176,13 @@ export class Session {
     if (running ? running.messages.at(-1)!.type === "H" : this.pipeline)
       await backend.exchange(message("E", `lockstep\0${int32(0)}`) + message("S"));
     if (this.isInTransaction) await backend.query("rollback");
-    if (discards || running || this.isCustomized || this.statements.size > 0) await backend.query("discard all");
+    if (
+      discards ||
+      running?.messages.some((one) => one.type === "P" && statementNameOf(one) !== "") ||
+      this.isCustomized ||
+      this.statements.size > 0
+    )
+      await backend.query("discard all");
   }
 
   get #canBeAsked(): boolean {

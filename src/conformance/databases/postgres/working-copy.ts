@@ -110,18 +110,18 @@ export class WorkingCopy {
     this.#refuseUnsupported();
   }
 
-  /** What an exclusive lock hides is taken from `before`, since no other transaction can have changed it. */
-  async read(before: CommittedData | undefined): Promise<CommittedData> {
-    const tables: TableData[] = [];
-    for (const table of this.schema.tables.values()) {
-      const isInitial = !this.hasDdl && !this.#written.has(table.oid);
-      const data = isInitial ? this.#initial.get(table.oid) : await unlessLocked(this.#readTable(table));
-      const known = data ?? before?.tables.find(({ name }) => name === table.name);
-      if (known) tables.push(known);
-    }
-    const values = this.schema.sequences.map((name) => `pg_sequence_last_value(${quoted(name)})`);
-    const sequences = await unlessLocked(this.query(`select array[${values}]`));
-    return { tables, sequences: String(sequences ?? before?.sequences) };
+  /** Undefined if an exclusive lock is in the way. `known` are the tables, if no transaction has committed since they were read. */
+  read(known: readonly TableData[] | undefined): Promise<CommittedData | undefined> {
+    const readAll = async () => {
+      const tables = [...(known ?? [])];
+      for (const table of known ? [] : this.schema.tables.values())
+        tables.push(
+          this.hasDdl || this.#written.has(table.oid) ? await this.#readTable(table) : this.#initial.get(table.oid)!,
+        );
+      const values = this.schema.sequences.map((name) => `pg_sequence_last_value(${quoted(name)})`);
+      return { tables, sequences: String(await this.query(`select array[${values}]`)) };
+    };
+    return unlessLocked(readAll());
   }
 
   /** Runs a frequent statement. */

@@ -1,4 +1,4 @@
 /** Stores that are real PostgreSQL or Redis servers. */
 
 export { ServerSearch } from "./server-search.ts";
-export { isClose, ServerTable, type ServerTableStep } from "./server-table.ts";
+export { bytesOf, isClose, ServerTable, type ServerTableStep } from "./server-table.ts";

@@ -3,15 +3,26 @@
  * owns each of its sessions. A request that blocks stays in flight, and arrives again when it can go on.
  */
 import { cached } from "../../../base/source/index.ts";
-import type { Reply, StateFacts } from "../../databases/index.ts";
+import { type Reply, type StateFacts, wireProtocols } from "../../databases/index.ts";
 import { Interner } from "../../search/index.ts";
 import { type ConnectionAnswer, decode, encode, type Runtime } from "../runtime/index.ts";
 import { type Request, type StoreStep, timesIn } from "../stores/index.ts";
 import type { ServerSearch } from "./server-search.ts";
 
-interface Value {
+type Session = StateFacts["sessions"][number];
+
+interface Contents {
   readonly state: StateFacts;
   readonly connections: readonly string[];
+  /** Requests such as BEGIN that have been answered, but are not yet part of `state`. That saves the server many states. */
+  readonly deferred: readonly {
+    readonly request: Request;
+    readonly now: number;
+    readonly session: Session | undefined;
+  }[];
+}
+
+interface Value extends Contents {
   /** By request and time. */
   readonly steps: Map<string, ServerTableStep>;
 }
@@ -21,6 +32,8 @@ export interface ServerTableStep extends StoreStep {
 }
 
 export const isClose = ({ method }: { readonly method: string }): boolean => method === "close" || method === "reset";
+
+export const bytesOf = ({ args }: { readonly args: string }): string => (decode(args) as string[])[2] ?? "";
 
 const noReply: Reply = { bytes: "", summary: "" };
 
@@ -42,7 +55,7 @@ export class ServerTable {
     this.search = search;
     this.isExact = search.isExact || !mayMerge;
     this.#seed = seed;
-    this.#idOf(search.initial(this.isExact), []);
+    this.#idOf({ state: search.initial(this.isExact), connections: [], deferred: [] });
   }
 
   stateOf(id: number): StateFacts {
@@ -50,9 +63,12 @@ export class ServerTable {
   }
 
   /** Undefined if the server holds nothing for the connection. */
-  sessionOf(id: number, connection: string): StateFacts["sessions"][number] | undefined {
-    const { state, connections } = this.#values.values[id]!;
-    return state.sessions[connections.indexOf(connection)];
+  sessionOf(id: number, connection: string): Session | undefined {
+    const { state, connections, deferred } = this.#values.values[id]!;
+    return (
+      state.sessions[connections.indexOf(connection)] ??
+      deferred.find(({ request }) => request.connection === connection)?.session
+    );
   }
 
   /** The connections for which this one waits. */
@@ -113,31 +129,38 @@ export class ServerTable {
   }
 
   #learn(id: number, request: Request, now: number): readonly [number, Reply] {
-    const { state, connections } = this.#values.values[id]!;
+    let value: Contents = this.#values.values[id]!;
+    const first = value.deferred.find((one) => one.request.connection === request.connection);
+    const deferred = value.deferred.filter((one) => one !== first);
+    const isNew = !value.connections.includes(request.connection!);
+    if (isNew && isClose(request)) return [this.#idOf({ ...value, deferred }), noReply];
+    const { isDeferrable } = wireProtocols[this.search.server.kind];
+    if (first) [value] = this.#run(value, first.request, first.now);
+    else if (isNew && !this.isExact && isDeferrable?.(bytesOf(request))) {
+      const [{ state }, reply] = this.#run(this.#values.values[0]!, request, now);
+      deferred.push({ request, now, session: state.sessions[0] });
+      return [this.#idOf({ ...value, deferred }), reply];
+    }
+    const [next, reply] = this.#run(value, request, now);
+    return [this.#idOf({ ...next, deferred }), reply];
+  }
+
+  #run({ state, connections, deferred }: Contents, request: Request, time: number): readonly [Contents, Reply] {
     const [connection, settings = "", bytes = ""] = decode(request.args) as string[];
     const session = connections.indexOf(connection!);
-    if (session < 0 && isClose(request)) return [id, noReply];
     const sending = state.sessions[session]?.resumesAt === undefined ? "send" : "resume";
     const kind = isClose(request) ? "close" : request.method === "send" ? sending : "receive";
-    const step = this.search.step(state, {
-      kind,
-      session,
-      settings,
-      bytes,
-      now: this.search.startTime + now,
-      seed: this.#seed,
-    });
+    const now = this.search.startTime + time;
+    const step = this.search.step(state, { kind, session, settings, bytes, now, seed: this.#seed });
     this.hasUsedRandom ||= step.reply.usesRandom ?? false;
     return [
-      this.#idOf(
-        step.state,
-        step.origins.map((at) => connections[at] ?? connection!),
-      ),
+      { state: step.state, connections: step.origins.map((at) => connections[at] ?? connection!), deferred },
       step.reply,
     ];
   }
 
-  #idOf(state: StateFacts, connections: readonly string[]): number {
-    return this.#values.idOf(`${state.id} ${connections}`, () => ({ state, connections, steps: new Map() }));
+  #idOf({ state, connections, deferred }: Contents): number {
+    const key = `${state.id} ${connections} ${deferred.map(({ request, now }) => `${request.id} ${now}`).sort()}`;
+    return this.#values.idOf(key, () => ({ state, connections, deferred, steps: new Map() }));
   }
 }

@@ -33,6 +33,7 @@ const statementsOn = (id: number) => [
   `insert into note (item) values (${id})`,
   "update item set value = value + 2 where id = (select id from item order by id limit 1 for update skip locked)",
   "select claim() is null",
+  `update item set value = 5 where id = ${id} and value = 0`,
   `select pg_try_advisory_xact_lock(${id})`,
 ];
 

@@ -61,9 +61,10 @@ describe("locks", () => {
     expect(violation.message).toBe(`b waits for \`${debit(1)}\`, which needs a lock that a holds`);
   });
 
-  it("on a whole table do not block conditions", async () => {
-    const script = ["begin", debit(1), "lock table account", debit(1), "commit"];
-    await explore(systemOf(db, [script], { always: ({ db }) => expect([100, 80]).toContain(db.account[0].balance) }));
+  it("on a whole table hide no commit from conditions", async () => {
+    const script = (id) => ["begin; lock table account", `${debit(1)}; insert into paid values ('${id}')`, "commit"];
+    const always = ({ db }) => expect(db.account[0].balance).toBe(100 - 10 * db.paid.length);
+    await explore(systemOf(db, [script("a"), script("b")], { always }));
   });
 
   it.each([

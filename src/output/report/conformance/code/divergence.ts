@@ -87,7 +87,7 @@ export function stepTable(
     ...(actionsHeading ? [{ ...faint(actionsHeading), keepsWords: actionsHeading === "source" }] : []),
     faint("what changed, messages"),
   ];
-  const maxWidth = width >= 110 ? 60 : actionsHeading ? 26 : 30;
+  const maxWidth = eventWidth ?? (width >= 110 ? 60 : actionsHeading ? 26 : 30);
   const lines = rows.map((row, at): Line => {
     const isBad = isLastBad && at === rows.length - 1;
     const actions = { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined };

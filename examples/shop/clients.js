@@ -1,0 +1,5 @@
+import { Redis } from "ioredis";
+import pg from "pg";
+
+export const db = new pg.Pool({ connectionString: process.env.DATABASE_URL });
+export const cache = new Redis(process.env.REDIS_URL);

@@ -1,0 +1,47 @@
+// `npx lockstep explore races.js` finds the three bugs, and verifies their fixes.
+import assert from "node:assert";
+import { execFileSync } from "node:child_process";
+import { postgres, redis } from "lockstep";
+
+const db = await postgres({ setup: () => execFileSync("node", ["migrate.js"], { cwd: import.meta.dirname }) });
+const cache = await redis();
+const servers = { stores: { db, cache }, env: { DATABASE_URL: db.url, REDIS_URL: cache.url, NODE_ENV: "test" } };
+
+const shop = async ({ load }) => void (await load("./server.js"));
+const send = (method, path, body) =>
+  fetch(`http://shop${path}`, { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+
+const buyer = async (_, customer) => (await send("POST", "/orders", { product: 1, customer })).status;
+
+export const overselling = {
+  ...servers,
+  nodes: { shop, ann: buyer, bob: buyer },
+  always: ({ db }) => assert(db.products[0].stock >= 0, "sold more than was in stock"),
+  atEnd: ({ ann, bob }) => assert.deepEqual([ann, bob].sort(), [201, 409]),
+};
+
+async function payer() {
+  for (let attempt = 0; attempt < 2; attempt++)
+    if ((await send("POST", "/orders/1/charge").catch(() => {}))?.ok) return;
+}
+
+export const doubleCharge = {
+  ...servers,
+  nodes: { shop, cy: payer },
+  faults: { fail: 1 },
+  atEnd: ({ db }) => assert(db.charges.length === 1, `charged ${db.charges.length} times`),
+};
+
+const visitor = async () => (await send("GET", "/prices/1")).json();
+const admin = () => send("PUT", "/prices/1", { price: 50 }).then(visitor);
+
+export const staleCache = {
+  ...servers,
+  nodes: { shop, ann: visitor, admin },
+  atEnd: ({ admin }) => assert(admin === 50, "the old price is still shown"),
+};
+
+const fixed = (system) => ({ ...system, env: { ...system.env, FIXED: "1" } });
+export const oversellingFixed = fixed(overselling);
+export const doubleChargeFixed = fixed(doubleCharge);
+export const staleCacheFixed = fixed(staleCache);
