@@ -18,6 +18,7 @@ import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Row } from "./rows.ts";
 import { Run } from "./run.ts";
+import { runAhead } from "./run-ahead.ts";
 import type { Failure } from "./violations.ts";
 
 /**
@@ -37,6 +38,7 @@ export class ExhaustiveSearch implements Search {
   readonly #maxStates: number;
   readonly #maxDepth: number;
   readonly #hasDefaultLimits: boolean;
+  #runsAhead = true;
 
   constructor(checked: CheckedSystem, settings: Settings) {
     const { system } = checked;
@@ -75,7 +77,8 @@ export class ExhaustiveSearch implements Search {
     if (failure) return failure;
     counts.addProgress(checked);
     const { system } = checked;
-    const { moves, moveCount } = system;
+    const { moveCount } = system;
+    const moves = system.hasServers ? system.moves.slice(0, moveCount) : system.moves;
     counts.transitions += moveCount;
     for (let at = 0; at < moveCount; at++)
       if (system.takeShortcut(row, moves[at]!, target)) rows.add(target, index);
@@ -85,6 +88,7 @@ export class ExhaustiveSearch implements Search {
 
   #apply(move: NodeMove, index: number): void {
     const checked = this.#checked;
+    const { serverRequests } = checked.system;
     const branches = checked.apply(this.#row, move, 0, this.#target);
     // A model follows the whole row, so its steps have no shortcuts.
     if (branches === 1 && !this.#settings.as) checked.system.addShortcut(this.#row, move, this.#target);
@@ -94,6 +98,7 @@ export class ExhaustiveSearch implements Search {
       this.#rows.add(this.#target, index);
       this.counts.transitions++;
     }
+    if (checked.system.serverRequests > serverRequests) this.#runsAhead &&= runAhead(checked.system, this.#target);
   }
 
   *current(): Pausable<Run> {

@@ -179,6 +179,11 @@ export class System {
     for (const { name, table } of this.nodes) if (table.sample) this.#directory.verify(name, table.sample.result);
   }
 
+  /** The number of distinct requests that the servers have run. */
+  get serverRequests(): number {
+    return this.servers.reduce((sum, server) => sum + (server?.search.stepCount ?? 0), 0);
+  }
+
   /** The initial row. */
   newRow(): Row {
     return new Int32Array(this.width);

@@ -75,7 +75,11 @@ class PostgresMachine implements Machine<PostgresObservation> {
   }
 
   apply(request: ServerRequest, expected?: Reply): Promise<Reply> {
-    return this.#sessions!.apply(request, expected);
+    // After an error, the state of the backends is unknown.
+    return this.#sessions!.apply(request, expected).catch(async (problem: unknown) => {
+      await this.end();
+      throw problem;
+    });
   }
 
   observe(step?: ObservedStep): Promise<PostgresObservation> {

@@ -11,7 +11,7 @@ import {
   UnmergeableError,
   wireProtocols,
 } from "../../databases/index.ts";
-import { Restart, type Route, userRealm } from "../runtime/index.ts";
+import { attempt, Restart, type Route, userRealm } from "../runtime/index.ts";
 import { UnexplorableError } from "../stores/index.ts";
 
 /** An integer that a number cannot hold becomes a string, as in the drivers. */
@@ -34,6 +34,8 @@ export class ServerSearch {
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
   /** By state and request. A step that draws random values is also kept by seed. */
   readonly #steps = new Map<string, ServerStep>();
+  /** The steps that have failed. A second try might hide nondeterminism. */
+  readonly #problems = new Map<string, unknown>();
   readonly #requestIds = new Map<string, number>();
   #lastView: readonly [number, readonly Entry[]] | undefined;
 
@@ -57,6 +59,7 @@ export class ServerSearch {
     if (startTime === this.startTime) return;
     this.startTime = startTime;
     this.#steps.clear();
+    this.#problems.clear();
     this.#lastView = undefined;
     this.#start = await this.server.thread.call("begin", this.server.port, startTime).catch(this.#fail);
   }
@@ -78,7 +81,10 @@ export class ServerSearch {
     const key = `${state.id} ${kind} ${session} ${content} ${now}`;
     const known = this.#steps.get(key) ?? this.#steps.get(`${key} ${seed}`);
     if (known) return known;
-    const step = this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, request));
+    if (this.#problems.has(key)) throw this.#problems.get(key);
+    const asked = attempt(() => this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, request)));
+    if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
+    const step = asked.value;
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
     return step;
   }

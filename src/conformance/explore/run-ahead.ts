@@ -1,0 +1,35 @@
+/**
+ * A breadth-first search jumps between states, so a server would be reset and given a whole history for nearly every new
+ * request. After such a request, this follows the run further while it keeps leading to new ones. It only fills tables.
+ */
+import { columns, type Row } from "./rows.ts";
+import { NodeError } from "./runtime/index.ts";
+import { UnexplorableError } from "./stores/index.ts";
+import type { System } from "./system.ts";
+
+const maxSteps = 40;
+
+/** Overwrites `system.moves`. Returns false if a step was refused, which is too slow to repeat. */
+export function runAhead(system: System, start: Row): boolean {
+  let [row, target]: [Row, Row] = [start.slice(), system.newRow()];
+  try {
+    for (let steps = 0; steps < maxSteps && row[columns.violation] === 0; steps++) {
+      system.listMoves(row);
+      const moves = system.moves.slice(0, system.regularCount);
+      const requests = moves.filter(({ kind, call }) => kind === "arrive" && call!.request.connection);
+      const other = moves.find((move) => !requests.includes(move));
+      const known = system.serverRequests;
+      if (!requests.some((move) => system.apply(row, move, 0, target) && system.serverRequests > known)) {
+        if (!other) break;
+        system.apply(row, other, 0, target);
+      }
+      [row, target] = [target, row];
+    }
+  } catch (problem) {
+    // The search meets the same problem later, unless a shorter run fails first.
+    const isRefusal = problem instanceof NodeError && problem.reason === "io";
+    if (!isRefusal && !(problem instanceof UnexplorableError)) throw problem;
+    return false;
+  }
+  return true;
+}
