@@ -24,5 +24,6 @@ jobs:
       - uses: actions/checkout@v6
       - run: .ci/install-programs
       - run: npm ci
+      - run: npm run test:install
       # Each run chooses a fresh seed and prints it.
       - run: npm run test:extended -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -23,12 +23,14 @@ export interface Session {
 }
 
 const libraries = ["ts-morph", "async-mutex", "cockatiel", "p-queue", "redlock"];
+const clients = ["express", "ioredis", "pg"];
 
 export async function createReader(): Promise<Reader> {
   const project = mkdtempSync(path.join(tmpdir(), "lockstep-docs-"));
   const modules = path.join(project, "node_modules");
   cpSync(path.join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
   for (const name of libraries) symlinkSync(path.resolve("node_modules", name), path.join(modules, name));
+  for (const name of clients) symlinkSync(path.resolve("test/clients/node_modules", name), path.join(modules, name));
   const program = installedProgram(project);
   return {
     open(page, copies = ["adapters", "examples", "models", "spec"]) {
