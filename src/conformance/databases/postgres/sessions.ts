@@ -67,7 +67,7 @@ export class Sessions {
       isBlocked: kind !== "receive" && session.running !== undefined,
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
-      summary: isRolledBack ? "rolled back" : summaryOf(output),
+      summary: isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
       changes: session.running ? [] : events.flatMap((event) => changesOf(event, this.copy.schema)),
     };

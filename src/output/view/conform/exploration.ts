@@ -51,8 +51,11 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
     const { event, effects } = step;
     // The diagram draws calls and answers. The other effects are listed with the changes.
     const undrawn = effects.flatMap((effect) => ("call" in effect ? [] : (effectText(effect, event) ?? [])));
+    // A statement is drawn on the lane of its node.
+    const who = "call" in event && event.call.statement ? event.call.from : row.who;
+    const what = who === row.who ? row.what : `${row.who}: ${row.what}`;
     return {
-      ...stepOf({ ...row, actions: [], changes: [...row.changes, ...undrawn] }),
+      ...stepOf({ ...row, who, what, actions: [], changes: [...row.changes, ...undrawn] }),
       kind: event.kind === "crash" ? "crash" : event.kind === "start" && event.isRestart ? "restart" : "step",
       fails: (isViolation && at === trace.steps.length - 1) || undefined,
       places: sourcesOf(step).map(rangeOf),
@@ -68,7 +71,7 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
     place,
     lanes: [
       { kind: "nodes", members: outcome.nodes },
-      { kind: "stores", members: outcome.stores },
+      { kind: "stores", members: outcome.stores.filter((name) => !trace.servers.has(name)) },
     ].filter(({ members }) => members.length > 0),
     steps: [{ ...startStep, state: states[0]! }, ...steps],
     messages,

@@ -45,8 +45,7 @@ describe("locks", () => {
     ];
     expect(await resultsOf(scripts)).toEqual([" | ", " | 40P01", "40P01 | "]);
     const report = await reportOf(systemOf(db, scripts, { atEnd: ({ a }) => a.length === 0 }));
-    for (const text of ["waits for a", "waits for b", "deadlock detected", "rolled back"])
-      expect(report).toContain(text);
+    for (const text of ["waits for a", "waits for b", "deadlock detected", "ROLLBACK"]) expect(report).toContain(text);
   });
 
   it("stay held after a crash, until the server notices it", async () => {

@@ -24,7 +24,8 @@ export interface ExploredTrace extends PrintedTrace {
   readonly origin: string;
   /** The line that threw, or that could not be run. */
   readonly source?: SourceLine;
-  readonly hasStatements: boolean;
+  /** The stores that run statements in the trace. */
+  readonly servers: ReadonlySet<string>;
   /** The lines of the error message. */
   readonly reasons: readonly string[];
   /** The value of each store and node after the last step. */
@@ -103,7 +104,7 @@ function traceOf(steps: readonly TraceStep[], message: string, source: SourceLin
     reasons: messageLines(message),
     notes: [],
     differences: [],
-    hasStatements: servers.size > 0,
+    servers,
   };
 }
 

@@ -103,7 +103,7 @@ function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint
     origin: trace.origin,
     isUndecided: exploration.outcome.verdict !== "violated",
     actionsHeading: "source",
-    eventWidth: trace.hasStatements ? Math.floor(width / 2.2) : undefined,
+    eventWidth: trace.servers.size > 0 ? Math.floor(width / 2.2) : undefined,
   };
   const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>
     lines.flatMap((line, at) =>
