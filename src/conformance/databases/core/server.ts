@@ -91,7 +91,7 @@ export interface SessionFacts {
   readonly closing: "invisible" | "visible" | "deferred";
 }
 
-/** A table or a key, as conditions see it. */
+/** A table or a key, as conditions see it. Of several with one name, the last that has not expired counts. */
 export interface Entry {
   readonly name: string;
   readonly json: string;

@@ -92,7 +92,10 @@ export class ServerSearch {
   entries({ view }: StateFacts, now: number): readonly Entry[] {
     if (this.#lastView?.[0] !== view)
       this.#lastView = [view, this.#ask(({ thread, port }) => thread.callSync("entries", port, view))];
-    return this.#lastView[1].filter(({ expiresAt }) => expiresAt === undefined || expiresAt > this.startTime + now);
+    const live = this.#lastView[1].filter(
+      ({ expiresAt }) => expiresAt === undefined || expiresAt > this.startTime + now,
+    );
+    return [...new Map(live.map((entry) => [entry.name, entry])).values()];
   }
 
   /** Those entries as a new object. */

@@ -1,5 +1,5 @@
 /** Refuses real I/O before it happens. Printing is allowed, and so is reading files while a module loads. */
-import { constants } from "node:fs";
+import fs, { constants } from "node:fs";
 import { hasFrame, ioFunctions, isSourceRead, isStandardOutput, usesFiles } from "../../../interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, currentFrames } from "../errors/source-lines.ts";
@@ -72,7 +72,15 @@ const fileAccess =
     throw refuseIo(activity, usesFiles);
   };
 
+/** detect-libc, which the loaders of native add-ons use, reads synchronously but closes with a callback. */
+const closeFile: Substitute = ({ activity, original }, descriptor: number, done: (error: null) => void = () => {}) => {
+  if (!activity.node?.process.modules?.isLoading) return original();
+  fs.closeSync(descriptor);
+  return process.nextTick(done, null);
+};
+
 export function hookRealIo(patches: Patches): void {
+  patches.hook(fs, "close", closeFile);
   for (const { owner, key, what } of ioFunctions())
     patches.hook(owner, key, what === usesFiles ? fileAccess(key) : refusing(what));
 }

@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { redisMergingTests } from "./redis-merging.suite.ts";
+
+redisMergingTests(standardSample);
