@@ -22,8 +22,19 @@ const themes = Object.entries({
   ],
   random: ["SPOP s", "SRANDMEMBER s", "SADD s a", "EVAL 'return math.random(9)' 0"],
   scripts: ["EVAL 'return 1' 0", `EVALSHA ${hashOfScript} 0`, "SCRIPT FLUSH"],
-  databases: ["SELECT 1", "HSET h p 1", "HSET h q 1; HKEYS h", "MOVE h 1"],
+  databases: ["SELECT 1; HLEN h", "HSET h p 1", "HSET h q 1; HKEYS h", "MOVE h 1"],
 });
+
+/** In each, two orders lead to the same data, and differ only in the sessions. */
+const fixedCases = Object.entries({
+  "a watched key gets its old value": [["WATCH k", 1, "MULTI", "EXEC"], ["SET k 0 KEEPTTL"]],
+  "the order of waiters": [["BLPOP l 1"], ["BRPOP l 1"], [1, "RPUSH l 1"]],
+  "the order of messages": [
+    ["SUBSCRIBE c", 2],
+    [1, "PUBLISH c 1"],
+    [1, "PUBLISH c 2"],
+  ],
+}).map(([name, scripts]) => ({ name, scripts, faults: {} }));
 
 function caseOf(seed: number) {
   let draws = 0;
@@ -43,8 +54,7 @@ function caseOf(seed: number) {
       .split("; ")
       .map((line) => Number(line) || line);
   return {
-    seed,
-    theme,
+    name: `seed ${seed}: ${theme}`,
     faults,
     scripts: lengths.map((length, at) => [at === 0 ? pause : [], ...Array.from({ length }, action)].flat()),
   };
@@ -55,9 +65,12 @@ export function redisMergingTests(sample: Sample): void {
   beforeAll(async () => void stores.push(await startRedis(setup), await startRedis(setup, { exact: true })));
   afterAll(() => Promise.all(stores.map((store) => store.close())));
 
-  it.each(sample.seeds(sample.isExtended ? 60 : 8).map(caseOf))("seed $seed: $theme", async ({ scripts, faults }) => {
-    const merged = await outcomesOf(stores[0], scripts, { faults });
-    expect(merged, JSON.stringify({ scripts, faults })).toEqual(await outcomesOf(stores[1], scripts, { faults }));
-    expect(merged).not.toEqual([]);
-  });
+  it.each([...sample.seeds(sample.isExtended ? 60 : 8).map(caseOf), ...(sample.isExtended ? [] : fixedCases)])(
+    "$name",
+    async ({ scripts, faults }) => {
+      const merged = await outcomesOf(stores[0], scripts, { faults });
+      expect(merged, JSON.stringify({ scripts, faults })).toEqual(await outcomesOf(stores[1], scripts, { faults }));
+      expect(merged).not.toEqual([]);
+    },
+  );
 }
