@@ -24,6 +24,7 @@ export class ActivitySummary {
   readonly #suspectErrors = new Map<string, unknown>();
   /** For each function that has run, whether it has never read anything. */
   readonly #isBlind = new Map<string, boolean>();
+  readonly #drawingServers = new Set<string>();
   #hasSeenResult = false;
   #hasReadClock = false;
   #cutDelay = Number.POSITIVE_INFINITY;
@@ -44,6 +45,7 @@ export class ActivitySummary {
       if (hasDrawn) this.#drawing.add(name);
     }
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
+    for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
     for (const name of system.idleTimers.assumed) this.#idle.add(name);
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
@@ -90,6 +92,13 @@ export class ActivitySummary {
     if (this.#mergedServers.size > 0)
       assumptions.push(
         `states of ${[...this.#mergedServers].join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
+      );
+    const redis = [...servers].flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
+    if (redis.length > 0)
+      assumptions.push(`in ${redis.join(", ")}, unordered replies are sorted, and a scan has one page`);
+    if (this.#drawingServers.size > 0 && seeds === undefined && replay === undefined)
+      assumptions.push(
+        `random values in ${[...this.#drawingServers].join(", ")} follow one fixed sequence; \`seeds\` tries others`,
       );
     if (this.#idle.size > 0)
       assumptions.push(

@@ -147,6 +147,8 @@ test("random values and hash order depend on the seed alone", async () => {
   expect(replies[2]).not.toBe(replies[3]);
   expect(await repliesTo(lines, other)).toEqual(replies);
   expect((await outcomesOf(one, [draws], { seeds: 20 })).length).toBeGreaterThan(1);
+  const { assumptions } = await outcomeOf(systemOf(one, [draws]));
+  expect(assumptions.join()).toMatch(/a scan has one page.*one fixed sequence/);
 });
 
 describe("setup", () => {
