@@ -44,7 +44,7 @@ describe.each([
       await subscriber.quit();
       return `${heard} ${counts} ${await client.publish("news", "z")}`;
     };
-    return search({ nodes: { a }, atEnd: ({ a }) => a === "x,y 1,1 0" }, protocol);
+    return search({ nodes: { a }, seeds: 3, atEnd: ({ a }) => a === "x,y 1,1 0" }, protocol);
   });
 });
 
