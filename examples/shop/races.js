@@ -1,6 +1,7 @@
 // `npx lockstep explore races.js` finds the three bugs, and verifies their fixes.
 import assert from "node:assert";
 import { execFileSync } from "node:child_process";
+import { setTimeout as sleep } from "node:timers/promises";
 import { postgres, redis } from "lockstep";
 
 const db = await postgres({ setup: () => execFileSync("node", ["migrate.js"], { cwd: import.meta.dirname }) });
@@ -33,7 +34,11 @@ export const doubleCharge = {
 };
 
 const visitor = async () => (await send("GET", "/prices/1")).json();
-const admin = () => send("PUT", "/prices/1", { price: 50 }).then(visitor);
+async function admin() {
+  await send("PUT", "/prices/1", { price: 50 });
+  await sleep(1000);
+  return visitor();
+}
 
 export const staleCache = {
   ...servers,

@@ -87,7 +87,7 @@ export class ActivitySummary {
     const assumptions: string[] = [];
     if (servers.size > 0)
       assumptions.push(
-        `in ${[...servers.keys()].join(", ")}, a statement is atomic unless it blocks, and so is a query with several statements; unordered results come in one order`,
+        `in ${[...servers.keys()].join(", ")}, a statement is atomic unless it blocks, and so is a query with several statements`,
       );
     if (this.#mergedServers.size > 0)
       assumptions.push(

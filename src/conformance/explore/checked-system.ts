@@ -7,7 +7,7 @@ import { Observer } from "./observer.ts";
 import type { Settings, WorldFunction } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { describeArguments, errorSite } from "./runtime/index.ts";
-import { awaitedStatement } from "./statement-trace.ts";
+import { awaitedStatement } from "./servers/index.ts";
 import { UnexplorableError } from "./stores/index.ts";
 import { type Progress, System, type SystemOptions } from "./system.ts";
 import { type Failure, messageOf, sourceOf } from "./violations.ts";
@@ -81,7 +81,10 @@ export class CheckedSystem {
       const { calls, timers } = system.valueOf(row, node).state;
       if (calls.length === 0 && timers.some(({ site }) => !site.isInPackage))
         return `${node.name} waits for a promise, but all of its timers are unref'ed, so Node would exit`;
-      const statements = calls.flatMap((call) => awaitedStatement(system, row, call) ?? []);
+      const statements = calls.flatMap((call) => {
+        const at = system.names.indexOf(call.target);
+        return call.connection ? awaitedStatement(system.servers[at]!, row[columns.actors + at]!, call) : [];
+      });
       if (statements.length > 0) return `${node.name} waits for ${statements.join(", and for ")}`;
       const awaited = calls.map(({ target, method, args }) => `${target}.${method}(${describeArguments(args, 60)})`);
       return calls.length > 0

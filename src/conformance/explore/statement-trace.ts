@@ -1,31 +1,14 @@
 /** Gives a trace with servers one step for each statement, and leaves out the steps of drivers and pools in between. */
 import { cached } from "../../base/source/index.ts";
-import { type StatementText, wireProtocols } from "../databases/index.ts";
+import type { StatementText } from "../databases/index.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
-import { columns, type Row } from "./rows.ts";
+import { columns } from "./rows.ts";
 import type { RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
-import { bytesOf, isClose, type ServerTable, type ServerTableStep } from "./servers/index.ts";
+import { bytesOf, isClose, type ServerTableStep, statementOf } from "./servers/index.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
-
-/** `earlier` are the previous requests of the connection. */
-function textOf({ search }: ServerTable, call: PendingCall, earlier: readonly string[]): StatementText {
-  if (call.method !== "send") return { text: isClose(call) ? "(disconnects)" : "(listens)", parameters: [] };
-  return wireProtocols[search.server.kind].describe(bytesOf(call), earlier);
-}
-
-/** Completes "NODE waits for", if a call goes to a server. */
-export function awaitedStatement(system: System, row: Row, call: PendingCall): string | undefined {
-  const index = system.names.indexOf(call.target);
-  const server = system.servers[index];
-  if (!server || call.method === "receive") return server && `a message from ${call.target}`;
-  const holders = server
-    .holdersFor(row[columns.actors + index]!, call.connection!)
-    .map((one) => partsOfConnection(one, call.target)[0]);
-  return `\`${textOf(server, call, []).text}\`${holders.length > 0 ? `, which needs a lock that ${holders.join(" and ")} holds` : ""}`;
-}
 
 export class StatementTrace {
   readonly steps: TraceStep[] = [];
@@ -43,9 +26,14 @@ export class StatementTrace {
     }
   }
 
-  /** `step` is the general description of `taken`. */
-  add(taken: RunStep, step: TraceStep): void {
-    const { event, effects, changes } = step;
+  /** `general` describes `taken` as if no store were a server. */
+  add(taken: RunStep, general: TraceStep): void {
+    const node = this.#system.nodeAt(taken.actor);
+    // A server has not finished when its function returns.
+    const isServer = node && this.#system.valueOf(taken.after, node).state.hasMethods;
+    const effects = general.effects.filter(({ kind }) => !isServer || kind !== "return");
+    const step = { ...general, effects };
+    const { event, changes } = step;
     const isEmpty = effects.length + changes.length === 0;
     if (!("call" in event) || taken.call?.connection === undefined) {
       const isRoutine = (event.kind === "start" && !event.isRestart) || taken.isPackageTask;
@@ -96,7 +84,7 @@ export class StatementTrace {
     const { text, parameters } = cached(this.#texts, general.id, () => {
       const sent = cached(this.#sent, call.connection!, () => []);
       sent.push(bytesOf(call));
-      return textOf(this.#system.servers[this.#system.names.indexOf(call.target)]!, call, sent.slice(0, -1));
+      return statementOf(this.#system.servers[this.#system.names.indexOf(call.target)]!, call, sent.slice(0, -1));
     });
     const statement: TraceStatement = { text, parameters, session: this.#sessionName(call.connection!, call.target) };
     return { ...general, args: [JSON.stringify(text), ...parameters], statement };
@@ -106,20 +94,4 @@ export class StatementTrace {
     const [node, , number] = partsOfConnection(connection, target);
     return this.#numbered.has(`${target} ${node}`) ? `${node}/${number}` : node;
   }
-}
-
-/** The tables or keys that a run has changed, or all that have data if it has changed none. */
-export function changedEntries(
-  server: ServerTable,
-  value: number,
-  now: number,
-): readonly (readonly [string, unknown])[] {
-  const initial = new Map(server.search.entries(server.stateOf(0), 0).map(({ name, json }) => [name, json]));
-  const entries = server.search.entries(server.stateOf(value), now);
-  const changed = entries.filter(({ name, json }) => initial.get(name) !== json);
-  const view = server.view(value, now);
-  return (changed.length > 0 ? changed : entries.filter(({ json }) => json !== "[]")).map(({ name }) => [
-    name,
-    Reflect.get(view, name),
-  ]);
 }

@@ -5,7 +5,8 @@ import type { TraceChange, TraceStep } from "./outcome.ts";
 import { columns, type Row } from "./rows.ts";
 import type { Run } from "./run.ts";
 import { describeValue, encode, isHttpApplication, NodeError } from "./runtime/index.ts";
-import { changedEntries, StatementTrace } from "./statement-trace.ts";
+import { changedEntries } from "./servers/index.ts";
+import { StatementTrace } from "./statement-trace.ts";
 import type { System } from "./system.ts";
 
 const maxValueLength = 2000;

@@ -36,7 +36,12 @@ export async function createReader(): Promise<Reader> {
     open(page, copies = ["adapters", "examples", "models", "spec"]) {
       const folder = path.join(project, page.replaceAll("/", "-"));
       mkdirSync(folder);
-      for (const name of copies) symlinkSync(path.join(modules, "lockstep", name), path.join(folder, name));
+      // Code below node_modules would not count as the user's.
+      const isCopied = (name: string) =>
+        existsSync(page) && readFileSync(page, "utf8").includes(`cp -R node_modules/lockstep/${name} .`);
+      for (const name of copies)
+        if (isCopied(name)) cpSync(path.join(modules, "lockstep", name), path.join(folder, name), { recursive: true });
+        else symlinkSync(path.join(modules, "lockstep", name), path.join(folder, name));
       return {
         write(file, text) {
           // The commands share a process, in which Node caches ES modules.

@@ -29,6 +29,9 @@ type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scena
 
 type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
 
+/** Node evaluates a module only once, even if a process runs the command again. */
+const serversByFile = new Map<string, ScenarioSource["servers"]>();
+
 const testRunnerImport = /\b(?:from|require\(|import\()\s*["'](vitest|node:test|@jest\/globals|mocha|ava|bun:test)["']/;
 const exampleExport = "`export default { stores, nodes, always }`; see docs/code/explore.md";
 
@@ -48,7 +51,9 @@ export async function loadSystems(
   const knownStores = createdStores.length;
   const originOf: Origin = (position) => {
     const globals = Reflect.ownKeys(globalThis).filter((key) => !knownGlobals.has(key));
-    const servers = createdStores.slice(knownStores).map(({ store }) => store);
+    const created = createdStores.slice(knownStores).map(({ store }) => store);
+    if (created.length > 0) serversByFile.set(resolve(path), created);
+    const servers = serversByFile.get(resolve(path)) ?? [];
     return { scenario: { file: resolve(path), position, globals, servers }, realTime: Date.now() };
   };
   const passed: ExploreOutcome[] = [];

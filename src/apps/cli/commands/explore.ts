@@ -226,7 +226,7 @@ class ExploreRun {
   }
 
   #report(exploration: Exploration): void {
-    const { paint, width, print, listener } = this.#context;
+    const { host, paint, width, print, listener } = this.#context;
     const { verdict, warnings, seconds } = exploration.outcome;
     const details = () => explorationText(exploration, createPaint(false), 100);
     this.#explorations.push(exploration);
@@ -235,7 +235,7 @@ class ExploreRun {
     );
     listener?.({ kind: "exploration", exploration });
     if (this.#request.json || (this.#request.quiet && verdict === "holds" && warnings.length === 0)) return;
-    print(`${this.#hasPrinted ? "\n" : ""}${explorationText(exploration, paint, width)}`);
+    print(`${this.#hasPrinted ? "\n" : ""}${explorationText(exploration, paint, width, host.output.isTerminal)}`);
     this.#hasPrinted = true;
   }
 

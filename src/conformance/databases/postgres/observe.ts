@@ -120,7 +120,7 @@ function keyStepOf(
         ? [request.settings, request.bytes, request.now]
         : undefined,
     answer: reply.bytes,
-    writes: events.flatMap((event) =>
+    writes: events.flatMap((event): unknown =>
       event[0] === "row" ? [event.slice(2, 5)] : event[0] === "table" && code.includes("truncate") ? "truncate" : [],
     ),
     blockers: facts.find((one) => one.session === id)?.waitsFor ?? [],

@@ -161,6 +161,12 @@ class VirtualSocket {
 
 /** Must precede the hooks that refuse I/O. */
 export function hookSockets(patches: Patches): void {
+  // node-redis resolves its host name itself.
+  patches.hook(process.getBuiltinModule("node:dns/promises"), "lookup", ({ activity, original }, host, options) =>
+    host === "localhost" && activity.node?.connections && !Object(options).all
+      ? Promise.resolve({ address: "127.0.0.1", family: 4 })
+      : original(),
+  );
   patches.hook(Socket.prototype, "connect", ({ activity, self }, ...given: unknown[]) => {
     const { node } = activity;
     const socket = self as Socket;

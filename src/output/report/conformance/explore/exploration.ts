@@ -83,15 +83,20 @@ export function traceRemarks({ end, reasons, source }: ExploredTrace, { showPath
   };
 }
 
-export function explorationText(exploration: Exploration, paint: Paint, width: number): string {
+/** A statement needs a long line. */
+const statementTableWidth = 130;
+
+/** Unless `isTerminal`, a table of statements may exceed `width`. */
+export function explorationText(exploration: Exploration, paint: Paint, width: number, isTerminal = false): string {
   const { outcome, showPath } = exploration;
   const { verdict, notes } = explorationContent(exploration);
   const trace = exploredTrace(outcome, showPath);
+  const traceWidth = trace?.servers.size && !isTerminal ? Math.max(width, statementTableWidth) : width;
   const mark = verdictMark(explorationChecks(exploration), paint);
   const indented = (text: string, style: (line: string) => string) =>
     wrap(text, width - 2, "  ").map((line) => `  ${style(line)}`);
   return [
-    ...(trace ? [...traceLines(trace, exploration, paint, width), ""] : []),
+    ...(trace ? [...traceLines(trace, exploration, paint, traceWidth), ""] : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => indented(note, paint.faint)),
     ...outcome.warnings.flatMap((warning) => indented(`warning: ${warning}`, paint.warning)),
