@@ -46,7 +46,7 @@ export class ActivitySummary {
     }
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
-    for (const name of system.idleTimers.assumed) this.#idle.add(name);
+    for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
       if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);

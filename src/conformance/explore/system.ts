@@ -6,16 +6,16 @@ import { Interner } from "../search/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
 import { emptyLoop } from "./event-loop.ts";
-import { IdleTimers } from "./idle-timers.ts";
 import { type CallerEdit, Move, type NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
-import { followsRequest, type NumberedAnswer } from "./pending-calls.ts";
+import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
-import { abandoned, encode, type HttpHosts, hasCallback, httpMethodOf, NodeTable } from "./runtime/index.ts";
+import { encode, type HttpHosts, hasCallback, httpMethodOf, NodeTable } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
-import { isClose, ServerTable } from "./servers/index.ts";
+import { ServerScheduling } from "./server-scheduling.ts";
+import { ServerTable } from "./servers/index.ts";
 import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "./stores/index.ts";
 import type { UserCode } from "./user-code.ts";
 import { assertionIn, type Failure, Violations } from "./violations.ts";
@@ -62,7 +62,8 @@ export class System {
   /** The stores that are servers, at the same indexes. */
   readonly servers: readonly (ServerTable | undefined)[];
   readonly hasServers: boolean;
-  readonly idleTimers = new IdleTimers();
+  /** Undefined without servers. */
+  readonly scheduling: ServerScheduling | undefined;
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly reductions: Reductions;
@@ -156,6 +157,7 @@ export class System {
       });
       return new NodeColumn(name, table, setting);
     });
+    this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes) : undefined;
     this.clock = new Clock(this.nodes, {
       until: settings.until,
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
@@ -231,7 +233,7 @@ export class System {
     const { nodes } = this;
     const { faults } = this.#settings;
     const now = this.timeOf(row);
-    let due = this.hasServers ? this.#serverDue(row) : Number.POSITIVE_INFINITY;
+    let due = this.#serverDue(row);
     let promptDue = Number.POSITIVE_INFINITY;
     let promptCount = 0;
     this.moveCount = 0;
@@ -266,44 +268,20 @@ export class System {
     for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
   }
 
-  /** If nothing can notice that a connection ends, the order of that step does not matter, and it is taken at once. */
   #keepOnlyInvisibleClose(row: Row): boolean {
-    for (let at = 0; at < this.moveCount; at++) {
-      const { call, owner } = this.moves[at]!;
-      if (call?.call !== abandoned || !call.request.connection || !isClose(call.request)) continue;
-      const session = this.servers[call.target]!.sessionOf(row[columns.actors + call.target]!, call.request.connection);
-      if (session?.closing === "visible" || followsRequest(this.valueOf(row, owner!).calls, call)) continue;
-      this.moves[0] = this.moves[at]!;
-      [this.moveCount, this.regularCount] = [1, 1];
-      return true;
-    }
-    return false;
+    const close = this.moves.slice(0, this.moveCount).find((move) => this.scheduling!.isInvisibleClose(row, move));
+    if (close) [this.moves[0], this.moveCount, this.regularCount] = [close, 1, 1];
+    return close !== undefined;
   }
 
   #serverDue(row: Row): number {
-    const now = this.timeOf(row);
-    return this.servers.reduce(
-      (due, server, at) => Math.min(due, server?.dueAfter(row[columns.actors + at]!, now) ?? due),
-      Number.POSITIVE_INFINITY,
-    );
-  }
-
-  /** Whether time would only let pools close connections for which no request waits. */
-  #hasOnlyIdleTimers(row: Row): boolean {
-    if (!this.hasServers) return false;
-    const isBlocked = this.servers.some((server, at) =>
-      server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
-    );
-    return this.nodes.every((node) => {
-      const outlook = this.idleTimers.outlookOf(node, this.valueOf(row, node));
-      return outlook === "nothing" || (outlook === "closes" && !isBlocked);
-    });
+    return this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY;
   }
 
   /** With nothing else to do, time moves to the next timer. */
   #wait(row: Row, due: number): Progress {
     if (due === Number.POSITIVE_INFINITY) return "end";
-    if (!Number.isFinite(this.#serverDue(row)) && (!this.#isKeptAlive(row) || this.#hasOnlyIdleTimers(row)))
+    if (!Number.isFinite(this.#serverDue(row)) && (!this.#isKeptAlive(row) || this.scheduling?.hasOnlyIdleTimers(row)))
       return "end";
     return due > this.#settings.until ? "cut" : "running";
   }
@@ -402,14 +380,11 @@ export class System {
   }
 
   /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
-  #isDeliverable(row: Row, { kind, call, owner }: NodeMove): boolean {
+  #isDeliverable(row: Row, move: NodeMove): boolean {
+    const { kind, call } = move;
     if (kind !== "arrive") return true;
-    const { target, request } = call!;
-    if (request.connection) {
-      const isBehind = followsRequest(this.valueOf(row, owner!).calls, call!);
-      return this.servers[target]!.accepts(row[columns.actors + target]!, request, isBehind, this.timeOf(row));
-    }
-    const node = this.nodeAt(target);
+    if (call!.request.connection) return this.scheduling!.accepts(row, move, this.timeOf(row));
+    const node = this.nodeAt(call!.target);
     if (!node) return true;
     const { state, loop } = this.valueOf(row, node);
     const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
