@@ -44,15 +44,18 @@ const shapes = [
   { sizes: [3, 2] },
   { sizes: [2, 2], hasSavepoint: true },
   { sizes: [1, 1, 1] },
-  { sizes: [2, 1, 1] },
+  { sizes: [2, 2], faults: { fail: 1 } },
   { sizes: [2, 1], faults: { fail: 1 } },
   { sizes: [1, 1], faults: { crash: 1 } },
 ];
 
+/** Its reference takes as long as all the others together. */
+const largeShape = { sizes: [2, 1, 1] };
+
 function caseOf(seed: number) {
   const next = sfc32([seed, 1, 2], 12);
   const pick = (items) => items[next() % items.length];
-  const { sizes, faults, hasSavepoint } = shapes[seed % shapes.length];
+  const { sizes, faults, hasSavepoint } = seed % 25 === 0 ? largeShape : shapes[seed % shapes.length];
   // A small pool makes conflicts and symmetric states likely.
   const pool = Array.from({ length: 4 }, () => pick(statementsOn(pick([1, 2]))));
   const scripts = sizes.map((size, at) => {
