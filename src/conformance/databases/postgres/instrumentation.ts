@@ -20,6 +20,8 @@ export type ServerEvent =
       before: string | null,
       after: string | null,
       position: string | null,
+      /** Of both versions as text, which tells NULL from the null of JSON. */
+      digest: string,
     ]
   | readonly [kind: "ddl"]
   | readonly [kind: "random", isReadOnly: boolean]
@@ -123,7 +125,7 @@ ${Object.entries(clockKeywords)
 create function lockstep.report_write() returns trigger language plpgsql as $$
 begin
   if tg_level = 'STATEMENT' then ${report("'table', tg_relid")};
-  else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end")};
+  else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end, md5(concat(old, new))")};
   end if;
   return null;
 end $$;

@@ -69,7 +69,10 @@ function mayHaveCommitted(
   { kind }: ServerRequest,
 ): boolean {
   if (kind === "close" || (String(tags) === "ROLLBACK" && events.length === 0)) return false;
-  return !session?.isInTransaction || /\bcommit\b|(?:^|; ?)end(?: work| transaction| and chain)? ?(?:;|$)/.test(code);
+  return (
+    !session?.isInTransaction ||
+    /\bcommit\b|(?:^|; ?)end(?: work| transaction)?(?: and(?: no)? chain)? ?(?:;|$)/.test(code)
+  );
 }
 
 function factsOf(id: number, open: ReadonlyMap<number, Session>, waits: Waits): SessionFacts {
@@ -91,9 +94,12 @@ function factsOf(id: number, open: ReadonlyMap<number, Session>, waits: Waits): 
   };
 }
 
-/** Matches code that may lock, undo or queue something without reporting a row. A trigger that returns null skips a locked row. */
+/**
+ * Matches code that may lock, undo or queue something without reporting a row. A trigger that returns null skips a locked row,
+ * and the branches of a function lock different tables.
+ */
 const hiddenEffect =
-  /\b(?:for (?:update|share|no key|key share)|do update|merge|lock|truncate|rollback|exception|return null|set local)\b|advisory|notify|set_config/;
+  /\b(?:for (?:update|share|no key|key share)|do update|merge|lock|truncate|rollback|exception|return null|end (?:if|case|loop)|set local)\b|advisory|notify|set_config/;
 
 function keyStepOf(
   { open, effects }: Pick<Sessions, "open" | "effects">,
@@ -120,9 +126,10 @@ function keyStepOf(
         ? [request.settings, request.bytes, request.now]
         : undefined,
     answer: reply.bytes,
-    writes: events.flatMap((event) =>
-      event[0] === "row" ? [event.slice(2, 5)] : event[0] === "table" && code.includes("truncate") ? "truncate" : [],
-    ),
+    writes: events.flatMap((event): unknown[] => {
+      if (event[0] === "row") return [[...event.slice(2, 5), event[6]]];
+      return event[0] === "table" && code.includes("truncate") ? ["truncate"] : [];
+    }),
     blockers: facts.find((one) => one.session === id)?.waitsFor ?? [],
     sensitivity: !isOpen || isBegin ? "none" : earlier === "all" ? earlier : sensitivityOf(session!),
     customizes,

@@ -39,6 +39,9 @@ const codeSql = `select proname, prosrc || coalesce(pg_get_function_sqlbody(oid)
     from pg_proc where ${isUsers("pronamespace")}
   union select case ev_type when '1' then relname else '' end, pg_get_ruledef(r.oid)
     from pg_rewrite r join pg_class c on c.oid = ev_class where ${isUsers("relnamespace")}
+  -- A BEFORE ROW trigger can skip a row without these words: NEW is null in a DELETE, and other languages differ.
+  union select '', 'return null' from pg_trigger join pg_proc p on p.oid = tgfoid join pg_language l on l.oid = prolang
+    where tgtype & 3 = 3 and (tgtype & 8 = 8 or lanname <> 'plpgsql')
   union select '', proname from pg_depend join pg_proc on refobjid = oid and refclassid = 'pg_proc'::regclass
     where classid not in ('pg_proc'::regclass, 'pg_rewrite'::regclass) and ${isUsers("pronamespace")}`;
 
