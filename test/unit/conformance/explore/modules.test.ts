@@ -239,6 +239,17 @@ describe("a package", () => {
     return { stores, nodes: { a: running(file), b: running(file) }, reduce: true, ...options };
   };
 
+  it("may read its own files later, but no others", async () => {
+    const reading = (path: string) => `const fs = require("fs");
+      module.exports = async () => {
+        const [name] = await fs.promises.readdir(__dirname);
+        return require("util").promisify(fs.readFile)(__dirname + ${path}, "utf8").catch((error) => error.code);
+      }`;
+    await explore(using(reading('"/" + name'), { atEnd: ({ a }) => a.startsWith("const fs") }));
+    await explore(using(reading('"/missing"'), { atEnd: ({ a }) => a === "ENOENT" }));
+    expect((await outcomeOf(using(reading('"/../../a.mjs"'), {}))).message).toContain("uses the file system");
+  });
+
   it("is shared if it has no state, and the result says so", async () => {
     const { assumptions } = await explore(using("module.exports = (n) => 2 * n", { atEnd: ({ a, b }) => a + b === 6 }));
     expect(assumptions).toEqual([expect.stringContaining("share one copy of p")]);

@@ -1,9 +1,18 @@
-/** Refuses real I/O before it happens. Printing is allowed, and so is reading files while a module loads. */
+/** Refuses real I/O before it happens. Printing is allowed, and so is reading files while a module loads, or those of a package. */
 import fs, { constants } from "node:fs";
-import { hasFrame, ioFunctions, isSourceRead, isStandardOutput, usesFiles } from "../../../interception/index.ts";
+import { resolve } from "node:path";
+import {
+  hasFrame,
+  ioFunctions,
+  isSourceRead,
+  isStandardOutput,
+  packageOf,
+  usesFiles,
+} from "../../../interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, currentFrames } from "../errors/source-lines.ts";
-import { type Activity, outsideActivity } from "../step/activity.ts";
+import { type Activity, attempt, outsideActivity } from "../step/activity.ts";
+import { userRealm } from "../values/realm.ts";
 import { printBytes } from "./output.ts";
 import type { Patches, Substitute } from "./patches.ts";
 
@@ -80,7 +89,30 @@ const closeFile: Substitute = ({ activity, original }, descriptor: number, done:
   return process.nextTick(done, null);
 };
 
+/**
+ * The files of installed packages, such as Lua scripts, are constant, like their code. A read completes like a
+ * `setImmediate`: as tasks of the thread pool, the reads of one folder would complete in too many orders.
+ */
+const readPackageFile =
+  (key: "readFile" | "readdir", hasCallback: boolean): Substitute =>
+  ({ activity, original }, ...given: unknown[]) => {
+    const callback = hasCallback ? given.pop() : undefined;
+    const [file, options] = given;
+    const isConstant = /^[^.]/.test(packageOf(resolve(String(file))) ?? "") && (Object(options).flag ?? "r") === "r";
+    if (!activity.node || !isConstant || hasFrame(currentFrames(), asynchronousLoader)) return original();
+    const read = outsideActivity(() => attempt(() => Reflect.apply(fs[`${key}Sync`], fs, given)));
+    const { Promise: UserPromise, setImmediate } = userRealm();
+    if (hasCallback)
+      return void setImmediate(
+        callback as (...results: unknown[]) => void,
+        ...(read.ok ? [null, read.value] : [read.error]),
+      );
+    return new UserPromise((fulfil, reject) => setImmediate(() => (read.ok ? fulfil(read.value) : reject(read.error))));
+  };
+
 export function hookRealIo(patches: Patches): void {
+  for (const owner of [fs, fs.promises])
+    for (const key of ["readFile", "readdir"] as const) patches.hook(owner, key, readPackageFile(key, owner === fs));
   patches.hook(fs, "close", closeFile);
   for (const { owner, key, what } of ioFunctions())
     patches.hook(owner, key, what === usesFiles ? fileAccess(key) : refusing(what));
