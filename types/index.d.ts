@@ -148,6 +148,54 @@ export interface WithChecks {
    */
   readonly checks: readonly CheckItem[];
 }
+/** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
+export type PostgresData = Record<string, any[]>;
+/**
+ * Creates a PostgreSQL database for `explore`, on a server that runs in a temporary folder until the process ends.
+ *
+ * @example
+ * const db = await postgres({ setup: (url) => migrate(url) });
+ * const buyer = ({ load }) => load("./shop.js").buy("seat 1");
+ * await explore({
+ *   stores: { db },
+ *   env: { DATABASE_URL: db.url },
+ *   nodes: { a: buyer, b: buyer },
+ *   atEnd: ({ db }) => db.bookings.length === 1,
+ * });
+ */
+export declare function postgres<Data = PostgresData>(options?: ServerOptions): Promise<ServerStore<Data>>;
+/** By key, the value. */
+export type RedisData = Record<string, any>;
+/** Like {@link postgres}, for Redis or Valkey. */
+export declare function redis<Data = RedisData>(options?: ServerOptions): Promise<ServerStore<Data>>;
+/** Options of {@link postgres} and {@link redis}. */
+export interface ServerOptions {
+  /**
+   * Creates the initial data, once. It is SQL (for Redis, one command per line), or a function that gets the store's URL and
+   * does real I/O. While the function runs, `DATABASE_URL` or `REDIS_URL` and their relatives point at the store.
+   */
+  readonly setup?: string | ((url: string) => unknown);
+  /** The folder of the server's programs (default: PATH, and the folders of conda, Debian and Homebrew). */
+  readonly bin?: string;
+  /** Whether every order of statements is run, without merging states that look alike (default false). It is much slower. */
+  readonly exact?: boolean;
+  /** The server's time during `setup`, and the default for the option `now` of `explore` (default: 1 January 2030). */
+  readonly now?: Date | number | string;
+}
+/** A private server. Nodes connect to it with their own clients, and conditions see its committed `Data`. */
+export interface ServerStore<Data> {
+  readonly url: string;
+  /** The parts of `url`. */
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+  /** Deletes the data. That also happens when the process ends. */
+  close(): Promise<void>;
+  /** Only carries the type. */
+  readonly "~data"?: Data;
+}
 /** An error or a warning about a model. Lines and columns start at 1. */
 export interface Diagnostic {
   /** The rule id. `npx lockstep explain RULE` describes it. */
@@ -171,7 +219,7 @@ export interface Diagnostic {
 export type Mistake = Diagnostic;
 /** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
-  readonly [Name in keyof Stores]: StoreOf<Stores[Name]>;
+  readonly [Name in keyof Stores]: ViewOf<Stores[Name]>;
 } & {
   readonly [Name in keyof Results]: (Name extends keyof Shown ? Shown[Name] : Awaited<Results[Name]>) | undefined;
 };
@@ -187,6 +235,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
    * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
+   * `postgres` and `redis` create stores that are real servers.
    * An HTTP request goes to the node that it names, or else to the method `fetch` of the store `http`.
    */
   readonly stores?: Stores;
@@ -311,7 +360,7 @@ export type NodeHandles<Stores, Names extends PropertyKey = never> = {
 };
 /** The argument of a node's function: the handles with their namespaces, and `load` unless a handle has that name. */
 export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<Stores, Names> & {
-  readonly [Name in keyof Stores]: Namespaces<StoreOf<Stores[Name]>>;
+  readonly [Name in keyof Stores]: Stores[Name] extends ServerStore<unknown> ? Stores[Name] : Namespaces<StoreOf<Stores[Name]>>;
 } & Omit<{
   readonly load: Load;
 }, keyof Stores | Names>;
@@ -1338,6 +1387,8 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
+type ViewOf<Given> = "~data" extends keyof Given ? Given extends ServerStore<infer Data> ? Data : StoreOf<Given> : StoreOf<Given>;
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
 type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
 /** The objects in a store, whose methods a node calls as in `db.orders.find()`. */
@@ -1552,6 +1603,8 @@ interface ExploreStatistics {
   readonly cut: number;
   /** The number of distinct states of single nodes. Each of them ran the code. */
   readonly nodeStates: number;
+  /** The number of distinct requests that real servers have run. Absent without servers. */
+  readonly serverRequests?: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
   /** The number of random runs that were added because the exhaustive search was running out of budget. */
@@ -1576,6 +1629,7 @@ type TraceEvent = {
   readonly kind: "arrive";
   readonly call: TraceCall;
   readonly isAbandoned: boolean;
+  readonly result?: StatementResult;
 }
 /** The caller receives the answer. */
  | {
@@ -1683,6 +1737,19 @@ interface TraceCall {
   readonly method: string;
   readonly args: readonly string[];
   readonly source?: SourceLine;
+  /** Set if it goes to a server. Its `arrive` event then stands for the whole round trip, and has the caller's effects. */
+  readonly statement?: TraceStatement;
+}
+/** What a server has done with a statement. */
+interface StatementResult {
+  /** The rows, the reply or the error. It may be empty. */
+  readonly text: string;
+  readonly isError: boolean;
+  /** Whether the statement waits after this step, and whether it has waited before it. */
+  readonly isBlocked: boolean;
+  readonly isResumed: boolean;
+  /** The sessions that hold the locks for which it waits. */
+  readonly waitsFor: readonly string[];
 }
 /** How a call ended. `value` is absent if it returned `undefined`. */
 type TraceAnswer = {
@@ -1691,4 +1758,11 @@ type TraceAnswer = {
   readonly error: string;
 };
 type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
+/** An SQL statement or a Redis command. */
+interface TraceStatement {
+  readonly text: string;
+  readonly parameters: readonly string[];
+  /** The node, with the number of the connection if it has several, as in `shop/2`. */
+  readonly session: string;
+}
 export {};

@@ -45,7 +45,7 @@ export interface ServerStore<Data> {
 
 /** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
 // biome-ignore lint/suspicious/noExplicitAny: the types of columns cannot be derived from `setup`
-export type PostgresData = Record<string, any>;
+export type PostgresData = Record<string, any[]>;
 
 /** By key, the value. */
 // biome-ignore lint/suspicious/noExplicitAny: a key can hold any of Redis's types
