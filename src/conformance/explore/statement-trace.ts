@@ -9,6 +9,7 @@ import { bytesOf, isClose, type ServerTable, type ServerTableStep } from "./serv
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
+const maxRows = 20;
 
 /** `earlier` are the previous requests of the connection. */
 function textOf({ search }: ServerTable, call: PendingCall, earlier: readonly string[]): StatementText {
@@ -118,8 +119,11 @@ export function changedEntries(
   const entries = server.search.entries(server.stateOf(value), now);
   const changed = entries.filter(({ name, json }) => initial.get(name) !== json);
   const view = server.view(value, now);
-  return (changed.length > 0 ? changed : entries.filter(({ json }) => json !== "[]")).map(({ name }) => [
-    name,
-    Reflect.get(view, name),
-  ]);
+  return (changed.length > 0 ? changed : entries.filter(({ json }) => json !== "[]")).map(({ name }) => {
+    const data: unknown[] = Reflect.get(view, name);
+    if (server.search.server.kind !== "postgres" || data.length <= maxRows) return [name, data];
+    const initialRows: unknown[] = Reflect.get(server.view(0, 0), name) ?? [];
+    const known = new Set(initialRows.map((row) => JSON.stringify(row)));
+    return [`${name} (changed, of ${data.length} rows)`, data.filter((row) => !known.has(JSON.stringify(row)))];
+  });
 }

@@ -1,13 +1,17 @@
 /** A PostgreSQL store: the database that `setup` fills, and the working copy of it in which searches run. */
 import { bytesOf, textOf } from "../core/bytes.ts";
 import { type Machine, type MachineOptions, type Reply, ServerError, type ServerRequest } from "../core/server.ts";
-import { Backend, SqlError, socketPathOf } from "./backend.ts";
+import { Backend, rowsOf, SqlError, socketPathOf } from "./backend.ts";
 import { Cluster } from "./cluster.ts";
 import { clockSequences } from "./instrumentation.ts";
+import { message } from "./messages.ts";
 import { type ObservedStep, observe, type PostgresObservation } from "./observe.ts";
 import { Sessions } from "./sessions.ts";
-import { codeOf, createSetupFilter, withVirtualClock } from "./sql-text.ts";
+import { createSetupFilter, withVirtualClock } from "./sql-text.ts";
 import { WorkingCopy } from "./working-copy.ts";
+
+/** A COPY as pg_dump writes it. */
+const copyWithRows = /^(copy .* from stdin\b.*;\r?\n)([\s\S]*?)^\\\.$/gim;
 
 export async function createPostgresMachine(options: MachineOptions): Promise<Machine<PostgresObservation>> {
   const cluster = await Cluster.of(options);
@@ -35,17 +39,24 @@ class PostgresMachine implements Machine<PostgresObservation> {
   }
 
   async runScript(text: string): Promise<void> {
-    if (/(?:^|;) ?copy [^;]*\bstdin\b/.test(codeOf(text)))
-      throw new ServerError(
-        "`COPY … FROM stdin` needs psql; run psql in a `setup` function, or use `pg_dump --inserts`",
-      );
-    const sql = textOf(withVirtualClock(bytesOf(text.replace(/^\uFEFF/, "").replace(/^\\(?:un)?restrict \w+/gm, ""))));
+    let rows = "";
+    const statements = bytesOf(text.replace(/^\uFEFF/, ""))
+      .replace(copyWithRows, (_, statement: string, lines: string) => {
+        rows += message("d", lines) + message("c");
+        return statement + lines.replace(/[^\n]+/g, "");
+      })
+      .replace(/^\\(?:un)?restrict \w+/gm, "");
+    const sql = withVirtualClock(statements);
+    // The server ignores this message unless a COPY is still waiting.
+    const noMoreRows = message("f", "expected its rows on the next lines, followed by `\\.`\0");
     const backend = await Backend.open(this.#cluster.server, this.#database);
     try {
-      await backend.query(sql);
+      rowsOf(await backend.exchange(message("Q", `${sql}\0`) + rows + noMoreRows));
     } catch (problem) {
+      if (problem instanceof SqlError && /^role .* does not exist$/.test(problem.message))
+        throw new ServerError(`${problem.message}; create it first, or use \`pg_dump --no-owner --no-acl\``);
       if (!(problem instanceof SqlError) || problem.position === undefined) throw problem;
-      const line = [...sql].slice(0, problem.position - 1).filter((character) => character === "\n").length + 1;
+      const line = [...textOf(sql)].slice(0, problem.position - 1).filter((character) => character === "\n").length + 1;
       throw new ServerError(`${problem.message} (line ${line})`);
     } finally {
       backend.close();

@@ -12,6 +12,15 @@ function rowOf(json: string | null): Row | undefined {
   return new Map(fields.map(([column, value]) => [column, stringify(value)!]));
 }
 
+/** Descends into JSON objects, because a trace abbreviates long values. */
+const differences = (parent: string, old: Row, now: Row): DataChange[] =>
+  [...new Set([...now.keys(), ...old.keys()])].flatMap((field) => {
+    const [path, before, after] = [`${parent}.${field}`, old.get(field), now.get(field)];
+    if (before === after) return [];
+    const inner = before?.[0] === "{" && after?.[0] === "{" ? differences(path, rowOf(before)!, rowOf(after)!) : [];
+    return inner.length > 0 ? inner : { path, ...(before && { before }), ...(after && { after }) };
+  });
+
 /** An update gives one change for each column, such as `account[id 1].balance`. */
 export function changesOf(event: ServerEvent, { tables }: Schema): DataChange[] {
   if (event[0] !== "row") return [];
@@ -24,9 +33,6 @@ export function changesOf(event: ServerEvent, { tables }: Schema): DataChange[] 
   const row = (before ?? after)!;
   const path = `${name}[${primaryKey.map((column) => `${column} ${row.get(column)}`).join(", ")}]`;
   if (event[3] === event[4]) return [{ path, before: textOf(row), after: textOf(row) }];
-  if (before && after)
-    return [...after].flatMap(([column, value]) =>
-      value === before.get(column) ? [] : { path: `${path}.${column}`, before: before.get(column)!, after: value },
-    );
+  if (before && after) return differences(path, before, after);
   return [{ path, [before ? "before" : "after"]: textOf(row) }];
 }

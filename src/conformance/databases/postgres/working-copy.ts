@@ -187,6 +187,8 @@ export class WorkingCopy {
       );
       this.#written.set(oid, table);
     }
+    // Drivers list all array types when they connect, and those of the new tables have other ids in each copy.
+    await admin.query("delete from pg_type where typnamespace = 'lockstep'::regnamespace and typcategory = 'A'");
     const sequences = await admin.query(
       schema.sequences
         .map((name) => `select ${quoted(name)}::regclass::oid, last_value, is_called from ${name};`)

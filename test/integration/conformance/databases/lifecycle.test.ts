@@ -20,6 +20,14 @@ it.each([postgres, redis])("%o accepts no existing server, and says how to insta
 it("reports the line of an error in `setup`", () =>
   expect(startPostgres("select 1;\n\ncreate tabel t ()")).rejects.toThrow('syntax error at or near "tabel" (line 3)'));
 
+it.each([
+  ["copy t from stdin;\n1\n\\.\noops", "(line 5)"],
+  ["copy t from stdin", "expected its rows"],
+  ["alter table t owner to app", "--no-owner"],
+])("explains what is wrong with the dump %j", (text, message) =>
+  expect(startPostgres(`create table t (n int);\n${text}`)).rejects.toThrow(message),
+);
+
 it("keeps `setup` away from the user's own database", async () => {
   const onConnection = vi.fn();
   const own = createServer(onConnection).listen(0, "127.0.0.1");

@@ -215,3 +215,74 @@ it.each([
     message: expect.stringContaining(name),
   }),
 );
+
+it("loads the rows of a dump", async () => {
+  const dumped = await startPostgres(
+    "create table t (a text, b text);\nCOPY t FROM stdin;\n\\.\nCOPY t (a, b) FROM stdin;\ncurrent_date é'\t\\N\n\\.\n",
+  );
+  expect((await outcomesOf(dumped, [[]]))[0].db.t).toEqual([{ a: "current_date é'", b: null }]);
+});
+
+it("shows the fields of a JSON column that change", async () => {
+  const store = await startPostgres(`create table t as select '{"same": 1, "n": 1, "old": 0}'::jsonb as doc`);
+  const script = [`update t set doc = '{"same": 1, "n": 2}'`];
+  const { steps } = await counterexampleOf(systemOf(store, [script], { atEnd: () => false }));
+  expect(steps.flatMap(({ changes }) => changes)).toEqual([
+    { path: "t[].doc.n", before: "1", after: "2" },
+    { path: "t[].doc.old", before: "0" },
+  ]);
+});
+
+it("says that a reset connection needs a listener, if the query's error is caught", async () => {
+  const app = async ({ createPool }) => void (await (await createPool().connect()).query("select 1").catch(() => {}));
+  const { violation } = await counterexampleOf(systemOf(db, [app], { faults: { fail: 1 } }));
+  expect(violation.message).toContain('client.on("error"');
+});
+
+it("shows only the changed rows of a large table", async () => {
+  const store = await startPostgres("create table t as select generate_series(1, 50) as n");
+  const report = await reportOf(systemOf(store, [["update t set n = 0 where n = 7"]], { atEnd: () => false }));
+  expect(report).toMatch(/t \(changed, of 50 rows\)"?: \[\{ n: 0 \}\]/);
+});
+
+it("lists the same types after DDL has replaced the database", async () => {
+  const script = [
+    "select max(oid) from pg_type where typtype = 'b'",
+    "create function pg_temp.f() returns int return 1",
+  ];
+  expect(await reportOf(systemOf(db, [script]))).toBe("holds");
+});
+
+describe("merging keeps the outcomes of", () => {
+  const tables = "create table t as select 0 as v; create table flag (j jsonb); create table doc (j jsonb)";
+  const setFlag = "insert into flag values ('null')";
+  it.each([
+    ["a chained commit", "", [["begin", "update t set v = 1", "end work and chain", "rollback"]]],
+    [
+      "a built-in trigger that skips a locked row",
+      "create trigger skip before update on t for each row execute function suppress_redundant_updates_trigger()",
+      [
+        ["begin", "update t set v = 0 where exists (table flag)", 20],
+        [setFlag, 10, "select v from t for update skip locked"],
+      ],
+    ],
+    [
+      "the two nulls of a JSON column",
+      "",
+      [["begin", "insert into doc select (table flag)", 20, "select j is null from doc"], [setFlag]],
+    ],
+    [
+      "a function that reads a table in one branch",
+      "create function f() returns void language plpgsql as $$ begin if exists (table flag) then perform from t; end if; end $$",
+      [
+        ["begin", "select f()", 20],
+        [setFlag, 10, "begin; lock t nowait; commit"],
+      ],
+    ],
+  ])("%s", async (_, setup, scripts) => {
+    const store = await startPostgres(`${tables}; ${setup}`);
+    expect(await outcomesOf(store, scripts, { reduce: true })).toEqual(
+      await outcomesOf(store, scripts, { reduce: false }),
+    );
+  });
+});

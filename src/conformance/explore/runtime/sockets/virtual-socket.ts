@@ -20,6 +20,21 @@ interface Slot {
 /** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
 const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
 
+/** A driver also emits the error as an event. Its message alone would suggest that a `catch` is missing. */
+function explainIfUnhandled(socket: Socket, error: Error): void {
+  const { emit } = socket;
+  socket.emit = (...given: unknown[]): boolean => {
+    try {
+      return Reflect.apply(emit, socket, given);
+    } catch (thrown) {
+      if (thrown === error)
+        error.message +=
+          '. The client emits it as an event, which ends the process unless there is a listener: `client.on("error", …)`';
+      throw thrown;
+    }
+  };
+}
+
 class VirtualSocket {
   readonly #socket: Socket;
   readonly #node: NodeServices;
@@ -118,6 +133,7 @@ class VirtualSocket {
       },
       (error: Error) => {
         this.#close("reset");
+        explainIfUnhandled(this.#socket, error);
         this.#socket.destroy(Object.assign(error, { message: "read ECONNRESET", errno: -104, syscall: "read" }));
       },
     );
