@@ -7,7 +7,7 @@ import { Observer } from "./observer.ts";
 import type { Settings, WorldFunction } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { describeArguments, errorSite } from "./runtime/index.ts";
-import { awaitedStatement } from "./statement-trace.ts";
+import { awaitedStatement } from "./statement-text.ts";
 import { UnexplorableError } from "./stores/index.ts";
 import { type Progress, System, type SystemOptions } from "./system.ts";
 import { type Failure, messageOf, sourceOf } from "./violations.ts";

@@ -1,32 +1,16 @@
 /** Gives a trace with servers one step for each statement, and leaves out the steps of drivers and pools in between. */
 import { cached } from "../../base/source/index.ts";
-import { type StatementText, wireProtocols } from "../databases/index.ts";
+import type { StatementText } from "../databases/index.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
-import { columns, type Row } from "./rows.ts";
+import { columns } from "./rows.ts";
 import type { RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
 import { bytesOf, isClose, type ServerTable, type ServerTableStep } from "./servers/index.ts";
+import { textOf } from "./statement-text.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
 const maxRows = 20;
-
-/** `earlier` are the previous requests of the connection. */
-function textOf({ search }: ServerTable, call: PendingCall, earlier: readonly string[]): StatementText {
-  if (call.method !== "send") return { text: isClose(call) ? "(disconnects)" : "(listens)", parameters: [] };
-  return wireProtocols[search.server.kind].describe(bytesOf(call), earlier);
-}
-
-/** Completes "NODE waits for", if a call goes to a server. */
-export function awaitedStatement(system: System, row: Row, call: PendingCall): string | undefined {
-  const index = system.names.indexOf(call.target);
-  const server = system.servers[index];
-  if (!server || call.method === "receive") return server && `a message from ${call.target}`;
-  const holders = server
-    .holdersFor(row[columns.actors + index]!, call.connection!)
-    .map((one) => partsOfConnection(one, call.target)[0]);
-  return `\`${textOf(server, call, []).text}\`${holders.length > 0 ? `, which needs a lock that ${holders.join(" and ")} holds` : ""}`;
-}
 
 export class StatementTrace {
   readonly steps: TraceStep[] = [];

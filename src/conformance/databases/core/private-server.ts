@@ -20,18 +20,18 @@ export interface ServerCommand {
 
 /** Each line of the input is the id of a process that may have been stopped, and would then ignore the server's end. */
 const supervisor = ({ prepare, run, stopSignal }: ServerCommand): string => `
-trap : HUP INT TERM PIPE
-umask 077
-mkdir "$FOLDER" && cd "$FOLDER" || exit
-if { ${prepare}; } </dev/null >prepare.log 2>&1; then
-  PASSWORD= ${run} </dev/null >&2 &
-  server=$!
-  exec 2>/dev/null
-  while read -r pid; do stopped="$stopped $pid"; done
-  while kill -s ${stopSignal} $server; do kill -s CONT $stopped; sleep 0.02; done
-else cat prepare.log >&2
-fi
-cd / && rm -rf "$FOLDER"`;
+  trap : HUP INT TERM PIPE
+  umask 077
+  mkdir "$FOLDER" && cd "$FOLDER" || exit
+  if { ${prepare}; } </dev/null >prepare.log 2>&1; then
+    PASSWORD= ${run} </dev/null >&2 &
+    server=$!
+    exec 2>/dev/null
+    while read -r pid; do stopped="$stopped $pid"; done
+    while kill -s ${stopSignal} $server; do kill -s CONT $stopped; sleep 0.02; done
+  else cat prepare.log >&2
+  fi
+  cd / && rm -rf "$FOLDER"`;
 
 /** The path of a Unix socket has about 100 bytes. */
 const maxParentLength = 60;
