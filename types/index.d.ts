@@ -149,7 +149,7 @@ export interface WithChecks {
   readonly checks: readonly CheckItem[];
 }
 /** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
-export type PostgresData = Record<string, any>;
+export type PostgresData = Record<string, any[]>;
 /**
  * Creates a PostgreSQL database for `explore`, on a server that runs in a temporary folder until the process ends.
  *

@@ -3,6 +3,9 @@ import { type StatementText, wireProtocols } from "../../databases/index.ts";
 import { type PendingCall, partsOfConnection } from "../runtime/index.ts";
 import { bytesOf, isClose, type ServerTable } from "./server-table.ts";
 
+/** A larger table is shown by its new and changed rows. */
+const maxRows = 20;
+
 /** `earlier` are the previous requests of the connection. */
 export function statementOf({ search }: ServerTable, call: PendingCall, earlier: readonly string[]): StatementText {
   if (call.method !== "send") return { text: isClose(call) ? "(disconnects)" : "(listens)", parameters: [] };
@@ -26,8 +29,11 @@ export function changedEntries(
   const entries = server.search.entries(server.stateOf(value), now);
   const changed = entries.filter(({ name, json }) => initial.get(name) !== json);
   const view = server.view(value, now);
-  return (changed.length > 0 ? changed : entries.filter(({ json }) => json !== "[]")).map(({ name }) => [
-    name,
-    Reflect.get(view, name),
-  ]);
+  return (changed.length > 0 ? changed : entries.filter(({ json }) => json !== "[]")).map(({ name }) => {
+    const data: unknown[] = Reflect.get(view, name);
+    if (server.search.server.kind !== "postgres" || data.length <= maxRows) return [name, data];
+    const initialRows: unknown[] = Reflect.get(server.view(0, 0), name) ?? [];
+    const known = new Set(initialRows.map((row) => JSON.stringify(row)));
+    return [`${name} (changed, of ${data.length} rows)`, data.filter((row) => !known.has(JSON.stringify(row)))];
+  });
 }
