@@ -75,8 +75,8 @@ it("imports modules on demand only for what it leaves to the whole program", () 
   expect([...new Set(imported)].sort()).toEqual([
     "disk",
     "dot",
-    "observe-reads",
     "queued",
+    "read-hooks",
     "result-renderer",
     "scenario",
     "snapshot",
