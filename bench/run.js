@@ -258,15 +258,16 @@ try {
   const isCluster = process.argv.includes("--cluster");
   const isStartup = process.argv.includes("--startup");
   const isQueue = process.argv.includes("--queue");
+  const isDatabases = process.argv.includes("--databases");
   const isDisk = process.argv.includes("--disk");
   const isWanted = (name) =>
     words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
-  if (!isDisk && !isStartup && !isLockstep && !isCluster && !isQueue)
+  if (!isDisk && !isStartup && !isLockstep && !isCluster && !isQueue && !isDatabases)
     console.log(
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
-  else if (process.argv.includes("--databases")) await measureDatabases();
+  else if (isDatabases) await measureDatabases();
   else if (process.argv.includes("--explore")) measureExplore();
   else if (isDisk) measureDisk(root, folder, isWanted);
   else if (isStartup) measureStartup(root, words[0], folder);
