@@ -16,6 +16,9 @@ import { type Mutant, mutated, protocolsFolder } from "./mutants.ts";
 type Loaded = (module: { exports: unknown }, require: (name: string) => unknown, meter: Meter) => void;
 type Process = Processes[string];
 
+/** Marked as a module even in a bundle, so that the search for hidden state follows only the exports in use. */
+const library = { __esModule: true, ...lockstep };
+
 /** Without a mutant, loads the original code. */
 export async function load(root: string, name: string, mutant?: Mutant): Promise<Protocol> {
   const changed = new Map<string, string>();
@@ -56,7 +59,7 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
     const exports = { __esModule: true };
     modules.set(file, exports);
     const module = { exports };
-    const require = (other: string) => (other === "lockstep" ? lockstep : exportsOf(path.resolve(file, "..", other)));
+    const require = (other: string) => (other === "lockstep" ? library : exportsOf(path.resolve(file, "..", other)));
     compile(changed.get(file) ?? readFileSync(file, "utf8"), file)(module, require, meter);
     // Replace esbuild's getters with plain values.
     return Object.assign(exports, module.exports);
@@ -64,11 +67,11 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
   const { default: protocol } = exportsOf(path.join(root, protocolsFolder, name, "index.ts")) as { default: Protocol };
   const counted = (process: Process): Process => ({
     ...process,
-    recover(...given) {
+    recover: (...given) => {
       meter.iterations = 0;
       return process.recover(...given);
     },
-    step(...given) {
+    step: (...given) => {
       meter.iterations = 0;
       return process.step(...given);
     },

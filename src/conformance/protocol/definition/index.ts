@@ -8,7 +8,7 @@ export { clientObjectOf } from "./object.ts";
 export { clientMessageOf, type OutputViolation, outputViolationOf } from "./output.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
-export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";
+export { isLateUse, type Rules, ruleHelpers, rules, type Turn } from "./rules.ts";
 export { allSearches, selectSearches, withSearch } from "./searches.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 export { optionalProcessProperties, validateDefinition } from "./validate.ts";

@@ -231,3 +231,6 @@ class EffectCollector<K extends Kind, O extends Extensions> {
     return draft;
   }
 }
+
+/** What a step function from `rules` uses besides its table. A search for the user's hidden state ends at these. */
+export const ruleHelpers: readonly object[] = [notSynchronous, EffectCollector, turnOf, isDeferred];

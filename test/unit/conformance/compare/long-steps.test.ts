@@ -128,7 +128,9 @@ describe("the limit on the search for a match", () => {
   });
 
   it("must be a positive integer", async () => {
-    expect(await failureOf(dialLock, { Dial: dial() }, { maxMatchStates: 0 })).toContain("a positive integer");
+    expect(await failureOf(dialLock, { Dial: dial() }, { maxMatchStates: 0 })).toContain(
+      "a whole number of at least 1",
+    );
   });
 });
 
