@@ -19,5 +19,18 @@ const method = (name) => (argument) =>
     socket.write(JSON.stringify([name, argument]));
   });
 
+// In a search, a callback takes no time. Exit code 75 says that the machine paused one between two of its timers.
+const realSetTimeout = setTimeout;
+let callbackStart;
+globalThis.setTimeout = (...given) => {
+  callbackStart ??= performance.now();
+  queueMicrotask(() => {
+    callbackStart = undefined;
+  });
+  const timer = realSetTimeout(...given);
+  if (performance.now() - callbackStart > 5) process.exitCode = 75;
+  return timer;
+};
+
 // A real start may fall in any phase of the event loop.
 (process.pid % 2 === 0 ? setImmediate : setTimeout)(() => run({ next: method("next"), report: method("report") }));

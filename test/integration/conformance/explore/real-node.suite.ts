@@ -81,7 +81,10 @@ function generate(below: (count: number) => number, size: number, mayWait: boole
   return { text, orders, calls: events.filter(({ kind }) => kind === "call").length + 1 };
 }
 
-/** Runs one node to its end. Its process is killed and started again when its call number `killAt` arrives. */
+/**
+ * Runs one node to its end. Its process is killed and started again when its call number `killAt` arrives. Returns false
+ * if the machine paused it within a callback, in which case the caller repeats the run.
+ */
 async function runNode(file: string, calls: number, store: Store, below: (count: number) => number, killAt: number) {
   let received = 0;
   const server = createServer({ noDelay: true }, (socket) =>
@@ -102,8 +105,9 @@ async function runNode(file: string, calls: number, store: Store, below: (count:
   const child = spawn(process.execPath, words.map(String), { stdio: "inherit", env: {} });
   const [code] = await once(child, "exit");
   await once(server.close(), "close");
-  if (child.killed) await runNode(file, calls, store, below, 0);
-  else expect(code).toBe(0);
+  if (child.killed) return runNode(file, calls, store, below, 0);
+  expect([0, 75]).toContain(code);
+  return code === 0;
 }
 
 export function realNodeTests(sample: Sample): void {
@@ -139,9 +143,13 @@ export function realNodeTests(sample: Sample): void {
           `${report}\n${text}`,
         ).toEqual([]);
       }
-      for (let run = 0; run < runs; run++) {
+      for (let run = 0; run < runs; ) {
         const store = new Store();
-        await Promise.all(names.map(() => runNode(file, calls, store, below, crash * (1 + below(calls)))));
+        const valid = await Promise.all(
+          names.map(() => runNode(file, calls, store, below, crash * (1 + below(calls)))),
+        );
+        if (valid.includes(false)) continue;
+        run++;
         expect(found, `${JSON.stringify(store)}\n${text}`).toContain(JSON.stringify(store));
       }
     });
