@@ -10,6 +10,7 @@ import type { NodeState } from "../code/node-state.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
+import { followWithAddedKeys } from "./added-keys.ts";
 import { enumeratedLimitOf, missingKeyLimitOf } from "./enumerated-cut.ts";
 import { envelopeOf, type ModelSide, type Opening } from "./model-side.ts";
 import {
@@ -265,7 +266,11 @@ export class NodeSteps {
       enumeratedLimitOf(side, [{ node, effects: adopted }], () =>
         side.nearMisses(states, node, side.adoptedOpening(opening), adopted),
       ) ?? missingKeyLimitOf(side, states, node, adopted);
-    return type ? cutCauses.ofEnumeratedType(type) : "divergence";
+    if (type) return cutCauses.ofEnumeratedType(type);
+    // The whole step says nothing about a crash within it.
+    const completed =
+      about === effects && followWithAddedKeys(side, states, node, side.adoptedOpening(opening), adopted);
+    return completed ? cutCauses.ofLargerSteps(pair.states, completed) : "divergence";
   }
 
   /** Converts a match result to successors. There are several if a full network can drop different messages. */

@@ -1,5 +1,12 @@
 /** The entries of a map that the code may omit, because it does not know which keys the model's bounds allow. */
-import { createMachine, ImmutableMap, type MapValue, none, type Value } from "../../../checker/interpreter/index.ts";
+import {
+  createMachine,
+  ImmutableMap,
+  type List,
+  type MapValue,
+  none,
+  type Value,
+} from "../../../checker/interpreter/index.ts";
 import { cardinality, type Model, type Type } from "../../../language/ir/index.ts";
 import { variablesOf } from "../../matching/index.ts";
 
@@ -23,26 +30,45 @@ function keysOf(type: Type): readonly Value[] {
   return type.kind === "symmetric" ? type.members : [];
 }
 
-/** Makes the initial value the default for each key that a map variable has in `raised` but not in `original`. */
+/** Makes the initial value the default for each key that a map in a variable has in `raised` but not in `original`. */
 export function allowOmittingAddedKeys(raised: Model, original: Model): void {
   for (const { name, process, type, initial } of raised.variables) {
-    if (
-      type.kind !== "map" ||
-      type.value.kind === "option" ||
-      initial.mode !== "value" ||
-      variablesOf(initial.value).size > 0
-    )
-      continue;
+    if (initial.mode !== "value" || variablesOf(initial.value).size > 0) continue;
     const before = original.variables.find((one) => one.name === name && one.process?.name === process?.name)?.type;
-    if (before?.kind !== "map" || cardinality(before.key) === cardinality(type.key)) continue;
-    const machine = createMachine(raised);
-    const value = machine.value(initial.value, machine.stateWith([], []), undefined, undefined, process?.members[0]) as
-      | MapValue
-      | undefined;
-    if (value)
-      defaultEntriesCache.set(
-        type,
-        value.entries.filter((_, key) => !machine.isOfType(before.key, key)),
-      );
+    const earlierMaps = before ? mapsIn(before) : [];
+    for (const [at, { map, select }] of mapsIn(type).entries()) {
+      const keys = earlierMaps[at]?.map.key;
+      if (!keys || map.value.kind === "option" || cardinality(keys) === cardinality(map.key)) continue;
+      const machine = createMachine(raised);
+      const whole = machine.value(initial.value, machine.stateWith([], []), undefined, undefined, process?.members[0]);
+      const added = select(whole)?.entries.filter((_, key) => !machine.isOfType(keys, key));
+      if (added) defaultEntriesCache.set(map, added);
+    }
+  }
+}
+
+interface InnerMap {
+  readonly map: Extract<Type, { kind: "map" }>;
+  /** Returns one such map from a value of the whole type, if it has any. */
+  select(whole: Value | undefined): MapValue | undefined;
+}
+
+function mapsIn(type: Type): readonly InnerMap[] {
+  const within = <Whole>(part: Type, get: (whole: Whole) => Value | undefined): readonly InnerMap[] =>
+    mapsIn(part).map(({ map, select }) => ({ map, select: (whole) => select(whole && get(whole as Whole)) }));
+  switch (type.kind) {
+    case "map":
+      return [
+        { map: type, select: (whole) => whole as MapValue | undefined },
+        ...within<MapValue>(type.value, ({ entries }) => entries.first()),
+      ];
+    case "seq":
+      return within<List<Value>>(type.item, (items) => items.last());
+    case "tuple":
+      return type.items.flatMap((item, at) => within<List<Value>>(item, (items) => items.get(at)));
+    case "record":
+      return type.fields.flatMap((one) => within<ImmutableMap<string, Value>>(one.type, (all) => all.get(one.name)));
+    default:
+      return [];
   }
 }
