@@ -1,4 +1,5 @@
 /** Generates load: many concurrent clients, each performing random operations one at a time. */
+import type { LoadArguments } from "./load-arguments.ts";
 import type { Worker } from "./worker.ts";
 
 export interface LoadResult {
@@ -27,7 +28,7 @@ export function describeLatencies(latencies: readonly number[]): string {
 
 /** `addWorker` supplies a replacement for a client that got no answer. */
 export async function runLoad(
-  operations: number,
+  { operations, shape }: LoadArguments,
   workers: readonly Worker[],
   addWorker: () => Worker | undefined,
 ): Promise<LoadResult> {
@@ -39,7 +40,7 @@ export async function runLoad(
       left--;
       const before = done;
       const from = performance.now();
-      if ((await worker.perform()) !== undefined) done = latencies.push(performance.now() - from);
+      if ((await worker.perform(undefined, shape)) !== undefined) done = latencies.push(performance.now() - from);
       else if (worker.isRetired) {
         unknown++;
         isUnresponsive ||= done === before;

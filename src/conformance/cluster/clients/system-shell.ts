@@ -16,6 +16,7 @@ import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
 import { ClientTransport } from "./client-transport.ts";
 import { describeLatencies, runLoad } from "./load.ts";
+import { type LoadArguments, loadUsage, parseLoad } from "./load-arguments.ts";
 import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
@@ -101,7 +102,7 @@ class SystemShell implements Shell {
       ...(own.length > 0 ? [["stop", "ends the commands that keep running, such as a watch"] as const] : []),
       ...(workload && object ? commandsOf(object).filter(isKept) : []),
       ...(workload && object
-        ? [["load OPERATIONS [CLIENTS]", "runs OPERATIONS random operations with CLIENTS concurrent clients"] as const]
+        ? [[loadUsage(object), "runs OPERATIONS random operations with CLIENTS concurrent clients"] as const]
         : []),
       ...(workload && !object ? [["run", "runs one client's workload from start to finish"] as const] : []),
       ...(this.#verifier
@@ -123,9 +124,9 @@ class SystemShell implements Shell {
     const operation = workload && object && operationOf(words, object);
     if (operation) return this.#guarded(() => this.#operate(operation));
     if (workload && object && verb === "load" && numbers.length > 0) {
-      const [operations = 0, clients] = numbers.map(Number);
-      const isRight = [operations, clients ?? 1].every((number) => Number.isSafeInteger(number) && number > 0);
-      return isRight && numbers.length <= 2 ? this.#guarded(() => this.#load(operations, clients)) : undefined;
+      const load = parseLoad(numbers, object);
+      if (typeof load === "string") return refuse(load, `write \`${loadUsage(object)}\``);
+      return load && this.#guarded(() => this.#load(load));
     }
     if (workload && !object && verb === "run" && numbers.length === 0)
       return this.#guarded(() => this.#operate(undefined));
@@ -232,12 +233,13 @@ class SystemShell implements Shell {
   }
 
   /** By default, uses `defaultClients` clients, or as many as are available. */
-  async #load(operations: number, clients: number | undefined): Promise<Feedback> {
+  async #load(load: LoadArguments): Promise<Feedback> {
+    const { clients } = load;
     const available = this.#workers.free.length + this.#names.left;
     if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
     const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
-    const { done, latencies, unknown, passed, left, isUnresponsive } = await runLoad(operations, workers, () =>
+    const { done, latencies, unknown, passed, left, isUnresponsive } = await runLoad(load, workers, () =>
       this.#workers.add(),
     );
     const seconds = (performance.now() - from) / 1000;

@@ -4,6 +4,7 @@ import type { Json, OperationLine } from "../../../base/log/index.ts";
 import {
   type ClientAction,
   type ClientSettings,
+  type DataShape,
   ImplementationError,
   type ObjectOperation,
   OperationGenerator,
@@ -29,6 +30,7 @@ export class Worker {
   readonly #client: WorkloadClient;
   readonly #draw: OperationGenerator | undefined;
   #wanted: ObjectOperation | undefined;
+  #shape: DataShape | undefined;
   readonly #transport: ClientTransport;
   readonly #log: (line: OperationLine) => void;
   #timeoutTimer: NodeJS.Timeout | undefined;
@@ -47,7 +49,7 @@ export class Worker {
     const draw = object && new OperationGenerator(object, random, fresh);
     this.#draw = draw;
     const wishes = draw && {
-      next: () => this.#wanted ?? draw.next(),
+      next: () => this.#wanted ?? draw.next(this.#shape),
       ended: (...end: Parameters<OperationGenerator["ended"]>) => draw.ended(...end),
     };
     this.#client = new WorkloadClient({ ...settings, operationSource: wishes, operations: Number.POSITIVE_INFINITY });
@@ -64,8 +66,9 @@ export class Worker {
    * Performs the given operation, or a random one. Resolves with the result, or with undefined if there is none because
    * the outcome is unknown or the operation was skipped.
    */
-  perform(wanted?: ObjectOperation): Promise<Json | undefined> {
+  perform(wanted?: ObjectOperation, shape?: DataShape): Promise<Json | undefined> {
     this.#wanted = wanted;
+    this.#shape = shape;
     return this.#run(() => this.#client.begin()) as Promise<Json | undefined>;
   }
 

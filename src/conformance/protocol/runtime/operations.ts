@@ -34,6 +34,14 @@ export interface ObjectOperation {
   readonly expected?: Json;
 }
 
+/** The data that random operations use. */
+export interface DataShape {
+  /** The number of keys, named `k1`, `k2`, …. By default, the keys are `x` and `y`. */
+  readonly keys?: number;
+  /** The length to which each value is padded, as a string. By default, values are integers. */
+  readonly size?: number;
+}
+
 /** Generates the operations of one client. `fresh` returns a value that no other client writes. */
 export class OperationGenerator {
   readonly #object: ClientObject;
@@ -55,14 +63,14 @@ export class OperationGenerator {
     return this.#hasLock;
   }
 
-  next(): ObjectOperation {
+  next({ keys, size }: DataShape = {}): ObjectOperation {
     switch (this.#object) {
       case "register":
-        return this.#cell("read", "write", {});
+        return this.#cell("read", "write", {}, size);
       case "kv":
-        return this.#cell("get", "put", { key: this.#pick(["x", "y"]) });
+        return this.#cell("get", "put", { key: this.#key(keys) }, size);
       case "queue":
-        return this.#random() < 0.5 ? { kind: "enqueue", value: this.#fresh() } : { kind: "dequeue" };
+        return this.#random() < 0.5 ? { kind: "enqueue", value: this.#value(size) } : { kind: "dequeue" };
       case "lock":
         return { kind: this.#hasLock ? "release" : "acquire" };
       case "counter":
@@ -87,11 +95,19 @@ export class OperationGenerator {
     else if (result !== undefined && result !== false) this.#seen.set(key, value ?? null);
   }
 
-  #cell(read: string, write: string, key: { readonly key?: string }): ObjectOperation {
+  #cell(read: string, write: string, key: { readonly key?: string }, size: number | undefined): ObjectOperation {
     const kind = this.#pick([read, write, "cas"]);
     if (kind === read) return { kind, ...key };
-    if (kind === write) return { kind, ...key, value: this.#fresh() };
-    return { kind, ...key, expected: this.#seen.get(key.key) ?? null, value: this.#fresh() };
+    if (kind === write) return { kind, ...key, value: this.#value(size) };
+    return { kind, ...key, expected: this.#seen.get(key.key) ?? null, value: this.#value(size) };
+  }
+
+  #key(keys: number | undefined): string {
+    return keys === undefined ? this.#pick(["x", "y"]) : `k${Math.floor(this.#random() * keys) + 1}`;
+  }
+
+  #value(size: number | undefined): Json {
+    return size === undefined ? this.#fresh() : String(this.#fresh()).padStart(size, "v");
   }
 
   #pick<Item>(items: readonly Item[]): Item {
