@@ -4,13 +4,7 @@
  */
 
 import type { Json } from "../../../base/log/index.ts";
-import {
-  type DiskData,
-  diskAfter,
-  ImplementationError,
-  isRecord,
-  type StepPart,
-} from "../../protocol/runtime/index.ts";
+import { type DiskData, ImplementationError, isRecord, type StepPart } from "../../protocol/runtime/index.ts";
 import type { DurableLine, Entry, NodeLog } from "../disk/node-log.ts";
 import { either, natural, record, type Shape } from "../outside/shape.ts";
 import type { Codec } from "./encoding.ts";
@@ -26,9 +20,10 @@ export const writtenShape: Shape<Written> = either(
   record({ wipedAfter: natural }),
 );
 
-/** A log is compacted once it exceeds both this many bytes and this multiple of the size of its content. */
+/** A log of at least this size is examined whenever it has quadrupled, and compacted if that would halve it. */
 const minCompactionBytes = 256 * 1024;
 const maxGrowthFactor = 4;
+const minSavingFactor = 2;
 
 export class DurableData {
   readonly #log: NodeLog<Written>;
@@ -44,20 +39,9 @@ export class DurableData {
   constructor(log: NodeLog<Written>, codec: Codec) {
     this.#log = log;
     this.#codec = codec;
-    this.#disk = log.entries.reduce<DiskData>((before, { record: written }, at) => {
-      if ("wipedAfter" in written) return {};
-      const found = codec.read("disk" in written ? written.disk : written.change);
-      if (isRecord(found) && "disk" in written) return found;
-      if (isRecord(found) && isRecord(found.store) && isRecord(found.append))
-        return diskAfter(before, { kind: "store", fields: found.store, items: found.append });
-      throw new ImplementationError(`record ${at + 1} of its log cannot be decoded`, [
-        "if it was written with a different `encoding`, give the node a new data folder",
-      ]);
-    }, {});
+    this.#disk = replay(log.entries, codec);
     this.#limit =
-      log.size > minCompactionBytes
-        ? maxGrowthFactor * JSON.stringify(codec.store(this.#disk)).length
-        : minCompactionBytes;
+      log.size > minCompactionBytes ? maxGrowthFactor * sizeOf(codec.store(this.#disk)) : minCompactionBytes;
   }
 
   get content(): DiskData {
@@ -88,11 +72,46 @@ export class DurableData {
     this.#pending = undefined;
     // The trace lines of earlier batches are already in the trace, so compaction may drop them.
     if (log.size > this.#limit) {
-      log.compact({ disk: this.#codec.store(this.#disk) });
+      const disk = this.#codec.store(this.#disk);
+      // Rewriting a log that has grown with its content would only pause the node.
+      if (log.size > minSavingFactor * sizeOf(disk)) log.compact({ disk });
       this.#limit = Math.max(minCompactionBytes, maxGrowthFactor * log.size);
     }
     log.append(...pending.entries);
     log.sync();
     this.#disk = pending.disk;
   }
+}
+
+/** Appends in place, because copying a list for each record would take quadratic time. */
+function replay(entries: readonly Entry<Written>[], codec: Codec): DiskData {
+  const fields = new Map<string, unknown>();
+  const store = (values: object) => {
+    for (const [name, value] of Object.entries(values)) fields.set(name, Array.isArray(value) ? [...value] : value);
+  };
+  for (const [at, { record: written }] of entries.entries()) {
+    if (!("change" in written)) fields.clear();
+    if ("wipedAfter" in written) continue;
+    const found = "disk" in written ? { store: codec.read(written.disk), append: {} } : codec.read(written.change);
+    if (!isRecord(found) || !isRecord(found.store) || !isRecord(found.append)) throw undecodable(at);
+    store(found.store);
+    for (const [name, items] of Object.entries(found.append)) {
+      const list = fields.get(name) ?? [];
+      if (!Array.isArray(list) || !Array.isArray(items)) throw undecodable(at);
+      for (const item of items) list.push(item);
+      fields.set(name, list);
+    }
+  }
+  return Object.fromEntries(fields);
+}
+
+const undecodable = (at: number) =>
+  new ImplementationError(`record ${at + 1} of its log cannot be decoded`, [
+    "if it was written with a different `encoding`, give the node a new data folder",
+  ]);
+
+/** Estimates the length of a value's JSON without building it. */
+function sizeOf(value: unknown): number {
+  if (Array.isArray(value)) return value.reduce((sum, item) => sum + sizeOf(item), 2);
+  return isRecord(value) ? sizeOf(Object.keys(value)) + sizeOf(Object.values(value)) : String(value).length + 2;
 }

@@ -4,8 +4,10 @@
  * values that were written earlier.
  */
 import type { HeaderLine, OperationLine } from "../../../base/log/index.ts";
+import { parseJson } from "../../input/index.ts";
 import { openFile } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
+import { addConstants, isSameSystem } from "./extended-header.ts";
 
 export interface HistoryWriter {
   add(line: OperationLine): void;
@@ -19,8 +21,8 @@ export function openHistoryFile(path: string, header: HeaderLine, continues: boo
   const end = { end: {} };
   const known = storage.read();
   if (continues && known.length > 0) {
-    const first = known.subarray(0, known.indexOf(0x0a)).toString("utf8");
-    if (first !== JSON.stringify(header)) {
+    const first = parseJson(known.subarray(0, known.indexOf(0x0a)).toString("utf8"));
+    if (!("value" in first) || !isSameSystem(first.value, header)) {
       storage.close();
       return { about: "trace", failure: `\`${path}\` is not a history of this system`, hint: "choose another folder" };
     }
@@ -28,6 +30,7 @@ export function openHistoryFile(path: string, header: HeaderLine, continues: boo
     const ending = Buffer.from(`${JSON.stringify(end)}\n`, "utf8");
     const ended = known.subarray(whole - ending.length, whole).equals(ending);
     storage.truncate(ended ? whole - ending.length : whole);
+    addConstants(storage, first.value, header);
   } else {
     storage.truncate(0);
     put(header);

@@ -4,7 +4,6 @@
  * survive a process crash but not a machine crash. After a restart, missing lines are restored from the durable log, or
  * marked as a gap.
  */
-import { isDeepStrictEqual } from "node:util";
 import {
   type EventLine,
   type FaultLine,
@@ -17,6 +16,7 @@ import {
 import type { DurableLine, RestartLine } from "../disk/node-log.ts";
 import type { Storage } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
+import { addConstants, isSameSystem } from "./extended-header.ts";
 import { startsLikeTrace } from "./foreign-files.ts";
 
 /** What the durable log records about the node's earlier runs. */
@@ -160,12 +160,13 @@ export class NodeTrace {
     while (from < whole) {
       const to = bytes.indexOf(0x0a, from) + 1;
       const line = parseLine(bytes.toString("utf8", from, to));
-      if (line === undefined || (from === 0 && !isDeepStrictEqual(line, header))) return undefined;
+      if (line === undefined || (from === 0 && !isSameSystem(line, header))) return undefined;
       if ("end" in line && to === whole) whole = from;
       else lines.push(line);
       from = to;
     }
     if (whole < bytes.length) this.#storage.truncate(whole);
+    if (lines[0]) addConstants(this.#storage, lines[0], header);
     return lines;
   }
 }

@@ -1,0 +1,31 @@
+/** Lets a run continue a trace or history that was begun before its model gained parameters or variables. */
+import { isDeepStrictEqual } from "node:util";
+import type { HeaderLine } from "../../../base/log/index.ts";
+import { isObject } from "../../input/index.ts";
+import type { Storage } from "../disk/storage.ts";
+
+/** Whether `whole` has every field and item of `part`, at any depth. */
+function includes(whole: unknown, part: unknown): boolean {
+  if (Array.isArray(whole) && Array.isArray(part)) return part.every((item) => whole.includes(item));
+  return isObject(whole) && isObject(part) && Object.keys(part).every((name) => includes(whole[name], part[name]));
+}
+
+/** Whether the first line of a file equals `header`, except that it may have fewer constants and logged variables. */
+export function isSameSystem(first: unknown, header: HeaderLine): boolean {
+  const found: HeaderLine = Object(first);
+  const { constants, logged } = header;
+  return (
+    isDeepStrictEqual({ ...found, constants, logged: { ...found.logged, variables: logged.variables } }, header) &&
+    isDeepStrictEqual({ ...constants, ...found.constants }, constants) &&
+    includes(logged.variables, found.logged.variables)
+  );
+}
+
+/** Adds the new constants to the first line. It keeps its logged variables, because earlier events lack the new ones. */
+export function addConstants(storage: Storage, first: unknown, { constants }: HeaderLine): void {
+  const found: HeaderLine = Object(first);
+  if (isDeepStrictEqual(found.constants, constants)) return;
+  const bytes = storage.read();
+  const line = Buffer.from(JSON.stringify({ ...found, constants }));
+  storage.replace(Buffer.concat([line, bytes.subarray(bytes.indexOf(0x0a))]));
+}
