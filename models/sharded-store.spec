@@ -1,3 +1,5 @@
+use "../spec/storage.spec"
+
 /// A store whose shards move between replica groups while clients use them. The first node of a group is its primary. It
 /// orders the shard's commands, and replies once every backup has applied them.
 ///
@@ -22,7 +24,9 @@ param Clients = 1
 param Sequences = 2
 /// The number of nodes on the implementation's initial ring. The others may join later.
 param Founders = Nodes
-assume Founders ≥ 1 ∧ Replicas ≥ 1 ∧ Shards ≥ 1
+/// The size of a part of a copy, or 0 if copies are not divided. The model has no sizes, so a part may end at any key.
+param PartSize = 0
+assume PartSize ≥ 0 ∧ Founders ≥ 1 ∧ Replicas ≥ 1 ∧ Shards ≥ 1
 
 type Shard = 1..Shards
 type Epoch = 0..Epochs
@@ -44,6 +48,9 @@ message Configure { placements: Map<Shard, Placement> } from Controller to Node
 message HandOver { shard: Shard, epoch: Epoch, group: Group } from Controller to Node
 /// For each shard, the epoch of the move for which the node has the data, or 0.
 message Report { filled: Map<Shard, Epoch> } from Node to Controller
+/// A part of a copy ends after `count` keys, and the recipient fetches the rest. The last part is a `Copy`.
+message Part { shard: Shard, epoch: Epoch, count: Version } from Node to Node
+message Fetch { shard: Shard, epoch: Epoch, count: Version } from Node to Node
 message Copy { shard: Shard, epoch: Epoch, data: Data } from Node to Node
 message Replicate { shard: Shard, epoch: Epoch, version: Version, client: Client, sequence: Sequence } from Node to Node
 message Ack { shard: Shard, epoch: Epoch, version: Version } from Node to Node
@@ -177,8 +184,26 @@ process Node as n[1..Nodes] {
   /// The old group cannot reply without the source, so the copy has every command that is ever answered there.
   on HandOver when msg.epoch > roles[msg.shard].epoch {
     become(msg.shard, { epoch: msg.epoch, group: [], phase: Frozen })
-    send Copy { shard: msg.shard, epoch: msg.epoch, data: data[msg.shard] } to toSet(msg.group) ∖ {self}
+    sendPart(msg.shard, 0, toSet(msg.group) ∖ {self})
     report()
+  }
+
+  /// The recipient keeps its replica until the last part, because a newer move may need it as a source.
+  on Part when PartSize > 0 ∧ msg.epoch > roles[msg.shard].epoch {
+    reply Fetch { shard: msg.shard, epoch: msg.epoch, count: msg.count }
+  }
+
+  on Fetch from recipient when PartSize > 0 ∧ roles[msg.shard].phase = Frozen ∧ roles[msg.shard].epoch = msg.epoch {
+    sendPart(msg.shard, msg.count, {recipient})
+  }
+
+  /// A shard has at most as many keys as it has applied commands.
+  procedure sendPart(shard: Shard, first: Version, recipients: Set<Node>) {
+    let epoch = roles[shard].epoch
+    pick last in first..(if PartSize = 0 then first else max(first, data[shard].version - 1))
+    if last > first { send Part { shard, epoch, count: last } to recipients } else {
+      send Copy { shard, epoch, data: data[shard] } to recipients
+    }
   }
 
   /// The copy replaces the replica, which may have commands that the source never received.
@@ -215,6 +240,26 @@ define isSettled(s: Shard) =
         then n.roles[s].phase = Serving ∧ n.data[s] = head(controller.placements[s].group).data[s]
         else n.roles[s].phase = Absent ∧ n.data[s] = empty
 
+/// Each shard is one data item. It is valid once every node follows its placement, and unsettled while its primary has a
+/// command that a backup has not acknowledged.
+satisfies Storage with {
+  Data = Shard,
+  Shard = Shard,
+  Replica = Node,
+  Content = Data,
+  shardOf = { s: s for s in Shard },
+  replicasOf = { s: toSet(controller.placements[s].group) for s in Shard },
+  content = { n: { s: if n.data[s] = empty then None else Some(n.data[s]) for s in Shard } for n in Node },
+  valid = { s for s in Shard where controller.placements[s].epoch > 0 ∧ (∀ n ∈ Node: follows(n, s)) },
+  unsettled = {
+    s
+    for s in Shard
+    where ∃ p ∈ Node: p.isPrimary(s) ∧ (∃ n ∈ p.others(s): p.acked[s][n] < p.data[s].version)
+  }
+}
+define follows(n: Node, s: Shard) = n.roles[s].epoch = controller.placements[s].epoch ∧ n.roles[s].phase ≠ Frozen
+
+fair weak deliver Part, deliver Fetch
 fair weak Controller.announce, deliver Configure, deliver HandOver, deliver Report, deliver Copy, deliver Replicate
 
 /// Moves end: the group serves with equal replicas, and no other node keeps one.
@@ -234,6 +279,8 @@ check small { Sequences = 1 } expect holds
 check twoCommands { } expect holds
 /// A move is replaced, or the shard moves away and back.
 check twoMoves { Epochs = 3, Sequences = 1 } expect holds
+/// A shard with two keys moves in parts.
+check parts { PartSize = 1 } checks NothingLost, StorageConsistency, OnItsShardOnly, Settles expect holds
 check restarts { Sequences = 1, restart.total = 1 } expect holds
 /// The primary waits for two backups, of which only one may have a command when the shard moves.
 check threeReplicas { Nodes = 3, Replicas = 3, Sequences = 1 } checks NothingLost expect holds

@@ -5,6 +5,7 @@
 import { type Call, effectsOf, isSame } from "lockstep";
 import type { ControllerState } from "./controller.ts";
 import type { Replica } from "./replica.ts";
+import { requestOf } from "./requests.ts";
 import { shardOf, successors } from "./ring.ts";
 import type { Command } from "./store.ts";
 import { type Name, shardsOf } from "./types.ts";
@@ -98,15 +99,63 @@ export const contract = {
     return isSame(actual, wanted) ? undefined : `${me.name} has value and result [${actual}], expected [${wanted}]`;
   }),
 
-  "a copy has the keys and the sessions' results": ofNode((call) => {
-    const { me, before, input, after } = call;
-    const isInstalled = input.type === "Copy" && after !== before;
-    for (const { shard, snapshot } of isInstalled ? [input] : sentOf(call, "Copy")) {
-      const { values, sessions }: Replica["store"] = after.replicas[shard].store;
-      if (!isSame([new Map(snapshot.values), new Map(snapshot.sessions)], [new Map(values), new Map(sessions)]))
-        return `the copy differs from ${me.name}'s replica`;
+  "a part has the next keys, and the last part also has the sessions": ofNode((call) => {
+    const { PartSize } = call.me.parameters;
+    for (const { shard, first, snapshot, values = snapshot.values } of [
+      ...sentOf(call, "Part"),
+      ...sentOf(call, "Copy"),
+    ]) {
+      const { store }: Replica = call.after.replicas[shard];
+      const rest = [...store.values].sort(([one], [other]) => (one < other ? -1 : 1)).slice(first);
+      const isRight = snapshot
+        ? isSame([values, new Map(snapshot.sessions)], [rest, new Map(store.sessions)])
+        : isSame(values, rest.slice(0, values.length));
+      if (!isRight) return `the copy differs from ${call.me.name}'s replica`;
+      const sizeOf = (entries: readonly unknown[]) => entries.map((entry) => JSON.stringify(entry)).join("").length;
+      if (PartSize > 0 && sizeOf(values.slice(0, -1)) >= PartSize) return "the part is too large";
     }
     return undefined;
+  }),
+
+  "an installed copy has the keys of all its parts, and no others": ofNode(({ me, before, input, after }) => {
+    if (input.type !== "Copy" || after === before) return undefined;
+    const { shard, first, snapshot } = input;
+    const earlier = first > 0 ? [...(before.replicas[shard].incoming?.values ?? [])] : [];
+    const { values, sessions }: Replica["store"] = after.replicas[shard].store;
+    const expected = [first, new Map([...earlier, ...snapshot.values]), new Map(snapshot.sessions)];
+    return isSame([earlier.length, new Map(values), new Map(sessions)], expected)
+      ? undefined
+      : `${me.name} installs an incomplete or mixed copy`;
+  }),
+
+  /** This also applies to `recover`. In lock-step, the sessions tell which operations a replica has executed. */
+  "a replica has the values that its sessions wrote or read": ({ me, after }: Call) => {
+    for (const { store } of Object.values<Replica>(after.replicas ?? {}))
+      for (const [client, { sequence, result }] of store.sessions) {
+        if (!/^c\d+$/.test(client) || !result) continue;
+        const { operation } = requestOf(Number(client.slice(1)), sequence);
+        if (store.values.get(operation.key) !== (operation.kind === "get" ? result : operation.value))
+          return `${me.name} has lost the value of ${operation.key}`;
+      }
+    return undefined;
+  },
+
+  "a backup is sent the operation that the primary executed": ofNode((call) => {
+    const isWrong = sentOf(call, "Replicate").some(({ shard, version, operation }) => {
+      const { pending, store }: Replica = call.after.replicas[shard];
+      return !isSame(operation, call.input.operation ?? pending.at(version - store.version - 1)?.operation);
+    });
+    return isWrong ? `${call.me.name} replicates another operation` : undefined;
+  }),
+
+  "an input for one shard leaves the others alone": ofNode((call) => {
+    const { me, before, after } = call;
+    const shard = shardOfInput(call);
+    const fields = effectsOf(call).written.flatMap((written) => Object.keys(written));
+    const isChanged = (other: number) =>
+      before.replicas[other] !== after.replicas[other] || fields.some((field) => Number(/\d+/.exec(field)) === other);
+    const other = shard && shardsOf(me).find((other) => other !== shard && isChanged(other));
+    return other ? `${me.name} changes shard ${other}` : undefined;
   }),
 
   "the log of a shard is shorter than its store": ofNode(({ me, after }) =>

@@ -6,28 +6,12 @@ import { controller } from "./controller.ts";
 import { ShardedStore } from "./model.ts";
 import { dataOf, node } from "./node.ts";
 import { missing, properties } from "./properties.ts";
+import { requestOf } from "./requests.ts";
 import { searches } from "./searches.ts";
-import type { Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 import { workload } from "./workload.ts";
 
-/**
- * Two operations for each client. The first would fail if it were executed twice, and the second causes a checkpoint.
- * With two shards, the keys are in different ones.
- */
-const operations: readonly Operation[] = [
-  { kind: "cas", key: "x", expected: null, value: 1 },
-  { kind: "get", key: "x" },
-  { kind: "put", key: "y", value: 2 },
-  { kind: "cas", key: "y", expected: 1, value: 3 },
-];
-
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
-
-function requestOf(client: number, sequence: number) {
-  const operation = operations[(2 * (client - 1) + sequence - 1) % operations.length]!;
-  return { type: "request", client: `c${client}`, sequence, operation };
-}
 
 /** Lock-step inputs. Any request can reach any node, any number of times. */
 const nodeInputs = ({ parameters }: NodeContext) =>
@@ -43,11 +27,12 @@ const controllerInputs = ({ nodes }: NodeContext) => [
 const shardedStore: Protocol = {
   model: { ...ShardedStore, config: "small" },
   searches,
-  tunable: ["Replicas"],
-  runs: { Nodes: 5, Founders: 3, Shards: 8, "restart.total": 1 },
+  tunable: ["Replicas", "PartSize"],
+  runs: { Nodes: 5, Founders: 3, Shards: 8, PartSize: 500_000, "restart.total": 1 },
   sizes: [
     { Nodes: 2, Founders: 2, Replicas: 1, Shards: 2 },
     { Founders: 5, Replicas: 3, Shards: 4 },
+    { Nodes: 3, Shards: 1, PartSize: 1 },
   ],
   processes: {
     Controller: { ...controller, inputs: controllerInputs },
@@ -55,6 +40,7 @@ const shardedStore: Protocol = {
   },
   messages: {
     Copy: ({ shard, epoch, snapshot }) => ({ shard, epoch, data: dataOf(snapshot) }),
+    Part: ({ shard, epoch, first, values }) => ({ shard, epoch, count: first + values.length }),
     HandOver: ({ shard, epoch, group }) => ({ shard, epoch, group }),
     Replicate: ({ operation: _operation, ...fields }) => fields,
   },

@@ -77,6 +77,13 @@ export interface Node<Client = unknown> {
         readonly group: readonly Node["name"][];
       }
     | {
+        readonly type: "Part" | "Fetch";
+        readonly from: Node["name"];
+        readonly shard: number;
+        readonly epoch: number;
+        readonly count: number;
+      }
+    | {
         readonly type: "Copy";
         readonly from: Node["name"];
         readonly shard: number;
@@ -120,6 +127,13 @@ export interface Node<Client = unknown> {
         readonly filled: { readonly [key in number]?: number };
       }
     | {
+        readonly type: "Part" | "Fetch";
+        readonly to: OneOrMany<Node["name"]>;
+        readonly shard: number;
+        readonly epoch: number;
+        readonly count: number;
+      }
+    | {
         readonly type: "Copy";
         readonly to: OneOrMany<Node["name"]>;
         readonly shard: number;
@@ -149,7 +163,15 @@ export interface Node<Client = unknown> {
         readonly epoch: number;
         readonly version: number;
       };
-  readonly actions: "request" | "on Replicate" | "on Ack" | "on Configure" | "on HandOver" | "on Copy";
+  readonly actions:
+    | "request"
+    | "on Replicate"
+    | "on Ack"
+    | "on Configure"
+    | "on HandOver"
+    | "on Part"
+    | "on Fetch"
+    | "on Copy";
   readonly nodes: { readonly Controller: readonly [Controller["name"]]; readonly Node: readonly Node["name"][] };
 }
 

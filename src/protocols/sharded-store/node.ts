@@ -1,6 +1,7 @@
 /** A storage node. For each shard it is the primary, a backup, one end of a move, or uninvolved. */
-import { type Process, rules, type Turn } from "lockstep";
+import { type Process, persistentMap, rules, type Turn } from "lockstep";
 import type { Node as Names } from "./model.ts";
+import { type Part, partOf } from "./parts.ts";
 import {
   ackedBy,
   checkpointOf,
@@ -9,9 +10,11 @@ import {
   isCheckpointDue,
   isPrimary,
   logEntryOf,
+  partsOf,
   type Replica,
   type Role,
   recoverReplica,
+  roleOf,
 } from "./replica.ts";
 import { shardOf } from "./ring.ts";
 import { apply, type Command, emptySnapshot, restore, type Snapshot, type Store, snapshotOf } from "./store.ts";
@@ -30,7 +33,7 @@ import {
 /** These messages carry more than in the model, which has no keys or values. */
 type Extended =
   | HandOver
-  | { readonly type: "Copy"; readonly shard: number; readonly epoch: number; readonly snapshot: Snapshot }
+  | (Part & { readonly shard: number; readonly epoch: number })
   | ({
       readonly type: "Replicate";
       readonly shard: number;
@@ -115,17 +118,42 @@ export const node: Process<Node, Extensions> = {
     HandOver(turn, { shard, epoch, group, activeEpoch }) {
       const replica = turn.state.replicas[shard]!;
       if (replica.epoch < activeEpoch) return;
-      if (epoch > replica.epoch) become(turn, shard, { epoch, group: [], phase: "Frozen" }, replica.store);
+      if (epoch > replica.epoch) become(turn, shard, { epoch, group: [], phase: "Frozen" });
       else if (epoch < replica.epoch || !isFrozen(replica)) return;
-      const snapshot = snapshotOf(replica.store);
-      for (const to of group) if (to !== turn.me.name) turn.send({ type: "Copy", to, shard, epoch, snapshot });
+      sendPart(turn, shard, 0, group);
       report(turn);
     },
 
+    /** The first part is resent with each `HandOver`. Only its duplicates are answered, so that requests do not multiply. */
+    Part(turn, { from, shard, epoch, first, values }) {
+      const replica = turn.state.replicas[shard]!;
+      if (epoch <= replica.epoch || epoch < (replica.incoming?.epoch ?? 0)) return;
+      let received = receivedOf(replica, epoch);
+      if (first === received.size) {
+        received = withEntries(received, values);
+        change(turn, shard, { incoming: { epoch, values: received } });
+        turn[first === 0 ? "store" : "append"](partsOf(shard, 1 - replica.slot, values));
+      } else if (first > 0) return;
+      turn.send({ type: "Fetch", to: from, shard, epoch, count: received.size });
+    },
+
+    Fetch(turn, { from, shard, epoch, count }) {
+      const replica = turn.state.replicas[shard]!;
+      if (isFrozen(replica) && replica.epoch === epoch) sendPart(turn, shard, count, [from]);
+    },
+
     /** The copy replaces the replica, which may have commands that the source never received. */
-    Copy(turn, { shard, epoch, snapshot }) {
-      if (epoch <= turn.state.replicas[shard]!.epoch) return;
-      become(turn, shard, { epoch, group: [], phase: "Frozen" }, restore(snapshot));
+    Copy(turn, { shard, epoch, first, snapshot }) {
+      const replica = turn.state.replicas[shard]!;
+      const received = receivedOf(replica, epoch);
+      if (epoch <= replica.epoch || first > received.size) return;
+      const store = { ...restore(snapshot), values: withEntries(received, snapshot.values) };
+      change(turn, shard, { store, logged: 0, slot: first > 0 ? 1 - replica.slot : replica.slot });
+      become(turn, shard, { epoch, group: [], phase: "Frozen" });
+      turn.store({
+        ...checkpointOf(shard, turn.state.replicas[shard]!, snapshot),
+        ...partsOf(shard, replica.slot, []),
+      });
       report(turn);
     },
 
@@ -163,8 +191,24 @@ function change(turn: NodeTurn, shard: number, changes: Partial<Replica>): Repli
 }
 
 function checkpoint(turn: NodeTurn, shard: number): void {
-  turn.store(checkpointOf(shard, change(turn, shard, { logged: 0 })));
+  const replica = change(turn, shard, { logged: 0 });
+  turn.store({ ...checkpointOf(shard, replica, snapshotOf(replica.store)), ...partsOf(shard, replica.slot, []) });
 }
+
+function sendPart(turn: NodeTurn, shard: number, first: number, recipients: readonly Name[]): void {
+  const { epoch, store, sortedKeys } = turn.state.replicas[shard]!;
+  const keys = sortedKeys ?? [...store.values.keys()].sort();
+  const part = partOf(store, keys, first, turn.me.parameters.PartSize);
+  if (part.type === "Part") change(turn, shard, { sortedKeys: keys });
+  for (const to of recipients) if (to !== turn.me.name) turn.send({ ...part, to, shard, epoch });
+}
+
+/** The keys that have arrived for a move. */
+const receivedOf = ({ incoming }: Replica, epoch: number): Store["values"] =>
+  incoming?.epoch === epoch ? incoming.values : persistentMap();
+
+const withEntries = (values: Store["values"], entries: Snapshot["values"]): Store["values"] =>
+  entries.reduce((all, [key, value]) => all.set(key, value), values);
 
 /** Applies a command and makes it durable. */
 function append(turn: NodeTurn, shard: number, command: Command): void {
@@ -207,16 +251,23 @@ const isLost = ({ state, me }: NodeTurn, shard: number, { epoch, group }: Placem
 function configure(turn: NodeTurn, shard: number, { epoch, group }: Placement): void {
   const replica = turn.state.replicas[shard]!;
   if (epoch < replica.epoch || (epoch === replica.epoch && !isFrozen(replica))) return;
-  if (group.includes(turn.me.name)) become(turn, shard, { epoch, group, phase: "Serving" }, replica.store);
+  const isMember = group.includes(turn.me.name);
+  become(turn, shard, { epoch, group, phase: isMember ? "Serving" : "Absent" });
+  if (isMember) return;
   // The epoch remains, so that an old copy cannot bring the shard back.
-  else become(turn, shard, { epoch, group, phase: "Absent" }, restore(emptySnapshot));
+  change(turn, shard, { store: restore(emptySnapshot) });
+  checkpoint(turn, shard);
 }
 
-/** Clients retry the commands that were pending, and the sessions tell the next primary whether it has them. */
-function become(turn: NodeTurn, shard: number, role: Role, store: Store): void {
+/**
+ * Changes the role, and discards an unfinished copy. Clients retry the commands that were pending, and the sessions tell
+ * the next primary whether it has them.
+ */
+function become(turn: NodeTurn, shard: number, role: Role): void {
   const backups = isPrimary(role, turn.me.name) ? role.group.slice(1) : [];
-  change(turn, shard, { ...role, store, pending: [], acked: ackedBy(turn.me, backups, store.version) });
-  checkpoint(turn, shard);
+  const acked = ackedBy(turn.me, backups, turn.state.replicas[shard]!.store.version);
+  const replica = change(turn, shard, { ...role, pending: [], acked, sortedKeys: null, incoming: null });
+  turn.store({ ...roleOf(shard, replica), ...partsOf(shard, 1 - replica.slot, []) });
 }
 
 function report({ state, send }: NodeTurn): void {

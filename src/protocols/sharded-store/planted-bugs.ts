@@ -3,12 +3,12 @@
 export const plantedBugs = {
   "a shard moves without its sessions": {
     rule: "a retry is executed only once",
-    edits: [["store.ts", "sessions: [...sessions],", "sessions: [],"]],
-    shows: "n1.data on disk {1: {sessions: {}, version: 1}}",
+    edits: [["parts.ts", "[...store.sessions]", "[]"]],
+    shows: "Copy",
   },
   "the source keeps serving while it sends the copy": {
     rule: "the source freezes",
-    edits: [["node.ts", 'become(turn, shard, { epoch, group: [], phase: "Frozen" }, replica.store);', ";"]],
+    edits: [["node.ts", 'become(turn, shard, { epoch, group: [], phase: "Frozen" });\n      else', ";\n      else"]],
     shows: "must send the same messages as the model on HandOver",
   },
   "a new replica counts before it is filled": {
@@ -30,7 +30,7 @@ export const plantedBugs = {
   },
   "an old copy replaces a replica": {
     rule: "a copy is installed only for a later epoch",
-    edits: [["node.ts", "epoch <= turn.state.replicas[shard]!.epoch", "epoch < turn.state.replicas[shard]!.epoch"]],
+    edits: [["node.ts", "epoch <= replica.epoch || first", "epoch < replica.epoch || first"]],
     shows: "msg.epoch > roles[msg.shard].epoch is false",
   },
   "an old configuration brings a shard back": {
@@ -63,7 +63,7 @@ export const plantedBugs = {
   },
   "a checkpoint omits the unacknowledged commands": {
     rule: "a restarted primary resends its pending commands",
-    edits: [["replica.ts", "snapshotOf(store), pending }", "snapshotOf(store), pending: [] }"]],
+    edits: [["replica.ts", "snapshot, pending }", "snapshot, pending: [] }"]],
     shows: "n1 is waiting for an acknowledgement",
     search: "replication",
   },
@@ -74,7 +74,7 @@ export const plantedBugs = {
   },
   "a copy has no keys": {
     rule: "a new replica is filled",
-    edits: [["node.ts", "shard, epoch, snapshot });", "shard, epoch, snapshot: { ...snapshot, values: [] } });"]],
+    edits: [["parts.ts", "store.version, values,", "store.version, values: [],"]],
     shows: "the copy differs from n1's replica",
   },
   "a suspected node keeps its shards": {
@@ -88,5 +88,29 @@ export const plantedBugs = {
     edits: [["controller.ts", "for (const shard of shardsOf(turn.me)) requestHandOver(turn, shard);", ""]],
     shows: "shard 1 is still moving",
     search: "interrupted-move",
+  },
+  "a recipient that has restarted installs the last part alone": {
+    rule: "a new replica is filled",
+    edits: [["node.ts", " || first > received.size", ""]],
+    shows: "n2 installs an incomplete or mixed copy",
+    search: "parts",
+  },
+  "each part overwrites the previous one on disk": {
+    rule: "a copy is durable before it is reported",
+    edits: [["node.ts", 'first === 0 ? "store" : "append"', '"store"']],
+    shows: "n2 has lost the value of w",
+    search: "parts",
+  },
+  "a checkpoint has no keys": {
+    rule: "a command is durable before it is sent",
+    edits: [["store.ts", "values: [...values],", "values: [],"]],
+    shows: "n1 has lost the value of x",
+    search: "sessions",
+  },
+  "all shards share their parts on disk": {
+    rule: "shards are independent",
+    edits: [["node.ts", "partsOf(shard, 1 - replica.slot, [])", "partsOf(1, 1 - replica.slot, [])"]],
+    shows: "changes shard 1",
+    search: "two-shards",
   },
 } as const;

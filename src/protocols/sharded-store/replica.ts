@@ -1,7 +1,10 @@
-/** A node's replica of one shard, and its form on disk: a checkpoint, followed by a log of the commands applied since. */
+/**
+ * A node's replica of one shard, and its form on disk: the parts of a copy, a checkpoint with the other keys, and a log
+ * of the commands applied since. No step of a move writes the whole shard, since the pause would look like a failure.
+ */
 import type { NodeContext } from "lockstep";
 import type { Node } from "./model.ts";
-import { apply, type Command, emptySnapshot, restore, type Snapshot, type Store, snapshotOf } from "./store.ts";
+import { apply, type Command, emptySnapshot, restore, type Snapshot, type Store } from "./store.ts";
 import type { Name } from "./types.ts";
 
 /**
@@ -18,9 +21,16 @@ export interface Replica extends Role {
   readonly acked: { readonly [backup: string]: number };
   /** The length of the log. */
   readonly logged: number;
+  /** Which of the two lists of parts on disk belongs to the checkpoint. The other receives the next copy. */
+  readonly slot: number;
+  /** At the source of a move: the keys in the order in which they are sent, which a restart does not change. */
+  readonly sortedKeys: readonly string[] | null;
+  /** At a recipient: the keys received so far. After a restart, the copy begins again. */
+  readonly incoming: { readonly epoch: number; readonly values: Store["values"] } | null;
 }
 
 interface Checkpoint extends Role {
+  readonly slot?: number;
   readonly snapshot: Snapshot;
   readonly pending: readonly Command[];
 }
@@ -29,6 +39,9 @@ interface Checkpoint extends Role {
 export interface Disk {
   readonly [field: `checkpoint${number}`]: Checkpoint;
   readonly [field: `log${number}`]: readonly Command[];
+  readonly [field: `parts${number}_${number}`]: Snapshot["values"];
+  /** A role that is newer than the checkpoint, and the length of the log when it began. */
+  readonly [field: `role${number}`]: (Role & { readonly logged: number }) | null;
 }
 
 type Context = Pick<NodeContext<Node>, "name" | "nodes">;
@@ -46,22 +59,38 @@ export const ackedBy = (me: Context, backups: readonly Name[], version: number):
 
 /** Acknowledgements are not stored, so a primary with backups treats its whole log as pending. */
 export function recoverReplica(disk: Partial<Disk>, shard: number, me: Context): Replica {
-  const { snapshot, pending, ...role } = disk[`checkpoint${shard}`] ?? absent;
+  const checkpoint = disk[`checkpoint${shard}`] ?? absent;
+  const { snapshot, slot = 0 } = checkpoint;
+  const newer = disk[`role${shard}`];
+  const { epoch, group, phase } = newer ?? checkpoint;
+  const role = { epoch, group, phase };
+  const values = [...(disk[`parts${shard}_${slot}`] ?? []), ...snapshot.values];
   const log = disk[`log${shard}`] ?? [];
+  const pending = newer ? log.slice(newer.logged) : [...checkpoint.pending, ...log];
   return {
     ...role,
-    store: log.reduce(apply, restore(snapshot)),
-    pending: isPrimary(role, me.name) && role.group.length > 1 ? [...pending, ...log] : [],
+    store: log.reduce(apply, restore({ ...snapshot, values })),
+    pending: isPrimary(role, me.name) && role.group.length > 1 ? pending : [],
     acked: ackedBy(me, [], 0),
     logged: log.length,
+    slot,
+    sortedKeys: null,
+    incoming: null,
   };
 }
 
 /** The disk fields that replace a shard's checkpoint and empty its log. */
-export function checkpointOf(shard: number, { epoch, group, phase, store, pending }: Replica): Disk {
-  const checkpoint: Checkpoint = { epoch, group, phase, snapshot: snapshotOf(store), pending };
-  return { [`checkpoint${shard}`]: checkpoint, [`log${shard}`]: [] } as Disk;
+export function checkpointOf(shard: number, { epoch, group, phase, slot, pending }: Replica, snapshot: Snapshot): Disk {
+  const checkpoint: Checkpoint = { epoch, group, phase, slot, snapshot, pending };
+  return { [`checkpoint${shard}`]: checkpoint, [`log${shard}`]: [], [`role${shard}`]: null } as Disk;
 }
+
+export const roleOf = (shard: number, { epoch, group, phase, logged }: Replica) =>
+  ({ [`role${shard}`]: { epoch, group, phase, logged } }) as Disk;
+
+/** What to store or append to change a list of parts. */
+export const partsOf = (shard: number, slot: number, values: Snapshot["values"]) =>
+  ({ [`parts${shard}_${slot}`]: values }) as object;
 
 /** What to append to the disk to log a command. */
 export const logEntryOf = (shard: number, command: Command) => ({ [`log${shard}`]: [command] }) as object;

@@ -1,6 +1,7 @@
 /** The named lock-step searches. */
 import { isSame, type Protocol } from "lockstep";
 import type { ControllerState } from "./controller.ts";
+import type { Replica } from "./replica.ts";
 
 /**
  * Allows only these reasons for a move, and only once every shard has been created. Each is written as the nodes that
@@ -16,6 +17,17 @@ const only =
     const off = { left: `${left}` || undefined, suspected: `${controller.suspected}` || undefined };
     const isCreated = Object.values(controller.placements).every(({ epoch }) => epoch > 0);
     return isSame(off, {}) || (isCreated && reasons.some((reason) => isSame(reason, off)));
+  };
+
+/** Like `only`, but the clients write in order, and shards move only after the last write. */
+const afterWrites =
+  (...reasons: Parameters<typeof only>): Protocol["within"] =>
+  (states, parameters) => {
+    const replicas = [...states.values()].flatMap(({ replicas = {} }) => Object.values<Replica>(replicas));
+    const sessions = replicas.flatMap(({ store }) => [...store.sessions]);
+    const clients = new Set(sessions.map(([client]) => Number(client.slice(1))));
+    const isWritten = clients.size === parameters.Clients || states.size <= parameters.Nodes;
+    return Math.max(0, ...clients) === clients.size && only(...(isWritten ? reasons : []))!(states, parameters);
   };
 
 export const searches: Protocol["searches"] = {
@@ -39,4 +51,12 @@ export const searches: Protocol["searches"] = {
   "interrupted-move": { set: { Replicas: 1, "restart.total": 1 }, within: only({ left: "n1" }) },
   // Two shards are created at the same time, and each gets a command.
   "two-shards": { set: { Replicas: 1, Shards: 2, Epochs: 1, Clients: 2 }, within: only() },
+  // A shard moves in three parts, and any node restarts.
+  parts: { set: { Replicas: 1, Clients: 3, PartSize: 1, "restart.total": 1 }, within: afterWrites({ left: "n1" }) },
+  // A move in parts is replaced, or the shard moves back while old parts are in flight.
+  "parts-and-back": { set: { Replicas: 1, Clients: 2, PartSize: 1, Epochs: 3 }, within: afterWrites({ left: "n1" }) },
+  // Two shards replicate a command each.
+  "two-primaries": { set: { Shards: 2, Clients: 2, Epochs: 1 }, within: afterWrites() },
+  // Two shards replicate a command each, and then fail over together.
+  "two-failovers": { set: { Shards: 2, Clients: 2 }, within: afterWrites({ suspected: "n1" }) },
 };

@@ -3,7 +3,7 @@ import { plantedBugs } from "../../../../src/protocols/sharded-store/planted-bug
 import type { Subject } from "../subject.ts";
 
 export const shardedStore: Subject = {
-  code: ["controller.ts", "node.ts", "replica.ts", "store.ts"],
+  code: ["controller.ts", "node.ts", "parts.ts", "replica.ts", "store.ts"],
   named: {
     small: 144,
     membership: 2340,
@@ -12,17 +12,21 @@ export const shardedStore: Subject = {
     "three-replicas": 338,
     failover: 255,
     "new-replica": 744,
-    "away-and-back": 1024,
+    "away-and-back": 1015,
     "interrupted-move": 761,
     "two-shards": 653,
+    parts: 720,
+    "parts-and-back": 309,
+    "two-primaries": 2834,
+    "two-failovers": { pairs: 74_166, isSlow: true },
   },
   searches: ["small", "failover", "replication"],
   seeds: 100,
   traced: [1],
   bounds: { 1: { Epochs: 16, Clients: 8, Sequences: 32 } },
   cluster: {
-    options: ["--set", "Nodes=4", "--set", "Shards=4"],
-    script: "put kept yes; load 40 2 &; kill n2; join n4; start n2; leave n1; wait; get kept",
+    options: ["--set", "Nodes=4", "--set", "Shards=4", "--set", "PartSize=1"],
+    script: "put kept yes; load 40 2 keys=20 &; kill n2; join n4; start n2; leave n1; wait; get kept",
     bounds: { Epochs: 32, Clients: 8, Sequences: 32 },
     answers: /^n1 has left[\s\S]*^yes$/m,
   },
