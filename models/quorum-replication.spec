@@ -7,6 +7,10 @@ use "../spec/quorum.spec"
 ///
 /// If R + W ≤ N, reads can miss acknowledged writes, and a new write can lose to an older one. R + W > N alone is not
 /// enough for linearizability either: a read must also wait for its repair to complete.
+///
+/// The first coordinator adds or removes a replica in three steps. It announces a joint view, in which an operation needs
+/// quorums of both the old and the new members. Once no coordinator uses the old view, it runs one operation, which carries
+/// the newest copy to the new members. Then it announces the new view.
 model QuorumReplication
   cites "06-软件架构理论体系-分布式系统理论", "§5.2"
   cites "Gifford, Weighted Voting for Replicated Data, SOSP 1979"
@@ -20,15 +24,26 @@ param Operations = 2
 /// The maximum number of messages in flight.
 param InFlight = 1
 
+/// The number of times that a replica is added or removed. This bounds the search.
+param Changes = 0
+/// A replica cannot leave if fewer than this would remain.
+param MinReplicas = 1
+assume MinReplicas ≥ 1
+
 type Level = One | Quorum | All
 param reads: Level = Quorum
 param writes: Level = Quorum
 /// If False, a read returns without waiting for its repair.
 param AwaitsRepair = True
 
-define size(level: Level) = match level { One: 1, Quorum: Replicas div 2 + 1, All: Replicas }
-define R = size(reads)
-define W = size(writes)
+define size(level: Level, group: Set<Replica>) = match level { One: 1, Quorum: len(group) div 2 + 1, All: len(group) }
+
+type Epoch = 0..2*Changes
+/// The view is joint if `next` differs from `members`.
+type View = { epoch: Epoch, members: Set<Replica>, next: Set<Replica> }
+define firstView: View = { epoch: 0, members: Replica, next: Replica }
+define isEnough(replicas: Set<Replica>, level: Level, view: View) = ∀ group ∈ {view.members, view.next}:
+  len(replicas ∩ group) ≥ size(level, group)
 
 type Value = symmetric v[1..Values]
 type Count = 0..Operations
@@ -45,6 +60,8 @@ message Query { round: Count } from Coordinator to Replica
 message Holds { round: Count, copy: Copy } from Replica to Coordinator
 message Store { round: Count, copy: Copy } from Coordinator to Replica
 message Stored { round: Count } from Replica to Coordinator
+message Configure { view: View } from Coordinator to Coordinator
+message Configured { epoch: Epoch } from Coordinator to Coordinator
 
 network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
@@ -66,12 +83,24 @@ process Coordinator as c[1..Coordinators] ordered {
   durable phase: Idle | Querying | Storing = Idle
   durable writing: Option<Value> = None  // None during a read
   durable chosen: Copy = blank  // the copy to store in the second phase
+  durable view: View = firstView
+  /// The view in which the current operation began.
+  durable used: View = firstView
+  /// Whether the current operation completes a change.
+  durable transfers: Bool = False
+  /// At the first coordinator: the others that use no earlier view.
+  volatile informed: Set<Coordinator> = {}
   volatile heard: Set<Replica> = {}
   volatile newest: Copy = blank
   volatile holders: Set<Replica> = {}  // the replicas that hold `newest`, and later `chosen`
   /// The values of `lastWritten` and `lastRead` when the operation began.
   ghost writtenBefore: Copy = blank
   ghost readBefore: Copy = blank
+
+  define asked = used.members ∪ used.next
+  define uninformed = if view.epoch = 0 then {} else Coordinator ∖ (informed ∪ {self})
+  define isAnnounced = index(self) = 1 ∧ uninformed = {} ∧ used = view
+  define isSettled = isAnnounced ∧ view.members = view.next
 
   action read when phase = Idle bound round < Operations { invoke ops.read(); begin(None) }
   action write(value in Value) when phase = Idle bound round < Operations {
@@ -83,7 +112,8 @@ process Coordinator as c[1..Coordinators] ordered {
     round += 1
     phase := Querying
     writing := value
-    broadcast Query { round }
+    transfers := isAnnounced ∧ view.members ≠ view.next
+    broadcast Query { round } to asked
     writtenBefore := lastWritten
     readBefore := lastRead
   }
@@ -93,7 +123,7 @@ process Coordinator as c[1..Coordinators] ordered {
     insert replica into heard
     if isNewer(msg.copy, newest) { newest := msg.copy; holders := {} }
     if msg.copy = newest { insert replica into holders }
-    if len(heard) ≥ R { propagate() }
+    if isEnough(heard, reads, used) { propagate() }
   }
 
   /// A write stores the next version. A read writes back the newest copy, unless its responses agree and form a write quorum.
@@ -106,14 +136,15 @@ process Coordinator as c[1..Coordinators] ordered {
       chosen := { version: newest.version + 1, writer: index(self), round: round, value: writing }
       holders := {}
     }
-    if holders ≠ heard ∨ len(holders) < W { broadcast Store { round, copy: chosen } to Replica ∖ holders }
+    if holders ≠ heard ∨ ¬isEnough(holders, writes, used) { broadcast Store { round, copy: chosen } to asked ∖ holders }
     heard := {}
     newest := blank
   }
 
   on Stored from replica { if phase = Storing ∧ msg.round = round { insert replica into holders } }
 
-  action answer when phase = Storing ∧ (len(holders) ≥ W ∨ (writing = None ∧ ¬AwaitsRepair)) {
+  action answer
+      when phase = Storing ∧ (isEnough(holders, writes, used) ∨ (writing = None ∧ ¬AwaitsRepair ∧ ¬transfers)) {
     if writing = None { lastRead := newer(chosen, lastRead) } else { lastWritten := newer(chosen, lastWritten) }
     respond ops with chosen.value
     phase := Idle
@@ -122,11 +153,42 @@ process Coordinator as c[1..Coordinators] ordered {
     holders := {}
     writtenBefore := blank
     readBefore := blank
+    used := view
+    if transfers {
+      adopt({ epoch: view.epoch + 1, members: view.next, next: view.next })
+      lastAsked := {}
+    }
+    transfers := False
+  }
+
+  action join(replica in Replica) when isSettled ∧ replica ∉ view.members bound view.epoch < 2 * Changes {
+    adopt({ epoch: view.epoch + 1, members: view.members, next: view.members ∪ {replica} })
+  }
+
+  action leave(replica in Replica)
+      when isSettled ∧ replica ∈ view.members ∧ len(view.members) > MinReplicas
+      bound view.epoch < 2 * Changes {
+    adopt({ epoch: view.epoch + 1, members: view.members, next: view.members ∖ {replica} })
+  }
+
+  action announce when index(self) = 1 ∧ uninformed ≠ {} { send Configure { view } to uninformed }
+
+  on Configure {
+    if msg.view.epoch > view.epoch { adopt(msg.view) }
+    if used = view { reply Configured { epoch: view.epoch } }
+  }
+
+  on Configured from other { if msg.epoch = view.epoch { insert other into informed } }
+
+  procedure adopt(later: View) {
+    view := later
+    informed := {}
+    if phase = Idle { used := later }
   }
 
   action retry when phase ≠ Idle {
-    if phase = Querying { broadcast Query { round } to Replica ∖ heard } else {
-      broadcast Store { round, copy: chosen } to Replica ∖ holders
+    if phase = Querying { broadcast Query { round } to asked ∖ heard } else {
+      broadcast Store { round, copy: chosen } to asked ∖ holders
     }
   }
 }
@@ -158,14 +220,20 @@ invariant NoLostWrite: ∀ c ∈ writers: isNewer(c.chosen, c.writtenBefore)
 /// At every level, copies are totally ordered, so repairs make the replicas converge.
 invariant Repairable: ∀ r, q ∈ Replica: r.copy = q.copy ∨ isNewer(r.copy, q.copy) ∨ isNewer(q.copy, r.copy)
 
+/// Any two views that are in use have a group in common, so their quorums intersect if R + W > N.
+invariant ViewsOverlap: ∀ c, d ∈ Coordinator: {c.used.members, c.used.next} ∩ {d.used.members, d.used.next} ≠ {}
+
+define members = Coordinator[1].view.members
+/// The theory has a fixed set of replicas. Those that are not members count as written, and are never read.
 satisfies Quorums with {
   Replica = Replica,
-  acknowledged = { r for r in Replica where lastWritten ≠ blank ∧ ¬isNewer(lastWritten, r.copy) },
+  acknowledged = { r for r in Replica where lastWritten ≠ blank ∧ (r ∉ members ∨ ¬isNewer(lastWritten, r.copy)) },
   answered = lastAsked,
-  enoughToRead = { s for s in subsets(Replica) where len(s) = R },
-  enoughToWrite = { s for s in subsets(Replica) where len(s) = W }
+  enoughToRead = { s for s in subsets(members) where len(s) = size(reads, members) },
+  enoughToWrite = { s ∪ (Replica ∖ members) for s in subsets(members) where len(s) = size(writes, members) }
 }
 
+reachable Changed: Changes = 0 ∨ (Coordinator[1].isSettled ∧ Coordinator[1].view.epoch = 2 * Changes)
 reachable ReadsAWrite: lastRead ≠ blank ∧ lastAsked ≠ {}
 
 /// A write has reached only r1. A read that finds it there writes it back to a quorum before returning.
@@ -199,6 +267,8 @@ check disjoint { writes = One } expect violates Overlap
 check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairable expect holds
 /// R + W > N is not enough if reads do not wait for their repair.
 check inversion { AwaitsRepair = False, Replicas = 2, reads = One, Operations = 3 } expect violates NoInversion
+/// A replica leaves and joins again while another coordinator reads or writes.
+check membership { Replicas = 2, Changes = 2, Operations = 3 } expect holds
 check deep { Operations = 3, InFlight = 2 } expect holds
 /// Like `default`, but with one message in flight, for a quick search.
 check small { } expect holds

@@ -1,6 +1,6 @@
 /** Postconditions that the model does not cover. The model has no clients or timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
-import { newestOf } from "./coordinator.ts";
+import { newestOf, type State } from "./coordinator.ts";
 import type { Copy } from "./replica.ts";
 
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");
@@ -21,7 +21,7 @@ export const contract = {
 
   "a result is persisted before it is sent": (call: Call) => {
     const { me, before, input, after, steps } = call;
-    if (!before?.operation || after.operation) return undefined;
+    if (!before?.operation || after.operation || before.operation.from === me.name) return undefined;
     const { from: to, type, sequence, chosen } = before.operation;
     const last = after.sessions[to];
     const isStored = isSame(steps.at(-1)!.store?.sessions, { ...before.sessions, [to]: last });
@@ -35,8 +35,9 @@ export const contract = {
     if (!input || !after.operation) return undefined;
     const { sent, timers } = effectsOf(call);
     if (input.type !== "retry" && input.type !== "restart" && before.operation === after.operation) return undefined;
-    const isAskedOnce = sent.length + Object.keys(after.replies).length === me.nodes.Replica.length;
-    return isAskedOnce && timers.length === 1
+    const isAskedOnce =
+      sent.length + Object.keys(after.replies).length === new Set([...after.used.members, ...after.used.next]).size;
+    return isAskedOnce && timers.some(({ type }) => type === "retry")
       ? undefined
       : `${me.name} does not contact exactly the missing replicas and start a retry timer`;
   },
@@ -48,6 +49,22 @@ export const contract = {
     const agree = Object.values(before.replies).every((copy) => isSame(copy, input.copy));
     const repairs = effectsOf(call).sent.some(({ type }) => type === "Store");
     return repairs === agree ? `${me.name} ${agree ? "repairs unnecessarily" : "leaves a replica stale"}` : undefined;
+  },
+
+  "a request for a change is started if it can be, and is answered with the members": (call: Call) => {
+    const { me, before, input, after } = call;
+    if (input?.type !== "join" && input?.type !== "leave") return undefined;
+    const isSettled = ({ view, used, informed }: State) =>
+      me.name === "c1" &&
+      isSame([view.members, view], [view.next, used]) &&
+      (view.epoch === 0 || informed.length === me.peers.length);
+    const { from: to, replica } = input;
+    const { members } = before.view;
+    const isPossible = input.type === "join" || members.length > me.parameters.MinReplicas;
+    if (isSettled(before) && isPossible && after.view.next.includes(replica) !== (input.type === "join"))
+      return `${me.name} does not start the change`;
+    const answer = { type: "members", to, replica, members, isSettled: isSettled(after) };
+    return isSame(effectsOf(call).sent, [answer]) ? undefined : `${me.name} does not report the members`;
   },
 
   "only changed state is written to disk": (call: Call) =>

@@ -3,10 +3,12 @@
  * parameters `reads` and `writes` set the quorum sizes.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { membership } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { coordinator, currentOf, newestOf, type State } from "./coordinator.ts";
 import { QuorumReplication } from "./model.ts";
 import { blank, replica } from "./replica.ts";
+import { isJoint } from "./view.ts";
 import { workload } from "./workload.ts";
 
 const found = ({ operation, replies }: State) => (operation?.chosen ? {} : replies);
@@ -21,17 +23,27 @@ const shows = {
 };
 
 /** Lock-step inputs: a client writes, and then reads or writes. Each request may be delayed, duplicated or lost. */
-const inputs = ({ name }: NodeContext) => [
+const inputs = ({ name, nodes, parameters }: NodeContext) => [
   { type: "write", from: "client", sequence: 1, value: "v1" },
   { type: "write", from: "client", sequence: 2, value: "v1" },
   { type: "read", from: "client", sequence: 2 },
   { type: "retry", from: name },
+  ...(parameters.Changes > 0 ? ["join", "leave"] : []).map((type) => ({
+    type,
+    from: "client",
+    replica: nodes.Replica.at(-1),
+  })),
 ];
 
 function missing(states: ReadonlyMap<string, Partial<State>>): string | undefined {
   const [busy] = [...states].find(([, { operation }]) => operation) ?? [];
-  return busy && `${busy} has not finished its operation`;
+  if (busy) return `${busy} has not finished its operation`;
+  const views = [...states.values()].flatMap(({ view }) => view ?? []);
+  return views.some((view) => isJoint(view) || view.epoch !== views[0]!.epoch) ? "a change is unfinished" : undefined;
 }
+
+const onlySecondHasClients = (states: ReadonlyMap<string, Partial<State>>) =>
+  states.get("c1")?.operation?.from !== "client" && (states.get("c2")?.round ?? 0) <= 1;
 
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
@@ -52,7 +64,15 @@ const quorumReplication: Protocol = {
     "late-messages": { set: { InFlight: 2 } },
     // A quorum is three of four.
     "four-replicas": { set: { Replicas: 4 } },
+    // A replica leaves, misses a write and joins again, and any node restarts.
+    "leave-and-join": { set: { Replicas: 2, Changes: 2, "restart.total": 1 } },
+    // A replica leaves while another coordinator reads or writes.
+    "change-during-operation": { set: { Replicas: 2, Coordinators: 2, Changes: 1 }, within: onlySecondHasClients },
+    // One of three replicas leaves, and the read that completes the change waits for its repair although others do not.
+    "change-with-repair": { set: { Changes: 1, AwaitsRepair: false } },
   },
+  tunable: ["MinReplicas"],
+  membership,
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [
     { Replicas: 4 },

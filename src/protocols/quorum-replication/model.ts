@@ -57,6 +57,18 @@ export interface Coordinator<Value = unknown> {
       readonly round: number;
       readonly value: Value | null;
     };
+    readonly view: {
+      readonly epoch: number;
+      readonly members: readonly Replica["name"][];
+      readonly next: readonly Replica["name"][];
+    };
+    readonly used: {
+      readonly epoch: number;
+      readonly members: readonly Replica["name"][];
+      readonly next: readonly Replica["name"][];
+    };
+    readonly transfers: boolean;
+    readonly informed: readonly Coordinator["name"][];
     readonly heard: readonly Replica["name"][];
     readonly newest: {
       readonly version: number;
@@ -66,7 +78,10 @@ export interface Coordinator<Value = unknown> {
     };
     readonly holders: readonly Replica["name"][];
   };
-  readonly disk: Pick<Coordinator<Value>["state"], "round" | "phase" | "writing" | "chosen">;
+  readonly disk: Pick<
+    Coordinator<Value>["state"],
+    "round" | "phase" | "writing" | "chosen" | "view" | "used" | "transfers"
+  >;
   readonly inputs:
     | {
         readonly type: "Holds";
@@ -80,8 +95,19 @@ export interface Coordinator<Value = unknown> {
         };
       }
     | { readonly type: "Stored"; readonly from: Replica["name"]; readonly round: number }
-    | { readonly type: "read" | "answer" | "retry"; readonly from: string }
-    | { readonly type: "write"; readonly from: string; readonly value: Value };
+    | {
+        readonly type: "Configure";
+        readonly from: Coordinator["name"];
+        readonly view: {
+          readonly epoch: number;
+          readonly members: readonly Replica["name"][];
+          readonly next: readonly Replica["name"][];
+        };
+      }
+    | { readonly type: "Configured"; readonly from: Coordinator["name"]; readonly epoch: number }
+    | { readonly type: "read" | "answer" | "announce" | "retry"; readonly from: string }
+    | { readonly type: "write"; readonly from: string; readonly value: Value }
+    | { readonly type: "join" | "leave"; readonly from: string; readonly replica: Replica["name"] };
   readonly sends:
     | { readonly type: "Query"; readonly to: OneOrMany<Replica["name"]>; readonly round: number }
     | {
@@ -94,8 +120,29 @@ export interface Coordinator<Value = unknown> {
           readonly round: number;
           readonly value: Value | null;
         };
-      };
-  readonly actions: "read" | "write" | "on Holds" | "on Stored" | "answer" | "retry";
+      }
+    | {
+        readonly type: "Configure";
+        readonly to: OneOrMany<Coordinator["name"]>;
+        readonly view: {
+          readonly epoch: number;
+          readonly members: readonly Replica["name"][];
+          readonly next: readonly Replica["name"][];
+        };
+      }
+    | { readonly type: "Configured"; readonly to: OneOrMany<Coordinator["name"]>; readonly epoch: number };
+  readonly actions:
+    | "read"
+    | "write"
+    | "on Holds"
+    | "on Stored"
+    | "answer"
+    | "join"
+    | "leave"
+    | "announce"
+    | "on Configure"
+    | "on Configured"
+    | "retry";
   readonly nodes: {
     readonly Replica: readonly Replica["name"][];
     readonly Coordinator: readonly Coordinator["name"][];

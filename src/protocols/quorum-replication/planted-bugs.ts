@@ -41,13 +41,13 @@ export const plantedBugs = {
   },
   "a read returns before its repair completes": {
     link: "https://github.com/instaclustr/cassandra/pull/11",
-    edits: [["coordinator.ts", '(type === "write" || AwaitsRepair)', 'type === "write"']],
+    edits: [["coordinator.ts", " || AwaitsRepair", ""]],
     shows: "c1.phase Idle Storing",
     search: 1,
   },
   "exactly half of the replicas count as a quorum": {
     link: "https://github.com/RedisLabs/raft/pull/34",
-    edits: [["coordinator.ts", "Math.floor(all / 2) + 1", "Math.ceil(all / 2)"]],
+    edits: [["view.ts", "Math.floor(all / 2) + 1", "Math.ceil(all / 2)"]],
     shows: "c1.phase Storing Querying",
   },
   "a repair waits for more replicas than the consistency level requires": {
@@ -62,8 +62,26 @@ export const plantedBugs = {
     search: 1,
   },
   "two replicas count as a quorum of any cluster": {
-    edits: [["coordinator.ts", "Math.floor(all / 2) + 1", "Math.min(all, 2)"]],
+    edits: [["view.ts", "Math.floor(all / 2) + 1", "Math.min(all, 2)"]],
     shows: "c1.phase Storing Querying",
     search: "four-replicas",
+  },
+  "a replica joins without receiving the newest copy": {
+    rule: "a joint view needs quorums of the old and the new members",
+    edits: [["view.ts", "[members, next].every", "[members].every"]],
+    shows: "c1.phase",
+    search: "leave-and-join",
+  },
+  "a coordinator confirms a view while its operation uses the previous one": {
+    rule: "the quorums of all operations intersect",
+    edits: [["coordinator.ts", "if (turn.state.used.epoch === epoch) ", ""]],
+    shows: "Configured",
+    search: "change-during-operation",
+  },
+  "a change ends before its read has repaired the remaining replicas": {
+    rule: "the new members have a write quorum before they count alone",
+    edits: [["coordinator.ts", " || transfers", ""]],
+    shows: "c1.phase",
+    search: "change-with-repair",
   },
 } as const;

@@ -142,7 +142,7 @@ export const systems: readonly Topic[] = [
   { topic: "Sagas", lines: { day49: [1273] }, models: ["saga"], implementation: "saga", sketches: ["execute-saga"] },
   {
     topic: "Transactions over shards, and conditional writes",
-    lines: { day49: [180], rust: [614] },
+    lines: { day49: [180, 660], rust: [614] },
     models: ["sharded-transactions"],
     implementation: "optimistic-transactions",
   },
@@ -236,8 +236,8 @@ export const systems: readonly Topic[] = [
   {
     topic: "Adding and removing replicas",
     lines: { theory: [1167] },
-    models: ["sharded-store"],
-    implementation: "sharded-store",
+    models: ["quorum-replication"],
+    implementation: "quorum-replication",
   },
   {
     topic: "Checkpoints, state transfer and replay",

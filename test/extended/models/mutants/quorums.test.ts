@@ -84,9 +84,9 @@ brokenRules("pbft", [
 ]);
 
 brokenRules("quorum-replication", [
-  ["a read waits for R - 1 replicas", "len(heard) ≥ R", "len(heard) ≥ R - 1", "AnsweredByEnough"],
-  ["a write waits for W - 1 replicas", "len(holders) ≥ W", "len(holders) ≥ W - 1", "AcknowledgedByEnough"],
-  ["a minority is a quorum", "Replicas div 2 + 1", "Replicas div 2", "MoreThanAll"],
+  ["a read waits for R - 1 replicas", "isEnough(heard, reads,", "isEnough(heard, One,", "AnsweredByEnough"],
+  ["a write waits for W - 1 replicas", "(isEnough(holders, writes,", "(isEnough(holders, One,", "AcknowledgedByEnough"],
+  ["a minority is a quorum", "len(group) div 2 + 1", "len(group) div 2", "MoreThanAll"],
 ]);
 
 brokenRules("byzantine-generals", [["one vote is a majority", "> len(lieutenants) then", "> 0 then", "IC2"]]);

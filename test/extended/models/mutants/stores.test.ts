@@ -4,13 +4,25 @@ import { mutants } from "./mutants.ts";
 mutants("models/quorum-replication.spec", [
   {
     what: "a read quorum is one too small",
-    edits: [["len(heard) ≥ R", "len(heard) ≥ R - 1"]],
+    edits: [["isEnough(heard, reads,", "isEnough(heard, One,"]],
     breaks: "AnsweredByEnough",
   },
   {
     what: "a write quorum is one too small",
-    edits: [["len(holders) ≥ W", "len(holders) ≥ W - 1"]],
+    edits: [["(isEnough(holders, writes,", "(isEnough(holders, One,"]],
     breaks: "AcknowledgedByEnough",
+  },
+  {
+    what: "a joint view needs a quorum of the old members only",
+    edits: [["{view.members, view.next}", "{view.members}"]],
+    breaks: "AcknowledgedByEnough",
+    config: "membership",
+  },
+  {
+    what: "a coordinator confirms a view while it uses the previous one",
+    edits: [["if used = view {", "if True {"]],
+    breaks: "ViewsOverlap",
+    config: "membership",
   },
   {
     what: "the last response wins instead of the newest",

@@ -3,7 +3,7 @@ import { plantedBugs } from "../../../../src/protocols/quorum-replication/plante
 import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {
-  code: ["coordinator.ts", "replica.ts"],
+  code: ["coordinator.ts", "replica.ts", "view.ts"],
   named: {
     small: 680,
     "background-repair": 117,
@@ -13,6 +13,9 @@ export const quorumReplication: Subject = {
     restarts: 695,
     "late-messages": 12_869,
     "four-replicas": 2659,
+    "leave-and-join": 3670,
+    "change-during-operation": 1588,
+    "change-with-repair": 2607,
   },
   // In order: one operation; majorities and read repair; late messages; competing coordinators with R + W ≤ N; two
   // kinds of background repair; crashes.
@@ -30,7 +33,8 @@ export const quorumReplication: Subject = {
   cluster: {
     options: ["--set", "Coordinators=1"],
     // One of the two replicas that serve the final read has never received the write.
-    script: "load 9 2; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
+    script:
+      "leave r3; load 9 2 &; join r3; wait; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
     answers: /^"?tea"?$/m,
   },
   bugs: plantedBugs,
