@@ -15,6 +15,21 @@ param Pages = 2
 param Attempts = 1
 /// Whether a coordinator continues after its first commit. SerialExecution allows only one transaction per coordinator.
 param GoesOn = False
+/// 1 includes conditional writes in the search, and 0 leaves them out.
+param Conditions = 0
+
+type Operator = Equal | NotEqual | Greater | Less | GreaterOrEqual | LessOrEqual
+/// How a value that was read compares with the operand of a condition. Values of different types are unordered.
+type Order = Below | Same | Above | Unordered
+type Comparison = { operator: Operator, order: Order }
+define accepted(operator: Operator): Set<Order> = match operator {
+  Equal: {Same},
+  NotEqual: {Below, Above, Unordered},
+  Greater: {Above},
+  Less: {Below},
+  GreaterOrEqual: {Above, Same},
+  LessOrEqual: {Below, Same}
+}
 
 type Page = p[1..Pages] ordered
 type Attempt = 0..Attempts
@@ -42,6 +57,8 @@ process Coordinator as c[1..Coordinators] {
   volatile wanted: Option<Page> = None
   volatile copies: Copies = { p: None for p in Page }
   volatile writes: Set<Page> = {}
+  /// The condition that decides whether to write: the first that fails, or else the last.
+  volatile comparison: Option<Comparison> = None
   /// The stores that have not voted yet.
   volatile awaited: Set<Store> = {}
   /// The reads and writes of this coordinator's last committed transaction.
@@ -49,6 +66,7 @@ process Coordinator as c[1..Coordinators] {
   ghost hasWritten: Set<Page> = {}
 
   define participants = { home(p) for p in pagesOf(copies) }
+  define isMet = comparison = None ∨ comparison.value.order ∈ accepted(comparison.value.operator)
   define hasCommitted = ∃ s ∈ Store: committed[s] > 0
 
   /// §2, tbegin
@@ -68,9 +86,16 @@ process Coordinator as c[1..Coordinators] {
     wanted := None
   }
 
-  /// §2, tend. The write set is any subset of the pages that were read.
+  /// Evaluates a condition on the copies. Validation ensures that the result still holds at the commit.
+  action compare(operator in Operator, order in Order)
+      when phase = Reading ∧ wanted = None ∧ participants ≠ {} ∧ comparison = None
+      bound 0 < Conditions {
+    comparison := Some({ operator: operator, order: order })
+  }
+
+  /// §2, tend. If the conditions are met, the write set is any subset of the pages that were read.
   action end when phase = Reading ∧ wanted = None ∧ participants ≠ {} {
-    pick changed in subsets(pagesOf(copies))
+    pick changed in subsets(if isMet then pagesOf(copies) else {})
     phase := Validating
     writes := changed
     awaited := participants
@@ -104,6 +129,7 @@ process Coordinator as c[1..Coordinators] {
     wanted := None
     copies := { p: None for p in Page }
     writes := {}
+    comparison := None
     awaited := {}
   }
 }
@@ -159,6 +185,8 @@ define isOwed(c: Coordinator, s: Store, p: Page) =
 invariant AllOrNothing: ∀ p ∈ Page:
   serial[p] = home(p).versionOf(p) + count(c in Coordinator where isOwed(c, home(p), p))
 
+invariant WritesOnlyIfMet: ∀ c ∈ Coordinator: c.writes ≠ {} → c.isMet
+
 type Content = Present | Absent
 
 refines SerialExecution with {
@@ -176,6 +204,7 @@ refines SerialExecution with {
 }
 
 reachable AllWriteAll: ∀ c ∈ Coordinator: c.hasWritten = Page ∧ pagesOf(c.hasRead) = Page
+reachable NotMet: Conditions = 0 ∨ ∃ c ∈ Coordinator: c.phase = Validating ∧ ¬c.isMet
 reachable GivenUp: ∃ c ∈ Coordinator, s ∈ Store: ¬c.hasCommitted ∧ s.validated[c] > 0 ∧ s.active[c] = None
 
 check default { restart.total = 1 } expect holds
@@ -185,6 +214,8 @@ check again { Coordinators = 1, Attempts = 2, GoesOn = True, restart.total = 1 }
   expect holds
 /// The next transaction uses different pages of a store that is still in doubt about the previous one.
 check oneStore { Coordinators = 1, Stores = 1, Attempts = 2, GoesOn = True } checks AllOrNothing expect holds
+/// A conditional write with any operator and any outcome.
+check conditions { Coordinators = 1, Stores = 1, Pages = 1, Conditions = 1 } expect holds
 /// Two coordinators may abort each other and retry.
 check deep { Stores = 1, Pages = 1, Attempts = 2, restart.total = 3 } expect holds
 /// Like `default`, but without restarts, for a quick search.

@@ -29,7 +29,24 @@ const hashOf = (key: string): bigint =>
   [...key].reverse().reduce((sum, letter, at) => sum + BigInt(letter.codePointAt(0)!) * 31n ** BigInt(at), 0n) %
   2n ** 32n;
 
+/** A condition in terms of JavaScript's operators. The model sees only the order that the code computed. */
+function holds(value: number, operator: string, operand: number): boolean {
+  if (isSame(value, operand)) return ["==", "<=", ">="].includes(operator);
+  const isOrdered = ["number", "string"].some((type) => typeof value === type && typeof operand === type);
+  return operator === "!=" || (isOrdered && operator[0] === (value < operand ? "<" : ">"));
+}
+
 export const contract = {
+  "a transaction reports whether its conditions hold": of("Coordinator", (call: CoordinatorCall) => {
+    if (!commits(call)) return false;
+    const { where = [], expect = {} } = call.before.queue[0]!.transaction;
+    const values = new Map(Object.values(call.before.copies).flatMap(({ entries }) => entries));
+    const met =
+      where.every(([key, operator, operand]) => holds(values.get(key) as number, operator, operand as number)) &&
+      Object.entries(expect).every(([key, value]) => isSame(values.get(key), value));
+    return sends(call, "done")[0]?.met === !met && `reports that the conditions are ${met ? "not met" : "met"}`;
+  }),
+
   "a copy contains only keys that belong to its page": of("Store", (call) => {
     const [copy] = sends(call, "Copy");
     const belongs = ([key]: [string]) => copy!.page === `p${(hashOf(key) % BigInt(call.me.parameters.Pages)) + 1n}`;

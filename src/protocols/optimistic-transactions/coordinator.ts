@@ -4,10 +4,11 @@
  * commits are recorded.
  */
 import { type OneOrMany, type Process, rules, type Turn } from "lockstep";
+import { isCondition, operators } from "./conditions.ts";
 import type { Names, ToCoordinator, ToStore } from "./messages.ts";
 import type { Coordinator } from "./model.ts";
-import { homeOf, type Pages, versionsOf } from "./pages.ts";
-import { execute, type Result, readSetOf, type Transaction } from "./transaction.ts";
+import { homeOf, type Pages, pageOf, versionsOf, type Writes } from "./pages.ts";
+import { execute, keysOf, type Result, readSetOf, type Transaction } from "./transaction.ts";
 
 /** A client's last committed transaction. */
 export type Session = Result & { readonly sequence: number };
@@ -35,7 +36,7 @@ export interface CoordinatorState extends Disk {
   readonly phase: Coordinator["state"]["phase"];
   readonly wanted: string | undefined;
   readonly copies: Pages;
-  readonly writes: Pages;
+  readonly writes: Writes;
   /** The stores that have not voted yet. */
   readonly awaited: readonly string[];
 }
@@ -66,6 +67,11 @@ export const coordinator: Process<Names<Coordinator>, Own> = {
      * gets a reply.
      */
     transact(turn, { type: _, from: client, sequence, ...transaction }) {
+      const { where = [] } = transaction;
+      if (!Array.isArray(where) || !where.every(isCondition))
+        throw new Error(
+          `\`where\` must be a list of [KEY, OPERATOR, VALUE], with one of ${Object.keys(operators).join(" ")}`,
+        );
       const { sessions, queue } = turn.state;
       const session = sessions[client];
       if (session && sequence <= session.sequence) return turn.send({ type: "done", to: client, ...session });
@@ -132,10 +138,14 @@ function proceed(turn: Turning): void {
 }
 
 /** Sends the outstanding read or validation requests. */
-function ask({ state: { attempt, wanted, copies, writes, awaited }, me, send, later }: Turning): void {
-  if (wanted) send({ type: "Read", to: homeOf(wanted, me), attempt, page: wanted });
+function ask({ state: { attempt, queue, wanted, copies, writes, awaited }, me, send, later }: Turning): void {
+  if (wanted) {
+    const keys = [...new Set(keysOf(queue[0]!.transaction))].filter((key) => pageOf(key, me) === wanted);
+    send({ type: "Read", to: homeOf(wanted, me), attempt, page: wanted, keys });
+  }
   for (const to of awaited) {
-    const own = (pages: Pages) => Object.fromEntries(Object.entries(pages).filter(([page]) => homeOf(page, me) === to));
+    const own = <Item>(pages: { readonly [page: string]: Item }) =>
+      Object.fromEntries(Object.entries(pages).filter(([page]) => homeOf(page, me) === to));
     send({ type: "Validate", to, attempt, copies: versionsOf(own(copies)), writes: own(writes) });
   }
   later({ type: "resend", after: "resend" });

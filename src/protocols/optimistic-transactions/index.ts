@@ -3,6 +3,7 @@
  * are sharded across several stores. The model tracks page versions, but not page contents.
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { accepts, operators } from "./conditions.ts";
 import { contract } from "./contract.ts";
 import { type CoordinatorState, coordinator } from "./coordinator.ts";
 import { goal } from "./goal.ts";
@@ -10,6 +11,7 @@ import { ShardedTransactions } from "./model.ts";
 import { versionsOf } from "./pages.ts";
 import { properties } from "./properties.ts";
 import { type StoreState, store } from "./store.ts";
+import { comparisonsOf } from "./transaction.ts";
 import { workload } from "./workload.ts";
 
 /**
@@ -32,6 +34,34 @@ const threePageTransactions = [
   { type: "transact", from: "eve", sequence: 1 },
 ];
 
+/** A write, and a conditional write for each operator and each order of the value and the operand. */
+const conditionalTransactions = [
+  { type: "transact", from: "ann", sequence: 1, put: { a: 9 } },
+  ...Object.keys(operators).flatMap((operator) =>
+    [8, 9, 10].map((operand) => ({
+      type: "transact",
+      from: "bob",
+      sequence: 1,
+      where: [["a", operator, operand]],
+      put: { b: 1 },
+    })),
+  ),
+];
+
+function transactionsOf({ name, nodes: { Coordinator }, parameters: { Pages, Conditions } }: NodeContext) {
+  if (Conditions > 0)
+    return conditionalTransactions.filter(({ from }) => Coordinator.at(from === "ann" ? 0 : -1) === name);
+  return (Pages < 3 ? transactions : threePageTransactions).filter(
+    (_, at) => Coordinator[at % Coordinator.length] === name,
+  );
+}
+
+function shownComparison({ phase, queue, copies }: CoordinatorState) {
+  const all = phase === "Validating" ? comparisonsOf(queue[0]!.transaction, copies) : [];
+  const decisive = all.find(({ operator, order }) => !accepts(operator, order)) ?? all.at(-1);
+  return decisive ? { ...decisive, operator: operators[decisive.operator] } : null;
+}
+
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   set: { GoesOn: true, "restart.total": 1 },
@@ -47,6 +77,8 @@ const optimisticTransactions: Protocol = {
     queue: { set: { Coordinators: 1, Stores: 1, Pages: 3, Attempts: 2, "restart.total": 0 } },
     // Validation against two active transactions, a read-only transaction, and a condition that is not met.
     "three-coordinators": { set: { Coordinators: 3, Stores: 1, Pages: 3, "restart.total": 0 } },
+    // Each comparison operator, on a key that another transaction writes concurrently.
+    conditions: { set: { Stores: 1, Conditions: 1, "restart.total": 0 } },
   },
   runs: { Stores: 3, Pages: 6 },
   sizes: [
@@ -57,13 +89,12 @@ const optimisticTransactions: Protocol = {
   processes: {
     Coordinator: {
       ...coordinator,
-      inputs: ({ name, nodes: { Coordinator }, parameters: { Pages } }: NodeContext) => [
-        ...(Pages < 3 ? transactions : threePageTransactions).filter(
-          (_, at) => Coordinator[at % Coordinator.length] === name,
-        ),
-        ...["begin", "resend", "abort"].map((type) => ({ type, from: name })),
+      inputs: (me: NodeContext) => [
+        ...transactionsOf(me),
+        ...["begin", "resend", "abort"].map((type) => ({ type, from: me.name })),
       ],
       shows: {
+        comparison: shownComparison,
         copies: ({ copies }: CoordinatorState) => versionsOf(copies),
         writes: ({ writes }: CoordinatorState) => Object.keys(writes),
       },
@@ -85,6 +116,7 @@ const optimisticTransactions: Protocol = {
     },
   },
   messages: {
+    Read: ({ keys: _, ...seen }) => seen,
     Copy: ({ entries: _, ...seen }) => seen,
     Validate: ({ writes, ...seen }) => ({ ...seen, writes: Object.keys(writes) }),
   },

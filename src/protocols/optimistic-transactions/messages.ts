@@ -1,15 +1,15 @@
 /** The messages between coordinators and stores: the model's messages, extended with page contents. */
 import type { Kind } from "lockstep";
-import type { Page, Pages } from "./pages.ts";
+import type { Page, Writes } from "./pages.ts";
 
-/** One store's part of a transaction: the versions that were read, and the new page contents. */
+/** One store's part of a transaction: the versions that were read, and the changes. */
 export interface Part {
   readonly copies: { readonly [page: string]: number };
-  readonly writes: Pages;
+  readonly writes: Writes;
 }
 
 export type ToStore = { readonly attempt: number } & (
-  | { readonly type: "Read"; readonly page: string }
+  | { readonly type: "Read"; readonly page: string; readonly keys: readonly string[] }
   | ({ readonly type: "Validate" } & Part)
   | { readonly type: "Decision"; readonly commit: boolean }
 );

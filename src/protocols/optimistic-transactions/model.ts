@@ -12,6 +12,10 @@ export interface Coordinator<Page = unknown> {
       | { readonly [name: string]: number | null }
       | { readonly "#map"?: readonly (readonly [Page, number | null])[] };
     readonly writes: readonly Page[];
+    readonly comparison?: {
+      readonly operator: "Equal" | "NotEqual" | "Greater" | "Less" | "GreaterOrEqual" | "LessOrEqual";
+      readonly order: "Below" | "Same" | "Above" | "Unordered";
+    } | null;
     readonly awaited: readonly Store["name"][];
   };
   readonly disk: Pick<Coordinator<Page>["state"], "attempt" | "committed">;
@@ -25,7 +29,13 @@ export interface Coordinator<Page = unknown> {
       }
     | { readonly type: "Vote"; readonly from: Store["name"]; readonly attempt: number; readonly valid: boolean }
     | { readonly type: "begin" | "end" | "commit" | "abort"; readonly from: string }
-    | { readonly type: "read"; readonly from: string; readonly page: Page };
+    | { readonly type: "read"; readonly from: string; readonly page: Page }
+    | {
+        readonly type: "compare";
+        readonly from: string;
+        readonly operator: "Equal" | "NotEqual" | "Greater" | "Less" | "GreaterOrEqual" | "LessOrEqual";
+        readonly order: "Below" | "Same" | "Above" | "Unordered";
+      };
   readonly sends:
     | { readonly type: "Read"; readonly to: OneOrMany<Store["name"]>; readonly attempt: number; readonly page: Page }
     | {
@@ -43,7 +53,7 @@ export interface Coordinator<Page = unknown> {
         readonly attempt: number;
         readonly commit: boolean;
       };
-  readonly actions: "begin" | "read" | "on Copy" | "end" | "on Vote" | "commit" | "abort";
+  readonly actions: "begin" | "read" | "on Copy" | "compare" | "end" | "on Vote" | "commit" | "abort";
   readonly nodes: { readonly Coordinator: readonly Coordinator["name"][]; readonly Store: readonly Store["name"][] };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { NodeContext } from "lockstep";
 
+/** A page, or a copy of the keys that a transaction needs from it. */
 export interface Page {
   /** The number of times that the page has been written. */
   readonly version: number;
@@ -13,7 +14,13 @@ export interface Page {
 /** Pages by name: `p1`, `p2`, … */
 export type Pages = { readonly [page: string]: Page };
 
-export const blank: Page = { version: 0, entries: [] };
+/** A write of a page: its next version, and the keys that change. The value `null` deletes a key. */
+export interface Write {
+  readonly version: number;
+  readonly changes: Page["entries"];
+}
+
+export type Writes = { readonly [page: string]: Write };
 
 export function pageOf(key: string, { parameters }: NodeContext): string {
   const hash = [...key].reduce((sum, letter) => (31 * sum + letter.codePointAt(0)!) >>> 0, 0);
@@ -23,5 +30,7 @@ export function pageOf(key: string, { parameters }: NodeContext): string {
 export const homeOf = (page: string, { nodes: { Store } }: NodeContext): string =>
   Store[(Number(page.slice(1)) - 1) % Store.length];
 
-export const versionsOf = (pages: Pages): { readonly [page: string]: number } =>
+export const versionsOf = (pages: {
+  readonly [page: string]: { readonly version: number };
+}): { readonly [page: string]: number } =>
   Object.fromEntries(Object.entries(pages).map(([page, { version }]) => [page, version]));

@@ -10,7 +10,7 @@ export const plantedBugs = {
       [
         "store.ts",
         "turn.update(promises);",
-        "turn.update({ ...promises, pages: { ...turn.state.pages, ...writes } });",
+        "turn.update(promises); for (const page in writes) write(turn, page, writes[page]!);",
       ],
     ],
     shows: "s1.pages {p1: Some(1)} {p1: None}",
@@ -67,7 +67,7 @@ export const plantedBugs = {
   },
   "the version is reset after a deletion": {
     link: "https://github.com/scalar-labs/scalardb/issues/66",
-    edits: [["transaction.ts", "copies[page]!.version + 1", "entries.size > 0 ? copies[page]!.version + 1 : 0"]],
+    edits: [["transaction.ts", "copies[page]!.version + 1", "changes[key] !== null ? copies[page]!.version + 1 : 0"]],
     shows: "s1.pages {p1: Some(0)} {p1: Some(1)}",
   },
   "aborted transactions cause others to abort": {
@@ -75,5 +75,15 @@ export const plantedBugs = {
     edits: [["store.ts", "if (!part ||", "if (!part || !commit ||"]],
     shows: "has a transaction that has not committed",
     isUndecided: true,
+  },
+  "`>` accepts an equal value": {
+    edits: [["conditions.ts", '">": order === "Above"', '">": order === "Above" || order === "Same"']],
+    shows: "c2.comparison Some({operator: Greater, order: Same})",
+    search: "conditions",
+  },
+  "numbers are compared as text": {
+    edits: [["conditions.ts", "value < (operand as typeof value)", "String(value) < String(operand)"]],
+    shows: "reports that the conditions are",
+    search: "conditions",
   },
 } as const;

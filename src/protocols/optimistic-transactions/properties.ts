@@ -3,14 +3,14 @@
  */
 import { isSame } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
-import { blank, type Page } from "./pages.ts";
 import type { StoreState } from "./store.ts";
 
 export type States = ReadonlyMap<string, CoordinatorState | StoreState>;
 
 export function properties() {
   /** The database that the serial execution produces. */
-  const serial = new Map<string, Page>();
+  const versions = new Map<string, number>();
+  const values = new Map<string, unknown>();
   const last = new Map<string, CoordinatorState>();
   return {
     SerialEquivalence(states: States) {
@@ -19,9 +19,16 @@ export function properties() {
         const { committed, copies, writes } = last.get(name) ?? state;
         last.set(name, state);
         if (committed === state.committed || isSame(committed, state.committed)) continue;
-        const stale = Object.keys(copies).find((page) => !isSame(copies[page], serial.get(page) ?? blank));
-        if (stale) return `${name} commits with a stale copy of ${stale}`;
-        for (const [page, content] of Object.entries(writes)) serial.set(page, content);
+        const stale = Object.entries(copies).find(
+          ([page, { version, entries }]) =>
+            version !== (versions.get(page) ?? 0) ||
+            entries.some(([key, value]) => !isSame(value, values.get(key) ?? null)),
+        );
+        if (stale) return `${name} commits with a stale copy of ${stale[0]}`;
+        for (const [page, { version, changes }] of Object.entries(writes)) {
+          versions.set(page, version);
+          for (const [key, value] of changes) values.set(key, value);
+        }
       }
       return undefined;
     },

@@ -5,7 +5,8 @@
 import { type Process, rules, type Turn } from "lockstep";
 import type { Names, Part, ToCoordinator, ToStore } from "./messages.ts";
 import type { Store } from "./model.ts";
-import { blank, type Page, type Pages } from "./pages.ts";
+import type { Write } from "./pages.ts";
+import { blank, type PageFields, recoverPages, type StoredPage, written } from "./stored-page.ts";
 
 /** Both fields are indexed by coordinator. */
 interface Promises {
@@ -16,28 +17,29 @@ interface Promises {
 }
 
 export interface StoreState extends Promises {
-  readonly pages: Pages;
+  readonly pages: { readonly [page: string]: StoredPage };
 }
 
 interface Own {
   readonly state: StoreState;
-  /** Each page is a separate field, so a commit writes only the pages that it changes. */
-  readonly disk: Promises & { readonly [page: `p${number}`]: Page };
+  readonly disk: Promises & PageFields;
   readonly inputs: ToStore | { readonly type: "inquiry"; readonly coordinator: string };
   readonly sends: ToCoordinator & { readonly to: string };
 }
 
 export const store: Process<Names<Store>, Own> = {
-  recover: ({ validated, active = {}, ...pages }, { nodes }) => ({
-    pages: pages as Pages,
+  recover: ({ validated, active = {}, ...pages }, { nodes, parameters }) => ({
+    pages: recoverPages(pages, parameters.Pages),
     validated: validated ?? Object.fromEntries(nodes.Coordinator.map((name) => [name, 0])),
     active,
   }),
 
   step: rules<Names<Store>, Own>({
     /** §2: reads never block. */
-    Read({ state, send }, { from, attempt, page }) {
-      send({ type: "Copy", to: from, attempt, page, ...(state.pages[page] ?? blank) });
+    Read({ state, send }, { from, attempt, page, keys }) {
+      const { version, values } = state.pages[page] ?? blank;
+      const entries = keys.map((key) => [key, values.get(key, null)] as const);
+      send({ type: "Copy", to: from, attempt, page, version, entries });
     },
 
     Validate(turn, { from, attempt, copies, writes }) {
@@ -55,13 +57,12 @@ export const store: Process<Names<Store>, Own> = {
       vote(turn, from);
     },
 
-    /** §2, the write phase: the local copies replace the pages. */
+    /** §2, the write phase. */
     Decision(turn, { from, attempt, commit }) {
       const { [from]: part, ...active } = turn.state.active;
       if (!part || attempt !== turn.state.validated[from]) return;
-      const written = commit ? part.writes : {};
-      turn.update({ pages: { ...turn.state.pages, ...written }, active });
-      turn.store({ ...written, active });
+      turn.keep({ active });
+      if (commit) for (const [name, change] of Object.entries(part.writes)) write(turn, name, change);
     },
 
     inquiry: (turn, { coordinator }) => vote(turn, coordinator),
@@ -71,6 +72,15 @@ export const store: Process<Names<Store>, Own> = {
     },
   }),
 };
+
+/** A checkpoint replaces the log once that is longer than the page, which keeps the cost per change constant. */
+function write(turn: Turn<Names<Store>, Own>, name: string, change: Write): void {
+  const page = written(turn.state.pages[name] ?? blank, change);
+  const isDue = page.logged > page.values.size;
+  turn.update({ pages: { ...turn.state.pages, [name]: isDue ? { ...page, logged: 0 } : page } });
+  if (isDue) turn.store({ [name]: { version: page.version, entries: [...page.values] }, [`log-${name}`]: [] });
+  else turn.append({ [`log-${name}`]: [change] });
+}
 
 /**
  * Validation (§3.1). Conditions 1 and 2: each finished transaction either finished before the reads or wrote other
