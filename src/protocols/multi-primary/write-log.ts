@@ -28,16 +28,22 @@ export const beyond = (vector: Vector, writes: readonly Write[]): readonly Write
   writes.filter(({ time, origin }) => time > vector[origin]!);
 
 const rankOf = ({ origin }: Write): number => Number(origin.slice(1));
+const compare = (one: Write, other: Write): number => one.time - other.time || rankOf(one) - rankOf(other);
 
 /**
- * Adds writes to the log. Tentative writes are rolled back and replayed in order together with the new ones (§5). A
+ * Adds writes to the log. Tentative writes are rolled back and replayed if a new write precedes one of them (§5). A
  * write is stable once every clock has passed it (§6).
  */
 export function extended(log: WriteLog, news: readonly Write[], vector: Vector): WriteLog {
-  const open = [...log.tentative, ...news].sort((one, other) => one.time - other.time || rankOf(one) - rankOf(other));
+  const sorted = news.toSorted(compare);
+  const isAtEnd = !sorted[0] || !log.tentative[0] || compare(log.tentative.at(-1)!, sorted[0]) < 0;
+  const open = log.tentative.concat(sorted);
+  if (!isAtEnd) open.sort(compare);
   const horizon = Math.min(...Object.values(vector));
-  const settled = open.filter(({ time }) => time <= horizon);
+  const firstTentative = open.findIndex(({ time }) => time > horizon);
+  const settled = firstTentative < 0 ? open : open.slice(0, firstTentative);
   const tentative = open.slice(settled.length);
   const committed = settled.reduce(execute, log.committed);
-  return { stable: [...log.stable, ...settled], tentative, committed, full: tentative.reduce(execute, committed) };
+  const full = isAtEnd ? sorted.reduce(execute, log.full) : tentative.reduce(execute, committed);
+  return { stable: settled.length > 0 ? log.stable.concat(settled) : log.stable, tentative, committed, full };
 }
