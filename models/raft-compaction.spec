@@ -141,6 +141,20 @@ process Server as s[1..Servers] {
         ∧ nextIndex[follower] > snapshot.lastIndex
         ∧ (matchIndex[follower] < lastLogIndex ∨ commitIndex > 0 ∨ Heartbeats) {
     let prevLogIndex = nextIndex[follower] - 1
+    // A long suffix of the log may be sent in batches.
+    if lastLogIndex - prevLogIndex > 64 {
+      pick lastSent in {prevLogIndex + 64, lastLogIndex}
+      let entries = log[nextIndex[follower]-snapshot.lastIndex..lastSent-snapshot.lastIndex]
+      let prevLogTerm = termAt(prevLogIndex)
+      send AppendEntries {
+        term: currentTerm,
+        prevLogIndex,
+        prevLogTerm,
+        entries,
+        leaderCommit: commitIndex
+      } to follower
+      return
+    }
     send AppendEntries {
       term: currentTerm,
       prevLogIndex,
@@ -177,7 +191,14 @@ process Server as s[1..Servers] {
     if msg.term > currentTerm { stepDown(msg.term) }
     if role = Leader ∧ msg.term = currentTerm {
       if msg.success { progress(follower, msg.matchIndex) }
-      else { nextIndex[follower] := max(1, nextIndex[follower] - 1) }
+      else {
+        // If the follower lacks many entries, the leader may double its distance from the end of the log.
+        if lastLogIndex - nextIndex[follower] ≥ 16 {
+          pick skipped in {0, lastLogIndex - nextIndex[follower]}
+          nextIndex[follower] := max(1, nextIndex[follower] - skipped)
+        }
+        nextIndex[follower] := max(1, nextIndex[follower] - 1)
+      }
     }
   }
 

@@ -155,6 +155,20 @@ process Server as s[1..Servers] {
         ∧ (matchIndex[follower] < lastLogIndex ∨ lastApplied > 0 ∨ Heartbeats)
         ∧ (lastApplied = commitIndex ∨ ¬Prompt) {
     let prevLogIndex = nextIndex[follower] - 1
+    // A long suffix of the log may be sent in batches.
+    if lastLogIndex - prevLogIndex > 64 {
+      pick lastSent in {prevLogIndex + 64, lastLogIndex}
+      let entries = log[nextIndex[follower]..lastSent]
+      let prevLogTerm = termAt(prevLogIndex)
+      send AppendEntries {
+        term: currentTerm,
+        prevLogIndex,
+        prevLogTerm,
+        entries,
+        leaderCommit: commitIndex
+      } to follower
+      return
+    }
     send AppendEntries {
       term: currentTerm,
       prevLogIndex,
@@ -195,6 +209,11 @@ process Server as s[1..Servers] {
         nextIndex[follower] := matchIndex[follower] + 1
         advanceCommitIndex()
       } else {
+        // If the follower lacks many entries, the leader may double its distance from the end of the log.
+        if lastLogIndex - nextIndex[follower] ≥ 16 {
+          pick skipped in {0, lastLogIndex - nextIndex[follower]}
+          nextIndex[follower] := max(1, nextIndex[follower] - skipped)
+        }
         nextIndex[follower] := max(1, nextIndex[follower] - 1)
       }
     }

@@ -12,8 +12,8 @@ export const lastIndexOf = (state: PersistentState): number => discarded(state) 
 export const entryAt = (state: PersistentState, index: number): Entry | undefined =>
   state.log[index - discarded(state) - 1];
 
-export const entriesAfter = (state: PersistentState, index: number): readonly Entry[] =>
-  state.log.slice(index - discarded(state));
+export const entriesAfter = (state: PersistentState, index: number, count = Infinity): readonly Entry[] =>
+  state.log.slice(index - discarded(state), index - discarded(state) + count);
 
 export const entriesUpTo = (state: PersistentState, index: number): readonly Entry[] =>
   index === lastIndexOf(state) ? state.log : state.log.slice(0, index - discarded(state));

@@ -1,9 +1,14 @@
 /** §5.3: log replication, from a client's command to an entry in every server's log. */
 import { advanceCommitIndex, commitUpTo } from "./commitment.ts";
-import { entriesAfter, entriesUpTo, hasEntry, termAt } from "./log.ts";
+import { entriesAfter, entriesUpTo, hasEntry, lastIndexOf, termAt } from "./log.ts";
 import { follows, observeTerm, otherMembers } from "./state.ts";
 import { findResult } from "./store.ts";
 import type { Entry, Input, Rules, ServerName, Turn } from "./types.ts";
+
+/** The most entries in one message. The model has this number and the next one too. */
+export const maxEntries = 64;
+/** The number of rejected entries beyond which a leader doubles its distance from the end of the log. */
+const maxSingleSteps = 16;
 
 export const replication: Rules = {
   /**
@@ -29,7 +34,7 @@ export const replication: Rules = {
     const { currentTerm: term, commitIndex: leaderCommit } = state;
     const prevLogIndex = state.nextIndex[follower]! - 1;
     const prevLogTerm = termAt(state, prevLogIndex);
-    const entries = entriesAfter(state, prevLogIndex);
+    const entries = entriesAfter(state, prevLogIndex, maxEntries);
     send({ type: "AppendEntries", to: follower, term, prevLogIndex, prevLogTerm, entries, leaderCommit });
     later({ type: "appendEntries", follower, after: "retry" });
   },
@@ -48,8 +53,8 @@ export const replication: Rules = {
   },
 
   /**
-   * §5.3: a success reports how far the follower's log matches. After a failure, the leader retries from one entry
-   * earlier.
+   * §5.3: a success reports how far the follower's log matches. After a failure, the leader retries from an earlier
+   * entry.
    */
   AppendEntriesResponse(turn, { from: follower, term, success, matchIndex }) {
     observeTerm(turn, term);
@@ -62,8 +67,12 @@ export const replication: Rules = {
         nextIndex: { ...known.nextIndex, [follower]: match + 1 },
       });
       advanceCommitIndex(turn);
+      const isFullBatch = matchIndex + 1 - known.nextIndex[follower]! >= maxEntries;
+      if (isFullBatch) turn.later({ type: "appendEntries", follower, after: 0 });
     } else {
-      turn.update({ nextIndex: { ...known.nextIndex, [follower]: Math.max(1, known.nextIndex[follower]! - 1) } });
+      const distance = lastIndexOf(turn.state) + 1 - known.nextIndex[follower]!;
+      const back = distance > maxSingleSteps ? distance : 1;
+      turn.update({ nextIndex: { ...known.nextIndex, [follower]: Math.max(1, known.nextIndex[follower]! - back) } });
       turn.later({ type: "appendEntries", follower, after: 0 });
     }
   },
