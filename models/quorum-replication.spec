@@ -26,8 +26,8 @@ param InFlight = 1
 
 /// The number of times that a replica is added or removed. This bounds the search.
 param Changes = 0
-/// A replica cannot leave if fewer than this would remain.
-param MinReplicas = 1
+/// A replica cannot leave if fewer than this would remain. By default, the members are fixed.
+param MinReplicas = Replicas
 assume MinReplicas ≥ 1
 
 type Level = One | Quorum | All
@@ -161,24 +161,28 @@ process Coordinator as c[1..Coordinators] ordered {
     transfers := False
   }
 
-  action join(replica in Replica) when isSettled ∧ replica ∉ view.members bound view.epoch < 2 * Changes {
+  action join(replica in Replica)
+      when MinReplicas < Replicas ∧ isSettled ∧ replica ∉ view.members
+      bound view.epoch < 2 * Changes {
     adopt({ epoch: view.epoch + 1, members: view.members, next: view.members ∪ {replica} })
   }
 
   action leave(replica in Replica)
-      when isSettled ∧ replica ∈ view.members ∧ len(view.members) > MinReplicas
+      when MinReplicas < Replicas ∧ isSettled ∧ replica ∈ view.members ∧ len(view.members) > MinReplicas
       bound view.epoch < 2 * Changes {
     adopt({ epoch: view.epoch + 1, members: view.members, next: view.members ∖ {replica} })
   }
 
-  action announce when index(self) = 1 ∧ uninformed ≠ {} { send Configure { view } to uninformed }
+  action announce when MinReplicas < Replicas ∧ index(self) = 1 ∧ uninformed ≠ {} {
+    send Configure { view } to uninformed
+  }
 
-  on Configure {
+  on Configure when MinReplicas < Replicas {
     if msg.view.epoch > view.epoch { adopt(msg.view) }
     if used = view { reply Configured { epoch: view.epoch } }
   }
 
-  on Configured from other { if msg.epoch = view.epoch { insert other into informed } }
+  on Configured from other when MinReplicas < Replicas { if msg.epoch = view.epoch { insert other into informed } }
 
   procedure adopt(later: View) {
     view := later
@@ -268,7 +272,7 @@ check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairab
 /// R + W > N is not enough if reads do not wait for their repair.
 check inversion { AwaitsRepair = False, Replicas = 2, reads = One, Operations = 3 } expect violates NoInversion
 /// A replica leaves and joins again while another coordinator reads or writes.
-check membership { Replicas = 2, Changes = 2, Operations = 3 } expect holds
+check membership { Replicas = 2, MinReplicas = 1, Changes = 2, Operations = 3 } expect holds
 check deep { Operations = 3, InFlight = 2 } expect holds
 /// Like `default`, but with one message in flight, for a quick search.
 check small { } expect holds

@@ -200,10 +200,11 @@ process Node as n[1..Nodes] {
   /// A shard has at most as many keys as it has applied commands.
   procedure sendPart(shard: Shard, first: Version, recipients: Set<Node>) {
     let epoch = roles[shard].epoch
-    pick last in first..(if PartSize = 0 then first else max(first, data[shard].version - 1))
-    if last > first { send Part { shard, epoch, count: last } to recipients } else {
-      send Copy { shard, epoch, data: data[shard] } to recipients
+    if PartSize > 0 {
+      pick last in first..max(first, data[shard].version - 1)
+      if last > first { send Part { shard, epoch, count: last } to recipients; return }
     }
+    send Copy { shard, epoch, data: data[shard] } to recipients
   }
 
   /// The copy replaces the replica, which may have commands that the source never received.

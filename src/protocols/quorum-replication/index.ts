@@ -47,7 +47,7 @@ const onlySecondHasClients = (states: ReadonlyMap<string, Partial<State>>) =>
 
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
-  set: { Coordinators: 1, Operations: 2 },
+  set: { Coordinators: 1, Operations: 2, MinReplicas: 1 },
   searches: {
     small: {},
     // A read returns before its repair is complete.
@@ -71,7 +71,6 @@ const quorumReplication: Protocol = {
     // One of three replicas leaves, and the read that completes the change waits for its repair although others do not.
     "change-with-repair": { set: { Changes: 1, AwaitsRepair: false } },
   },
-  tunable: ["MinReplicas"],
   membership,
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [

@@ -99,8 +99,8 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |     variable        the code  the model
 |     s1.commitIndex  1         0
 |   code   if the model is right: `step` of Server must set s1.commitIndex to 0 on AppendEntriesResponse
-|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:190); commitIndex
-|          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:215)
+|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:204); commitIndex
+|          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:234)
 |   again  check compare raft --model nothing-is-committed.spec --config default
 | ✗ raft does not conform to NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342
