@@ -55,7 +55,7 @@ type Turning = Turn<Names<Coordinator>, Own>;
 
 const idle = { phase: "Idle", wanted: undefined, copies: {}, writes: {}, awaited: [] } as const;
 
-export const coordinator: Process<Names<Coordinator>, Own> = {
+export const coordinator: Omit<Process<Names<Coordinator>, Own>, "shows"> = {
   recover(disk, { nodes }) {
     const committed = Object.fromEntries(nodes.Store.map((store) => [store, 0]));
     return { attempt: 0, committed, sessions: {}, ...disk, queue: [], ...idle };

@@ -78,8 +78,9 @@ function write(turn: Turn<Names<Store>, Own>, name: string, change: Write): void
   const page = written(turn.state.pages[name] ?? blank, change);
   const isDue = page.logged > page.values.size;
   turn.update({ pages: { ...turn.state.pages, [name]: isDue ? { ...page, logged: 0 } : page } });
-  if (isDue) turn.store({ [name]: { version: page.version, entries: [...page.values] }, [`log-${name}`]: [] });
-  else turn.append({ [`log-${name}`]: [change] });
+  if (isDue)
+    turn.store({ [name]: { version: page.version, entries: [...page.values] }, [`log-${name}`]: [] } as object);
+  else turn.append({ [`log-${name}`]: [change] } as object);
 }
 
 /**

@@ -13,8 +13,9 @@ function* change(
   const { nodes, parameters } = client;
   if (!nodes.Replica!.includes(replica))
     client.reject(`${replica} is not a replica`, `the replicas are ${nodes.Replica!.join(", ")}`);
+  const request = { type, replica };
   for (const deadline = client.now() + timeout; client.now() < deadline; yield { within: 50 }) {
-    const answer = yield { to: nodes.Coordinator![0]!, request: { type, replica }, within: 1000 };
+    const answer = yield { to: nodes.Coordinator![0]!, request, within: 1000 };
     if (answer?.type !== "members" || answer.replica !== replica || !answer.isSettled) continue;
     const { members } = answer;
     if (members.includes(replica) === (type === "join"))

@@ -53,13 +53,16 @@ export interface State extends Disk {
 }
 
 type Names = Omit<Coordinator, "inputs"> & {
-  readonly inputs: Exclude<Coordinator["inputs"], { readonly type: "read" | "write" | "retry" | "answer" }>;
+  readonly inputs: Extract<
+    Coordinator["inputs"],
+    { readonly type: "Holds" | "Stored" | "Configure" | "Configured" | "join" | "leave" }
+  >;
 };
 
 interface Own {
   readonly state: State;
   readonly disk: Disk;
-  readonly inputs: Request | { readonly type: "retry" };
+  readonly inputs: Request | { readonly type: "retry" | "announce" };
   readonly sends: (Answer | Members) & { readonly to: string };
 }
 

@@ -30,9 +30,10 @@ import {
   shardsOf,
 } from "./types.ts";
 
-/** These messages carry more than in the model, which has no keys or values. */
+/** These messages carry more than in the model, which has no keys or values. `Fetch` shares its type with `Part`. */
 type Extended =
   | HandOver
+  | { readonly type: "Fetch"; readonly shard: number; readonly epoch: number; readonly count: number }
   | (Part & { readonly shard: number; readonly epoch: number })
   | ({
       readonly type: "Replicate";

@@ -86,7 +86,7 @@ export function checkpointOf(shard: number, { epoch, group, phase, slot, pending
 }
 
 export const roleOf = (shard: number, { epoch, group, phase, logged }: Replica) =>
-  ({ [`role${shard}`]: { epoch, group, phase, logged } }) as Disk;
+  ({ [`role${shard}`]: { epoch, group, phase, logged } }) as object;
 
 /** What to store or append to change a list of parts. */
 export const partsOf = (shard: number, slot: number, values: Snapshot["values"]) =>

@@ -3,12 +3,14 @@ import { isSame, type Protocol } from "lockstep";
 import type { ControllerState } from "./controller.ts";
 import type { Replica } from "./replica.ts";
 
+type Reason = { readonly left?: string; readonly suspected?: string };
+
 /**
  * Allows only these reasons for a move, and only once every shard has been created. Each is written as the nodes that
  * are off the ring: `left: "n1"` or `suspected: "n1,n2"`.
  */
 const only =
-  (...reasons: readonly { readonly left?: string; readonly suspected?: string }[]): Protocol["within"] =>
+  (...reasons: readonly Reason[]): Protocol["within"] =>
   (states, parameters) => {
     const controller: ControllerState | undefined = states.get("controller");
     if (!controller) return true;
@@ -21,7 +23,7 @@ const only =
 
 /** Like `only`, but the clients write in order, and shards move only after the last write. */
 const afterWrites =
-  (...reasons: Parameters<typeof only>): Protocol["within"] =>
+  (...reasons: readonly Reason[]): Protocol["within"] =>
   (states, parameters) => {
     const replicas = [...states.values()].flatMap(({ replicas = {} }) => Object.values<Replica>(replicas));
     const sessions = replicas.flatMap(({ store }) => [...store.sessions]);

@@ -1,13 +1,13 @@
 /** Lets a run continue a trace or history that was begun before its model gained parameters or variables. */
 import { isDeepStrictEqual } from "node:util";
 import type { HeaderLine } from "../../../base/log/index.ts";
-import { isObject } from "../../input/index.ts";
+import { isRecord } from "../../protocol/runtime/index.ts";
 import type { Storage } from "../disk/storage.ts";
 
 /** Whether `whole` has every field and item of `part`, at any depth. */
 function includes(whole: unknown, part: unknown): boolean {
   if (Array.isArray(whole) && Array.isArray(part)) return part.every((item) => whole.includes(item));
-  return isObject(whole) && isObject(part) && Object.keys(part).every((name) => includes(whole[name], part[name]));
+  return isRecord(whole) && isRecord(part) && Object.keys(part).every((name) => includes(whole[name], part[name]));
 }
 
 /** Whether the first line of a file equals `header`, except that it may have fewer constants and logged variables. */
