@@ -1,6 +1,11 @@
+use "../spec/faults.spec"
+use "../spec/system.spec"
+
 /// A gateway in front of stateless backends that share one store. It balances requests over the healthy backends, retries
 /// within a budget, and keeps a circuit breaker for each backend. If it cannot serve a request, it answers with a marked
 /// fallback. It also starts and stops backends to match the load, down to none, and holds requests while one starts.
+///
+/// An operator sets how many backends keep running without load, and who may call. The gateway counts each backend's attempts.
 ///
 /// A timeout does not mean that the backend did nothing, so the store applies each idempotency key at most once.
 ///
@@ -9,6 +14,7 @@
 model Gateway
   cites "分布式系统深度分析", "容错机制"
   cites "Rust分布式系统深度分析 2025版", "LoadBalancer, AutoScaler"
+  cites "分布式架构理论", "§5.2", "§5.3"
 
 type Balancing = RoundRobin | LeastConnections | Weighted | Hashing
 
@@ -30,6 +36,10 @@ param MinScale = 0
 param Target = 1
 /// The number of ids that the gateway reserves with one write.
 param IdBlock = 1
+/// Whether an operator may change the number of long-running backends, and the access policy.
+param Resizable = False
+param Restrictable = False
+param Users = 1
 param Sessions = 2
 param MaxSequence = 1
 param MaxId = 3
@@ -37,6 +47,7 @@ param InFlight = 1
 assume MinScale ≤ Backends ∧ Target > 0 ∧ Threshold > 0 ∧ Attempts > 0 ∧ IdBlock > 0
 
 type Session = symmetric u[1..Sessions]
+type User = symmetric user[1..Users]
 /// A session and a sequence number form an idempotency key.
 type Sequence = 1..MaxSequence
 /// Identifies an attempt, or one start of a backend. 0 means none.
@@ -46,6 +57,7 @@ type Breaker = Closed | Open | HalfOpen
 type Attempt = { id: Id, backend: Backend, isProbe: Bool }
 /// `current` is the attempt that the gateway is waiting for.
 type Request = { session: Session, sequence: Sequence, attempts: 0..Attempts, current: Option<Attempt> }
+type Counters = { forwarded: Id, succeeded: Id, failed: Id }
 
 message Forward { id: Id, session: Session, sequence: Sequence } from Gateway to Backend
 message Apply { id: Id, session: Session, sequence: Sequence } from Backend to Store
@@ -67,7 +79,17 @@ process Gateway as gateway {
   volatile instance: Map<Backend, Id> = { b: 0 for b in Backend }
   volatile breaker: Map<Backend, Breaker> = { b: Closed for b in Backend }
   volatile failures: Map<Backend, 0..Threshold> = { b: 0 for b in Backend }
+  volatile counters: Map<Backend, Counters> = { b: { forwarded: 0, succeeded: 0, failed: 0 } for b in Backend }
+  /// The number of backends that the operator wants to keep running.
+  durable wanted: 0..Backends = 0
+  /// The users who may call. `None` stands for everyone, including callers without a name.
+  durable allowed: Set<Option<User>, Users + 1> = {None}
 
+  /// The operator's last orders.
+  ghost lastWanted: 0..Backends = 0
+  ghost granted: Set<Option<User>, Users + 1> = {None}
+  /// The last caller that was admitted while not everyone was allowed.
+  ghost admitted: Nobody | ByName | Intruder = Nobody
   /// For each breaker that is not closed: the last id that was issued before it opened.
   ghost openedAt: Map<Backend, Id> = { b: 0 for b in Backend }
   ghost firstAttempts: Id = 0
@@ -83,10 +105,19 @@ process Gateway as gateway {
   }
   procedure issue() { issued += 1; if issued > reserved { reserved += IdBlock } }
 
+  // Access policy
+
+  action setAccess(user in Option<User>, isAllowed in Bool) when Restrictable {
+    if isAllowed { insert user into allowed } else { remove user from allowed }
+    granted := if isAllowed then granted ∪ {user} else granted ∖ {user}
+  }
+
   // Requests
 
   action request(session in Session, sequence in Sequence)
       when len(requests) < Capacity ∧ ¬(∃ r ∈ requests: r.session = session ∧ r.sequence = sequence) {
+    pick caller in allowed
+    admitted := if None ∈ granted then admitted else if caller ∈ granted then ByName else Intruder
     insert { session: session, sequence: sequence, attempts: 0, current: None } into requests
   }
 
@@ -98,6 +129,7 @@ process Gateway as gateway {
     require Policy = LeastConnections ∧ r.attempts = 0 → ∀ other ∈ eligible: len(attemptsAt(b)) ≤ len(attemptsAt(other))
     issue()
     if r.attempts = 0 { tokens := min(tokens + 1, Budget); firstAttempts += 1 }
+    counters[b].forwarded += 1
     let attempt = { id: issued, backend: b, isProbe: breaker[b] = HalfOpen }
     remove r from requests
     insert r with { attempts: r.attempts + 1, current: Some(attempt) } into requests
@@ -114,11 +146,13 @@ process Gateway as gateway {
   action degrade(r in requests) when r.current = None { answer(r, True) }
 
   procedure succeed(r: Request) {
+    counters[r.current.value.backend].succeeded += 1
     if counts(r.current.value) { close(r.current.value.backend) }
     answer(r, False)
   }
   procedure fail(r: Request) {
     let b = r.current.value.backend
+    counters[b].failed += 1
     if counts(r.current.value) {
       if breaker[b] = Closed ∧ failures[b] + 1 < Threshold { failures[b] += 1 } else { open(b) }
     }
@@ -153,17 +187,20 @@ process Gateway as gateway {
 
   /// An ejected backend is not counted, so another one replaces it.
   define scale = count(b in Backend where status[b] ∈ {Starting, Ready})
+  /// A backend that passes its health checks may still fail every request, so it is also replaced while its breaker is not closed.
+  define usable = count(b in Backend where status[b] ∈ {Starting, Ready} ∧ breaker[b] = Closed)
   /// This depends on the load alone and not on the current scale, so a constant load cannot cause oscillation.
-  define desired = max(MinScale, (len(requests) + Target - 1) div Target)
+  define desired = max(max(MinScale, wanted), (len(requests) + Target - 1) div Target)
 
-  action launch(b in Backend) when status[b] = Stopped ∧ scale < desired bound issued < MaxId {
+  action resize(size in 0..Backends) when Managed ∧ Resizable { wanted := size; lastWanted := size }
+  action launch(b in Backend) when status[b] = Stopped ∧ usable < desired bound issued < MaxId {
     issue()
     status[b] := Starting
     instance[b] := issued
     send Check { instance: issued } to b
   }
   action drain(b in Backend) when Managed ∧ status[b] = Ready ∧ scale > desired { status[b] := Draining }
-  action reinstate(b in Backend) when status[b] = Draining ∧ scale < desired {
+  action reinstate(b in Backend) when status[b] = Draining ∧ usable < desired {
     status[b] := Ready
     hasReinstated := True
   }
@@ -203,7 +240,7 @@ process Store as store {
 fault crash { total: 1 }
 fault loss
 fault partition { total: 0 }
-fair weak restart, Gateway.drain
+fair weak restart, Gateway.drain, Gateway.launch
 fair strong Gateway.retire  // the health of a backend may keep changing
 terminal when True
 
@@ -230,10 +267,40 @@ step invariant OnlyToReady: ∀ b ∈ Backend:
 invariant Drained: ∀ b ∈ Backend:
   gateway.attemptsAt(b) ≠ {} → gateway.status[b] ≠ Stopped ∧ ¬inFlight(Check { instance: 0 } to b)
 
-define isSteady(load: Int) = len(gateway.requests) = load ∧ ∀ b ∈ Backend: gateway.status[b] ≠ Ejected
+invariant OnlyAllowedCallers: gateway.admitted ≠ Intruder
+/// Each attempt is counted once, at its own backend.
+invariant CountersAddUp: ∀ b ∈ Backend:
+  gateway.counters[b].forwarded
+    = gateway.counters[b].succeeded + gateway.counters[b].failed + len(gateway.attemptsAt(b))
+
+define isWorking(b: Backend) = gateway.status[b] ∈ {Starting, Ready} ∧ gateway.breaker[b] = Closed
+/// Whatever fails, no backend stays stopped while fewer work than the operator wants.
+property KeepsInstances:
+  □ ◇ (count(b in Backend where isWorking(b)) ≥ max(MinScale, gateway.lastWanted)
+       ∨ ∀ b ∈ Backend: gateway.status[b] ≠ Stopped)
+
+satisfies Services with {
+  Node = Backend,
+  serving = { b for b in Backend where Managed ∧ b.isRunning },
+  failed = Backend ∖ up(Backend)
+}
+satisfies Faults only { CrashedIsSilent, CrashKeepsMemory } with {
+  Node = Store,
+  Memory = Id,
+  crashed = Store ∖ up(Store),
+  byzantine = {},
+  correct = up(Store),
+  memory = { s: s.effects for s in Store }
+}
+
+define isSteady(load: Int) =
+  len(gateway.requests) = load
+  ∧ gateway.wanted = 0
+  ∧ ∀ b ∈ Backend: gateway.status[b] ≠ Ejected ∧ gateway.breaker[b] = Closed
 property Settles: ∀ load ∈ 0..Capacity: ◇ □ isSteady(load) → ∃ n ∈ 0..Backends: ◇ □ gateway.scale = n
 property ScalesToZero:
-  Managed ∧ MinScale = 0 ∧ ◇ □ gateway.requests = {} → ◇ □ ∀ b ∈ Backend: gateway.status[b] = Stopped
+  Managed ∧ MinScale = 0 ∧ ◇ □ (gateway.requests = {} ∧ gateway.wanted = 0)
+    → ◇ □ ∀ b ∈ Backend: gateway.status[b] = Stopped
 
 /// No request can get stuck, whatever is lost.
 invariant Answerable: canReach(gateway.requests = {})
@@ -247,10 +314,14 @@ reachable Stopping: ∃ b ∈ Backend: b.isRunning ∧ inFlight(Check { instance
 /// A request that was held for a cold start has got a fallback.
 reachable GivenUp: gateway.requests = {} ∧ gateway.issued > 0 ∧ gateway.firstAttempts = 0
 reachable Reinstated: gateway.hasReinstated
+reachable Resized: Resizable → gateway.lastWanted = gateway.scale ∧ gateway.scale > len(gateway.requests)
+reachable Restricted: Restrictable → gateway.admitted = ByName
+reachable Bypassed: ∃ a, b ∈ Backend:
+  gateway.status[a] = Ready ∧ gateway.breaker[a] = Open ∧ gateway.status[b] = Starting
 
 check default { Sessions = 1, crash.total = 0 } expect holds
 check small { Backends = 1, MaxId = 2 }
-  checks OneEffectPerKey, FallbacksAreMarked, BoundedAttempts, OneProbe, OnlyToReady, Drained, Served
+  checks OneEffectPerKey, FallbacksAreMarked, BoundedAttempts, OneProbe, OnlyToReady, Drained, Served, CountersAddUp, ServedByTheLiving, BackBeforeServing, CrashedIsSilent, CrashKeepsMemory
   expect holds
 /// Requests that overlap at one backend, with results that arrive after its breaker has opened.
 check breaker { Managed = False, Backends = 1, InFlight = 2, Threshold = 2, MaxId = 4, crash.total = 0 }
@@ -262,6 +333,14 @@ check crashes { Managed = False, Backends = 1, InFlight = 2, MaxSequence = 2, Ma
   expect holds
 /// A backend is stopped and started again while the answer to an old health check is in flight.
 check restarted { Backends = 1, Sessions = 1, InFlight = 3, crash.total = 0 } checks Drained expect holds
+/// The operator's number of backends is restored after a crash or an ejection.
+check instances { Resizable = True, Sessions = 1, MaxId = 2 } checks KeepsInstances, Resized expect holds
+/// A backend whose breaker has opened is replaced.
+check replacement { MinScale = 1, Sessions = 1, crash.total = 0 } checks KeepsInstances, Bypassed expect holds
+/// The access policy changes between requests, and outlives a crash.
+check access { Restrictable = True, Managed = False, Backends = 1, Sessions = 1, MaxId = 1 }
+  checks OnlyAllowedCallers, Restricted
+  expect holds
 check deep { InFlight = 2 }
   checks OneEffectPerKey, FallbacksAreMarked, BoundedAttempts, BoundedRetries, OneProbe, ClosedByProbe, OnlyToReady, Drained
   expect holds

@@ -1,40 +1,110 @@
-/** The clients of the counter: the workload, which insists on a real result, and a command that accepts a fallback. */
-import type { Ask, Client, Protocol } from "lockstep";
-import type { Answer, Key, Operation } from "./state.ts";
+/** The clients of the gateway: the workload, which insists on a real result, and the commands of callers and operators. */
+import type { Ask, Client, Command, CommandClient, Protocol } from "lockstep";
+import { type Answer, isValid, type Key, type Operation, type Refusal, type Report } from "./state.ts";
 
 const maxTries = 100;
 const within = 1000;
 const longestPause = 300;
 
 /** Returns the gateway's answer, or undefined if none arrives in time. */
-function* ask(
-  key: Key,
-  operation: Operation,
-  patience: number,
-): Generator<Ask, Answer | undefined, Answer | undefined> {
-  const request = { type: "request", ...key, operation };
+function* ask<Reply extends Pick<Key, "sequence">>(
+  request: { readonly type: string; readonly sequence: number },
+  patience = 10 * within,
+): Generator<Ask, Reply | undefined, Reply | undefined> {
   let answer = yield { to: "gateway", request, within: patience };
-  while (answer && answer.sequence !== key.sequence) answer = yield { within: patience };
+  while (answer && answer.sequence !== request.sequence) answer = yield { within: patience };
   return answer;
 }
 
 /** Repeats the same key after a fallback or a timeout, so that the operation takes effect once. */
-export function* workload(operation: Operation, { name: session, operation: sequence, random }: Client) {
+function* insist(caller: Key, operation: Operation, random: () => number) {
+  const request = { type: "request", ...caller, operation };
   for (let tries = 0; tries < maxTries; tries++) {
-    const answer = yield* ask({ session, sequence }, operation, within);
-    if (answer && !answer.isFallback) return answer.result;
+    const answer = yield* ask<Answer | Refusal>(request, within);
+    if (answer && (answer.type === "refused" || !answer.isFallback)) return answer;
     if (answer) yield { within: Math.ceil(random() * longestPause) };
   }
   return undefined;
 }
 
+/** The counter's history has no refusals, so a refused operation ends without a result. */
+export function* workload(operation: Operation, { name: session, operation: sequence, random }: Client) {
+  if (!isValid(operation)) return undefined;
+  const answer = yield* insist({ session, sequence }, operation, random);
+  return answer?.type === "answer" ? answer.result : undefined;
+}
+
+const callerOf = ({ session, operation: sequence, user }: CommandClient) => ({
+  session,
+  sequence,
+  ...(user && { user }),
+});
+
+const operate = (client: CommandClient, type: string, fields = {}) =>
+  ask<Report>({ type, sequence: client.operation, ...fields });
+
+const accessCommand = (usage: string, help: string, isAllowed: boolean): Command => ({
+  usage,
+  help,
+  *run([name], client) {
+    if (!client.parameters.Restrictable) return client.reject("the policy is fixed", "use `--set Restrictable=True`");
+    const report = yield* operate(client, "setAccess", { user: name === "*" ? null : name, isAllowed });
+    return report && `allowed: ${report.allowed.map((entry) => entry ?? "*").join(", ") || "nobody"}`;
+  },
+});
+
 export const commands: Protocol["commands"] = {
   peek: {
     usage: "peek",
     help: "read the counter once, and accept a fallback",
-    *run(_words, { session, operation: sequence }) {
-      const answer = yield* ask({ session, sequence }, { kind: "read" }, 10 * within);
+    *run(_words, client) {
+      const request = { type: "request", ...callerOf(client), operation: { kind: "read" } };
+      const answer = yield* ask<Answer | Refusal>(request);
+      if (answer?.type === "refused") return client.fail(answer.reason);
       return answer && `${answer.result ?? "unavailable"}${answer.isFallback ? " (fallback)" : ""}`;
+    },
+  },
+
+  call: {
+    usage: "call OPERATION [VALUE]",
+    help: "read or add under a name, as in `ann: call add 3`",
+    *run([kind, value], client) {
+      const operation = { kind, ...(value && { value: Number(value) }) } as Operation;
+      if (!isValid(operation) || (kind === "read" && value))
+        return client.reject("expected `call read` or `call add NUMBER`");
+      const answer = yield* insist(callerOf(client), operation, client.random);
+      return answer?.type === "refused" ? client.fail(answer.reason) : answer && String(answer.result);
+    },
+  },
+
+  allow: accessCommand("allow USER", "let a user call, or everyone with `*`", true),
+  revoke: accessCommand("revoke USER", "remove a user, or `*`, from those who may call", false),
+
+  scale: {
+    usage: "scale COUNT",
+    help: "keep at least this many backends running, and replace those that fail",
+    *run([count], client) {
+      const { Managed, Resizable, Backends } = client.parameters;
+      if (!Managed || !Resizable)
+        return client.reject("the scale is fixed", "use `--set Managed=True --set Resizable=True`");
+      if (!/^\d+$/.test(count!) || Number(count) > Backends)
+        return client.reject(
+          `\`${count}\` is not a number from 0 to ${Backends}`,
+          "`--set Backends=…` sets the maximum",
+        );
+      const report = yield* operate(client, "resize", { size: Number(count) });
+      return report && `backends to keep running: ${report.wanted}`;
+    },
+  },
+
+  counters: {
+    usage: "counters",
+    help: "print the attempts at each backend since the gateway started",
+    *run(_words, client) {
+      return (yield* operate(client, "inspect"))?.backends.map(
+        ({ name, counters: { forwarded, succeeded, failed } }) =>
+          `${name}: ${forwarded} forwarded, ${succeeded} succeeded, ${failed} failed`,
+      );
     },
   },
 };

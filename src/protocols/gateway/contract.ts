@@ -2,11 +2,11 @@
  * Postconditions that the model does not cover. The model has no clients, data or timers, and leaves it open when the
  * gateway gives up, ejects or scales, and which backend it chooses.
  */
-import { type Call, effectsOf, isSame, type NodeContext } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import { hash } from "./balancer.ts";
 import { admits } from "./breaker.ts";
 import { firstBackoff } from "./gateway.ts";
-import { hasKey, type Request, requestsAt, type State, type Upstream, upstreamOf } from "./state.ts";
+import { hasKey, isValid, type Request, requestsAt, type State, type Upstream, upstreamOf } from "./state.ts";
 
 const on = (kind: string, rule: (call: Call) => string | undefined) => (call: Call) =>
   call.input && kind in call.me.names ? rule(call) : undefined;
@@ -15,15 +15,20 @@ const expectSame = (what: string, actual: unknown, expected: unknown) =>
 const sentOf = (call: Call, wanted: string) => effectsOf(call).sent.filter(({ type }) => type === wanted);
 
 const inScale = ({ status }: Upstream) => status === "Ready" || status === "Starting";
+const isUsable = (upstream: Upstream) => inScale(upstream) && upstream.breaker === "Closed";
 const isStarting = ({ upstreams }: State) => upstreams.some(({ status }) => status === "Starting");
 const eligibleIn = (state: State) => state.upstreams.filter((one) => one.status === "Ready" && admits(state, one));
-const desiredFor = ({ parameters }: NodeContext, load: number) =>
-  Math.max(parameters.MinScale, Math.ceil(load / parameters.Target));
+const desiredFor = ({ me: { parameters }, after }: Call, load: number) =>
+  Math.max(parameters.MinScale, after.wanted, Math.ceil(load / parameters.Target));
+
+const isAdmissible = ({ before: { allowed }, input }: Call) =>
+  input.type === "request" && (allowed.includes(null) || allowed.includes(input.user)) && isValid(input.operation);
 
 /** The requests that the step has to deal with: the earlier ones, and the one that arrives. */
-function requestsOf({ before, input }: Call): readonly Request[] {
+function requestsOf(call: Call): readonly Request[] {
+  const { before, input } = call;
   const { requests }: State = before;
-  const isNew = input.type === "request" && !requests.some((one) => hasKey(one, input));
+  const isNew = isAdmissible(call) && !requests.some((one) => hasKey(one, input));
   return isNew ? [...requests, { ...input, client: input.from, attempts: 0, current: null, failedAt: null }] : requests;
 }
 
@@ -59,6 +64,35 @@ function expectedBackend({ me, before }: Call, candidates: readonly Upstream[], 
 }
 
 export const contract = {
+  "a request that the policy does not admit is refused, and has no effect": on("Gateway", (call) => {
+    const { before, input, after } = call;
+    if (input.type !== "request" || isAdmissible(call)) return expectSame("refusals", sentOf(call, "refused"), []);
+    const sent = effectsOf(call).sent.map(({ type, to, sequence }) => [type, to, sequence]);
+    return (
+      expectSame("messages", sent, [["refused", input.from, input.sequence]]) ?? expectSame("state", after, before)
+    );
+  }),
+
+  "an operator's order is carried out and reported": on("Gateway", (call) => {
+    const { type, from: to, sequence, size, user, isAllowed } = call.input;
+    const { wanted, allowed, upstreams }: State = call.after;
+    if (!["resize", "setAccess", "inspect"].includes(type)) return undefined;
+    if (type === "resize" && wanted !== size) return `${wanted} backends are wanted, not ${size}`;
+    if (type === "setAccess" && allowed.includes(user) !== isAllowed) return `the entry for ${user} is wrong`;
+    const backends = upstreams.map(({ name, counters }) => ({ name, counters }));
+    return expectSame("report", sentOf(call, "report"), [{ type: "report", to, sequence, wanted, allowed, backends }]);
+  }),
+
+  "every attempt carries the operation of its own request": on("Gateway", (call) => {
+    const operationOf = (key: Request) => requestsOf(call).find((one) => hasKey(one, key))?.operation;
+    const all = [...sentOf(call, "Forward"), ...call.after.requests];
+    return expectSame(
+      "operations",
+      all.map(({ operation }) => operation),
+      all.map(operationOf),
+    );
+  }),
+
   "every request that ends gets one answer, which is the backend's result or a marked fallback": on(
     "Gateway",
     (call) => {
@@ -168,19 +202,20 @@ export const contract = {
   "the scale follows the load up at once, and down to the peak of a window": on("Gateway", (call) => {
     const { me, before, input, after } = call;
     if (!me.parameters.Managed) return undefined;
-    const [was, scale] = [before, after].map(({ upstreams }: State) => upstreams.filter(inScale).length) as [
+    const [was, scale] = [before, after].map(({ upstreams }: State) => upstreams.filter(isUsable).length) as [
       number,
       number,
     ];
     const hasSpare = (after as State).upstreams.some(({ status }) => status === "Stopped" || status === "Draining");
-    if (hasSpare && scale < desiredFor(me, after.requests.length)) return `${scale} backends are too few`;
+    if (hasSpare && scale < desiredFor(call, after.requests.length)) return `${scale} backends are too few`;
     if (input.type === "window")
       return expectSame(
         "scale and peak",
         [scale, after.peak],
-        [Math.min(was, desiredFor(me, before.peak)), before.requests.length],
+        [Math.min(was, desiredFor(call, before.peak)), before.requests.length],
       );
-    if (scale < was && input.type !== "interval") return "the scale falls within a window";
+    if (after.upstreams.filter(inScale).length < before.upstreams.filter(inScale).length && input.type !== "interval")
+      return "the scale falls within a window";
     const arrived = input.type === "request" ? Math.min(requestsOf(call).length, me.parameters.Capacity) : 0;
     return expectSame("peak", after.peak, Math.max(before.peak, arrived));
   }),

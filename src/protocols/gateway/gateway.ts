@@ -6,9 +6,11 @@ import { checkHealth, markHealthy } from "./health.ts";
 import { retireDrained, scaleDown, scaleUp } from "./scaler.ts";
 import {
   type Answer,
+  countAttempt,
   type GatewayTurn,
   hasKey,
   issueId,
+  isValid,
   type Names,
   type Own,
   type Request,
@@ -28,9 +30,11 @@ const byBackend = (field: keyof Upstream) => (state: State) =>
   Object.fromEntries(state.upstreams.map((upstream) => [upstream.name, upstream[field]]));
 
 export const gateway: Process<Names, Own> = {
-  recover: ({ reserved = 0 }, { nodes, parameters }) => ({
+  recover: ({ reserved = 0, wanted = 0, allowed = [null] }, { nodes, parameters }) => ({
     reserved,
     issued: reserved,
+    wanted,
+    allowed,
     requests: [],
     tokens: parameters.Budget,
     upstreams: nodes.Backend.map((name) => ({
@@ -41,6 +45,7 @@ export const gateway: Process<Names, Own> = {
       breaker: "Closed",
       failures: 0,
       credit: 0,
+      counters: { forwarded: 0, succeeded: 0, failed: 0 },
     })),
     cursor: 0,
     peak: 0,
@@ -54,8 +59,13 @@ export const gateway: Process<Names, Own> = {
     restart: start,
 
     /** A full gateway sheds load. A repeated request gets the answer of the one in progress. */
-    request(turn, { from: client, session, sequence, operation }) {
-      const { requests } = turn.state;
+    request(turn, { from: client, session, sequence, operation, user }) {
+      const { requests, allowed } = turn.state;
+      const refuse = (reason: string) => turn.send({ type: "refused", to: client, sequence, reason });
+      // The policy comes first, because even a fallback reveals the counter.
+      if (!allowed.some((entry) => entry === null || entry === user))
+        return refuse(`${user ?? "a caller without a name"} may not call`);
+      if (!isValid(operation)) return refuse("the operation must read, or add a number");
       const request = {
         session,
         sequence,
@@ -114,6 +124,30 @@ export const gateway: Process<Names, Own> = {
       scaleDown(turn);
       advance(turn);
     },
+
+    resize(turn, order) {
+      const { Managed, Resizable, Backends } = turn.me.parameters;
+      const { from: to, sequence, size } = order;
+      if (size < 0 || size > Backends)
+        return turn.send({ type: "refused", to, sequence, reason: `the size must be from 0 to ${Backends}` });
+      if (Managed && Resizable && size !== turn.state.wanted) {
+        turn.action("resize");
+        turn.keep({ wanted: size });
+        advance(turn);
+      }
+      report(turn, order);
+    },
+
+    setAccess(turn, { user, isAllowed, ...order }) {
+      const { allowed } = turn.state;
+      if (turn.me.parameters.Restrictable && isAllowed !== allowed.includes(user)) {
+        turn.action("setAccess");
+        turn.keep({ allowed: isAllowed ? [...allowed, user].sort() : allowed.filter((entry) => entry !== user) });
+      }
+      report(turn, order);
+    },
+
+    inspect: report,
   }),
 
   shows: {
@@ -123,6 +157,7 @@ export const gateway: Process<Names, Own> = {
     instance: byBackend("instance"),
     breaker: byBackend("breaker"),
     failures: byBackend("failures"),
+    counters: byBackend("counters"),
   },
 
   status: (state) => ({
@@ -136,6 +171,14 @@ export const gateway: Process<Names, Own> = {
     ),
   }),
 };
+
+function report(
+  { state, send }: GatewayTurn,
+  { from, sequence }: { readonly from: string; readonly sequence: number },
+): void {
+  const backends = state.upstreams.map(({ name, counters }) => ({ name, counters }));
+  send({ type: "report", to: from, sequence, wanted: state.wanted, allowed: state.allowed, backends });
+}
 
 function start(turn: GatewayTurn): void {
   if (!turn.me.parameters.Managed) return;
@@ -165,6 +208,7 @@ function dispatch(turn: GatewayTurn, request: Request, { name: backend, breaker 
   turn.action("dispatch");
   const id = issueId(turn);
   if (attempts === 0) turn.update({ tokens: Math.min(turn.state.tokens + 1, turn.me.parameters.Budget) });
+  countAttempt(turn, backend, "forwarded");
   const current = { id, backend, isProbe: breaker === "HalfOpen" };
   updateRequest(turn, request, { attempts: attempts + 1, current, failedAt: null });
   turn.send({ type: "Forward", to: backend, id, session, sequence, operation });
@@ -173,6 +217,7 @@ function dispatch(turn: GatewayTurn, request: Request, { name: backend, breaker 
 
 function succeed(turn: GatewayTurn, request: Request, result: Answer["result"]): void {
   const { client, sequence } = request;
+  countAttempt(turn, request.current!.backend, "succeeded");
   recordResult(turn, request, true);
   if (typeof result === "number") turn.update({ cached: result });
   finish(turn, request, { type: "answer", to: client, sequence, isFallback: false, result });
@@ -182,6 +227,7 @@ function succeed(turn: GatewayTurn, request: Request, result: Answer["result"]):
 function fail(turn: GatewayTurn, request: Request, jitter: number): void {
   const { Attempts, RetryCost } = turn.me.parameters;
   const { session, sequence, attempts, current } = request;
+  countAttempt(turn, current!.backend, "failed");
   recordResult(turn, request, false);
   if (attempts >= Attempts || turn.state.tokens < RetryCost) {
     finish(turn, request, fallbackFor(turn.state, request));

@@ -11,15 +11,25 @@ import { Gateway } from "./model.ts";
 import type { State } from "./state.ts";
 import { store } from "./store.ts";
 
-/** The requests in lock-step. The first operation of the first session is a read, and all others add. */
-const inputs = ({ parameters: { Sessions, MaxSequence } }: NodeContext) =>
-  Array.from({ length: Sessions * MaxSequence }, (_, at) => ({
+/** The requests in lock-step. The first operation of the first session is a read, and all others add different amounts. */
+function inputs({ parameters: { Sessions, MaxSequence, Resizable, Restrictable } }: NodeContext) {
+  const requests = Array.from({ length: Sessions * MaxSequence }, (_, at) => ({
     type: "request",
-    from: "client",
     session: `u${(at % Sessions) + 1}`,
     sequence: Math.floor(at / Sessions) + 1,
-    operation: at === 0 ? { kind: "read" } : { kind: "add", value: 1 },
+    operation: at === 0 ? { kind: "read" } : { kind: "add", value: at + 1 },
+    ...(at === 0 && { user: "user1" }),
   }));
+  const access = [null, "user1"].flatMap((user) =>
+    [true, false].map((isAllowed) => ({ type: "setAccess", user, isAllowed })),
+  );
+  const malformed = { ...requests[0]!, operation: { kind: "add", value: "x" } };
+  return [
+    ...requests,
+    ...(Resizable ? [{ type: "resize", size: 1 }] : []),
+    ...(Restrictable ? [...access, malformed, { type: "inspect" }] : []),
+  ].map((input) => ({ from: "client", sequence: 1, ...input }));
+}
 
 /** A whole window has passed without load, and the gateway and the backends agree on which of them run. */
 function missing(states: ReadonlyMap<string, unknown>): string | undefined {
@@ -49,6 +59,22 @@ const onlyScaling: Protocol["within"] = (states, { MaxId }) => {
   );
 };
 
+/** Excludes requests. */
+const withoutLoad: Protocol["within"] = (states) => !(states.get("gateway") as State | undefined)?.peak;
+
+/** Only b1 fails, and only for requests: no periodic health check is missed, and nothing reaches the store. */
+const brokenBackend: Protocol["within"] = (states) =>
+  states.get("store").effects === 0 &&
+  (states.get("gateway") as State).upstreams.every(
+    ({ missed, counters }, at) => missed === 0 && (at === 0 || counters.failed === 0),
+  );
+
+/** Excludes missed health checks, failed attempts and a second start. */
+const withoutFailures: Protocol["within"] = (states) =>
+  (states.get("gateway") as State).upstreams.every(
+    ({ missed, counters, instance }) => missed + counters.failed === 0 && instance <= 1,
+  );
+
 const balancing = (Policy: string, set: object) => ({
   set: { ...unmanaged, Policy, Backends: 2, Threshold: 3, ...set },
 });
@@ -68,11 +94,21 @@ const protocol: Protocol = {
     crash: { set: { "crash.total": 1, MinScale: 1, Attempts: 1 } },
     // An ejected backend is replaced and returns. Its replacement is drained, and taken back.
     scaling: { set: { Backends: 2, MaxId: 3, Attempts: 1, InFlight: 2 }, within: onlyScaling },
+    // A backend whose breaker opens is replaced, and the retry waits for the replacement.
+    replacement: { config: "replacement", set: { MaxId: 4 }, within: brokenBackend },
+    // The operator's instance is kept running across an ejection and a crash.
+    instances: { config: "instances", set: { "crash.total": 1 }, within: withoutLoad },
+    // The policy changes while two callers compete for one place, and the gateway crashes.
+    access: { set: { ...unmanaged, Restrictable: true, Sessions: 2, Capacity: 1, MaxId: 1, "crash.total": 1 } },
+    // Two requests wait for the same cold start, and are forwarded in one step.
+    "shared-start": { set: { Sessions: 2, MaxId: 3, Attempts: 1, InFlight: 2, IdBlock: 3 }, within: withoutFailures },
+    // Two requests back off at the same time, and share the retry budget.
+    "shared-retries": { set: { ...unmanaged, Sessions: 2, MaxId: 3, Threshold: 3, RetryCost: 1 } },
     "least-connections": balancing("LeastConnections", { Sessions: 2, Attempts: 1 }),
     weighted: balancing("Weighted", { MaxId: 3 }),
     hashing: balancing("Hashing", { Sessions: 2, MaxId: 1 }),
   },
-  tunable: ["Policy", "Threshold", "Capacity", "Target", "MinScale"],
+  tunable: ["Policy", "Threshold", "Capacity", "Target", "MinScale", "Resizable", "Restrictable"],
   runs: {
     Backends: 3,
     Capacity: 32,
@@ -82,6 +118,8 @@ const protocol: Protocol = {
     Threshold: 3,
     Target: 2,
     IdBlock: 1000,
+    Resizable: true,
+    Restrictable: true,
     // Set high because `check conform` restarts every time it has to double a bound.
     MaxId: 100_000_000,
     "crash.total": 1,

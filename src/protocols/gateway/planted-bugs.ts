@@ -71,4 +71,60 @@ export const plantedBugs = {
     shows: "on window",
     search: "scaling",
   },
+  "a backend with an open breaker counts as capacity": {
+    rule: "a backend that fails its requests is replaced",
+    edits: [["scaler.ts", '.filter(({ breaker }) => breaker === "Closed")', ""]],
+    shows: "backends are too few",
+    search: "replacement",
+  },
+  "the operator's instances run only under load": {
+    rule: "the desired number of instances keeps running",
+    edits: [["scaler.ts", "state.wanted, ", ""]],
+    shows: "backends are too few",
+    search: "instances",
+  },
+  "the desired number of instances is lost in a crash": {
+    rule: "the desired number of instances keeps running",
+    edits: [["gateway.ts", "turn.keep({ wanted", "turn.update({ wanted"]],
+    shows: "gateway.wanted on disk",
+    search: "instances",
+  },
+  "one user's entry admits every caller": {
+    rule: "only allowed users may call",
+    edits: [["gateway.ts", "entry === null || entry === user", "entry !== undefined"]],
+    shows: "the policy does not admit",
+    search: "access",
+  },
+  "a full gateway gives its fallback to any caller": {
+    rule: "only allowed users may call",
+    edits: [
+      ["gateway.ts", "if (!allowed.some(", "if (requests.length < turn.me.parameters.Capacity && !allowed.some("],
+    ],
+    shows: "the policy does not admit",
+    search: "access",
+  },
+  "every failure is counted at the first backend": {
+    rule: "counters per backend",
+    edits: [["gateway.ts", 'current!.backend, "failed"', '"b1", "failed"']],
+    shows: "gateway.counters",
+    search: "retries",
+  },
+  "requests that were held together get the same operation": {
+    rule: "concurrent requests do not interfere",
+    edits: [
+      [
+        "gateway.ts",
+        "id, session, sequence, operation }",
+        "id, session, sequence, operation: turn.state.requests.at(-1)!.operation }",
+      ],
+    ],
+    shows: "the operation of its own request",
+    search: "shared-start",
+  },
+  "one request's timer ends the back-off of another": {
+    rule: "concurrent requests do not interfere",
+    edits: [["gateway.ts", "turn, key, {", "turn, turn.state.requests.find((one) => one.isBackingOff)!, {"]],
+    shows: "back off for exactly one period",
+    search: "shared-retries",
+  },
 } as const;

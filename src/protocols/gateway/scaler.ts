@@ -4,16 +4,20 @@ import { type BackendName, type GatewayTurn, issueId, requestsAt, type Upstream,
 const withStatus = ({ state }: GatewayTurn, ...wanted: readonly Upstream["status"][]): readonly Upstream[] =>
   wanted.flatMap((one) => state.upstreams.filter(({ status }) => status === one));
 
-/** The result does not depend on the current scale, so a constant load cannot cause oscillation. */
-const desiredFor = ({ me: { parameters } }: GatewayTurn, load: number): number =>
-  Math.max(parameters.MinScale, Math.ceil(load / parameters.Target));
+/** The backends that count as capacity. One that passes its health checks may still fail every request. */
+const usable = (turn: GatewayTurn): readonly Upstream[] =>
+  withStatus(turn, "Ready", "Starting").filter(({ breaker }) => breaker === "Closed");
 
-/** Adds backends for the current load, preferring those that still run. An ejected backend is thus replaced. */
+/** The result does not depend on the current scale, so a constant load cannot cause oscillation. */
+const desiredFor = ({ state, me: { parameters } }: GatewayTurn, load: number): number =>
+  Math.max(parameters.MinScale, state.wanted, Math.ceil(load / parameters.Target));
+
+/** Adds backends for the current load, preferring those that still run. One that is not usable is thus replaced. */
 export function scaleUp(turn: GatewayTurn): void {
   const { requests, peak } = turn.state;
   if (requests.length > peak) turn.update({ peak: requests.length });
-  const missing = Math.max(0, desiredFor(turn, requests.length) - withStatus(turn, "Ready", "Starting").length);
-  for (const { name, status } of withStatus(turn, "Draining", "Stopped").slice(0, missing)) {
+  for (const { name, status } of withStatus(turn, "Draining", "Stopped")) {
+    if (usable(turn).length >= desiredFor(turn, requests.length)) return;
     turn.action(status === "Draining" ? "reinstate" : "launch");
     if (status === "Draining") updateUpstream(turn, name, { status: "Ready" });
     else {
@@ -24,10 +28,14 @@ export function scaleUp(turn: GatewayTurn): void {
   }
 }
 
-/** Ends a window, and removes the backends that it did not need. */
+/**
+ * Ends a window, and removes the backends that it did not need. A broken one stays until none is needed, because
+ * stopping it would reset its breaker and make it the next replacement.
+ */
 export function scaleDown(turn: GatewayTurn): void {
   const desired = desiredFor(turn, turn.state.peak);
-  for (const { name, status } of withStatus(turn, "Ready", "Starting").slice(desired))
+  const surplus = desired === 0 ? withStatus(turn, "Ready", "Starting") : usable(turn).slice(desired);
+  for (const { name, status } of surplus)
     if (status === "Starting") retire(turn, name);
     else {
       turn.action("drain");

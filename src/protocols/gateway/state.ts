@@ -6,6 +6,9 @@ export type BackendName = Backend["name"];
 
 export type Operation = { readonly kind: "read" } | { readonly kind: "add"; readonly value: number };
 
+export const isValid = (operation: Operation | undefined): boolean =>
+  operation?.kind === "read" || (operation?.kind === "add" && Number.isFinite(operation.value));
+
 /** An idempotency key. A client repeats it when it retries. */
 export interface Key {
   readonly session: string;
@@ -35,11 +38,17 @@ export interface Upstream {
   readonly failures: number;
   /** Its current weight in weighted round robin. */
   readonly credit: number;
+  /** Its attempts since the gateway started. */
+  readonly counters: { readonly forwarded: number; readonly succeeded: number; readonly failed: number };
 }
 
 export interface State {
   readonly reserved: number;
   readonly issued: number;
+  /** The number of backends that the operator wants to keep running. */
+  readonly wanted: number;
+  /** The users who may call, sorted. `null` stands for everyone. */
+  readonly allowed: readonly (string | null)[];
   /** In order of arrival. */
   readonly requests: readonly Request[];
   readonly tokens: number;
@@ -60,12 +69,26 @@ export interface Answer {
   readonly result: number | true | null;
 }
 
-type Input<Type> = Extract<Gateway<string>["inputs"], { readonly type: Type }>;
+export interface Refusal {
+  readonly type: "refused";
+  readonly sequence: number;
+  readonly reason: string;
+}
+
+/** The answer to an operator's request. */
+export interface Report extends Pick<State, "wanted" | "allowed"> {
+  readonly type: "report";
+  readonly sequence: number;
+  readonly backends: readonly Pick<Upstream, "name" | "counters">[];
+}
+
+type Input<Type> = Extract<Gateway<string, string>["inputs"], { readonly type: Type }>;
 
 /** The model's types, with the data that requests and replies carry in the code. */
-export type Names = Omit<Gateway<string>, "inputs"> & {
+export type Names = Omit<Gateway<string, string>, "inputs"> & {
   readonly inputs:
-    | (Input<"request"> & { readonly operation: Operation })
+    | (Input<"request"> & { readonly operation: Operation; readonly user?: string })
+    | (Input<"resize" | "setAccess"> & Pick<Key, "sequence">)
     | (Input<"Reply"> & Pick<Answer, "result">)
     | Input<"Healthy">;
 };
@@ -76,9 +99,12 @@ export interface Own {
     | ({ readonly type: "backoff" } & Key)
     | { readonly type: "timeout"; readonly id: number }
     | { readonly type: "cooldown" | "interval"; readonly backend: BackendName }
+    | { readonly type: "inspect"; readonly sequence: number }
     | { readonly type: "window" };
   readonly sends: (
     | Answer
+    | Refusal
+    | Report
     | ({ readonly type: "Forward"; readonly id: number; readonly operation: Operation } & Key)
   ) & {
     readonly to: string;
@@ -103,6 +129,11 @@ export const requestsAt = ({ requests }: State, backend: BackendName): readonly 
 
 export function updateUpstream(turn: GatewayTurn, backend: BackendName, changes: Partial<Upstream>): void {
   turn.update({ upstreams: turn.state.upstreams.map((one) => (one.name === backend ? { ...one, ...changes } : one)) });
+}
+
+export function countAttempt(turn: GatewayTurn, backend: BackendName, counter: keyof Upstream["counters"]): void {
+  const { counters } = upstreamOf(turn.state, backend);
+  updateUpstream(turn, backend, { counters: { ...counters, [counter]: counters[counter] + 1 } });
 }
 
 export function updateRequest(turn: GatewayTurn, key: Key, changes: Partial<Request>): void {

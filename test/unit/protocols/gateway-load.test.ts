@@ -71,3 +71,24 @@ it.each([0, 1, 2, 3, 4, 5, 9])("a constant load of %i settles at the scale that 
   });
   expect(scales).toEqual([3, ...Array(4).fill(Math.min(3, Math.ceil(load / 2)))]);
 });
+
+it("replaces each backend whose breaker opens, and stops a replacement once a probe succeeds", () => {
+  const { take, ask, serve, state } = createGateway({ Managed: true, MinScale: 1, Threshold: 1, Attempts: 1 });
+  const statuses = () => state().upstreams.map(({ status, breaker }) => `${status}/${breaker}`);
+  take({ type: "start" });
+  for (const session of ["a", "b"]) {
+    take({ type: "timeout", id: ask(session)[0].id, jitter: 0 });
+    take({ type: "window" });
+  }
+  expect(statuses()).toEqual(["Ready/Open", "Ready/Open", "Ready/Closed"]);
+  take({ type: "cooldown", backend: "b1" });
+  expect(["c", "d"].map(serve)).toEqual(["b3", "b1"]);
+  take({ type: "window" });
+  expect(statuses()).toEqual(["Ready/Closed", "Ready/Open", "Stopped/Closed"]);
+});
+
+it.each([-1, 4])("refuses to keep %i of three backends", (size) => {
+  expect(createGateway({ Managed: true }).take({ type: "resize", from: "c", size })).toMatchObject([
+    { type: "refused" },
+  ]);
+});
