@@ -1,10 +1,13 @@
 use "../spec/recovery-time.spec"
+use "recovery-phases.spec"
 
 /// The worst case of `recovery.spec` in time. One of two members fails for good, so nothing is committed until the survivor has
-/// filled an empty replica and had it admitted. Every message arrives within `Delay` ticks, and replay takes a tick for each record.
+/// filled an empty replica and had it admitted. Every message arrives within `Delay` ticks, and a tick replays `ReplayRate` records.
 ///
 /// The model keeps the exchanges of `recovery.spec` and leaves out their content. Each may take any time up to its bound. The
-/// total is bounded only because checkpoints bound the log.
+/// total is bounded only because checkpoints bound the log. `recovery-failover.spec` checks that the protocol has the same phases.
+///
+/// The defaults are the settings of `check cluster recovery`, with a tick of 300 ms and a checkpoint of at most 1 MB.
 model TimedRecovery
   cites "Day 49: 高级分布式系统语义分析", "故障检测性能"
   cites "06-软件架构理论体系-分布式系统理论", "§3.2"
@@ -13,9 +16,11 @@ param Delay = 1
 /// The ticks without a heartbeat after which a member suspects the other. Heartbeats are sent at every tick.
 param Timeout = 2
 param Parts = 4
-param Interval = 8
+param Interval = 32
+/// An assumption about the machine. This is the lowest rate for which the bound holds.
+param ReplayRate = 4
 /// The longest log that is explored.
-param Records = 16
+param Records = 64
 
 /// The number of records after the last checkpoint.
 state backlog: 0..Records = 0
@@ -62,7 +67,7 @@ process Member as m[1..2] ordered {
 
   action advance when isRecovering {
     waited := 0
-    if phase = Replaying { backlog -= 1 }
+    if phase = Replaying { backlog := max(0, backlog - ReplayRate) }
     phase := match phase {
       Promoting: Copying(Parts),
       Copying(parts): if parts > 1 then Copying(parts - 1) else Fetching,
@@ -99,12 +104,14 @@ satisfies RecoveryTime with {
   outage = if isInterrupted then downtime else 0
 }
 
+refines RecoveryPhases with { phase = if m1.phase = Serving then m2.phase else m1.phase, backlog = backlog }
+
 invariant NoFalseSuspicion: ∀ m ∈ Member: m.phase ≠ Serving → ¬up(m.peer)
 /// Time does not stop, so the bounds are not met trivially.
 property Resumes: isInterrupted ⇝ ¬isInterrupted
 /// The bounds are tight.
 reachable SlowDetection: downtime = 3 ∧ ∃ m ∈ up(Member): m.phase = Serving
-reachable SlowRecovery: downtime = 29
+reachable SlowRecovery: downtime = 22 + (Interval + ReplayRate - 2) div ReplayRate
 
 check default { } expect holds
 check patient { Timeout = 3 } expect violates DetectedInTime
@@ -112,3 +119,4 @@ check impatient { Timeout = 1 } expect violates NoFalseSuspicion
 /// Without checkpoints, replay takes as long as the log has grown.
 check noCheckpoints { Interval = 100 } expect violates ResumesInTime
 check largeCheckpoint { Parts = 5 } expect violates ResumesInTime
+check slowReplay { ReplayRate = 3 } expect violates ResumesInTime

@@ -1,3 +1,5 @@
+use "../spec/storage.spec"
+
 /// Crash recovery of a replicated store, after PostgreSQL with synchronous standbys and a failover manager. Each replica has a
 /// checkpoint and a write-ahead log. After a restart it replays the log over the checkpoint. A replica that has lost its disk, or
 /// that needs records which the primary has truncated, copies the primary's checkpoint in parts and then the rest of the log.
@@ -17,6 +19,8 @@ param Founders = Replicas
 param Copies = 2
 /// The number of parts in which a checkpoint is transferred.
 param Parts = 2
+/// The number of characters at which the implementation ends a message. It fetches the last part until it has all the content.
+param ChunkSize = 500000
 /// A replica writes a checkpoint after at most this many records.
 param Interval = 2
 param Requests = 1
@@ -24,7 +28,7 @@ param Epochs = 2
 /// How often a disk is lost.
 param Wipes = 1
 param Disks = Replicas + Wipes
-assume Copies ≤ Founders ∧ Founders ≤ Replicas
+assume Copies ≤ Founders ∧ Founders ≤ Replicas ∧ ChunkSize > 0
 
 type Request = symmetric q[1..Requests]
 type Disk = symmetric d[1..Disks]
@@ -304,6 +308,23 @@ step invariant NoRollback: ∀ r ∈ Replica: r.disk = old(r.disk) → r.committ
 /// A restart replays fewer than `Interval` records.
 invariant BoundedReplay: ∀ r ∈ Replica: r.committed - r.checkpointed < Interval
 
+/// The store is one shard, whose items are the positions of the log. Replicas outside the configuration hold copies too.
+type Index = 1..Requests
+type Shard = | Whole
+define itemAt(r: Replica, i: Index) =
+  if i ≤ len(r.image) then Some(r.image[i]) else if i ∈ r.truncated+1..r.end then Some(r.log[i - r.truncated]) else None
+satisfies Storage only { StorageConsistency, SomeReplica } with {
+  Data = Index,
+  Shard = Shard,
+  Replica = Replica,
+  Content = Request,
+  shardOf = { i: Whole for i in Index },
+  replicasOf = { s: intact for s in Shard },
+  content = { r: { i: itemAt(r, i) for i in Index } for r in Replica },
+  valid = { s for s in Shard where manager.config.epoch > 0 ∧ wipes < Copies },
+  unsettled = { i for i in Index where i > len(acknowledged) }
+}
+
 fair weak Manager,
   Replica.heartbeat,
   Replica.truncate,
@@ -333,7 +354,7 @@ terminal when True
 
 /// Any disk is lost, and a standby takes over or the new disk is admitted.
 check default { }
-  checks Durable, Survives, ExactState, Verified, Fenced, NoRollback, BoundedReplay, CatchesUp, Refills, Acknowledges, FailedOver, InTransfer, Readmitted, Polls
+  checks Durable, Survives, ExactState, Verified, Fenced, NoRollback, BoundedReplay, CatchesUp, Refills, Acknowledges, FailedOver, InTransfer, Readmitted, Polls, StorageConsistency, SomeReplica
   expect holds
 /// A failover without a lost disk, for a quick search.
 check small { Wipes = 0 } checks Durable, Survives, ExactState, CatchesUp, Acknowledges, FailedOver expect holds
@@ -345,7 +366,7 @@ check three { Replicas = 3, Wipes = 0, Epochs = 1 } checks Durable, ExactState e
 /// The source writes a second checkpoint during a transfer.
 check twoRecords { Requests = 2, Epochs = 1 } checks Durable, ExactState, NoRollback, BoundedReplay expect holds
 /// The old and the new primary log different requests.
-check rivals { Requests = 2, Wipes = 0, Parts = 1 } checks Durable, ExactState expect holds
+check rivals { Requests = 2, Wipes = 0, Parts = 1 } checks Durable, ExactState, StorageConsistency expect holds
 /// A former primary that was removed returns with a record that was never committed.
 check returns { Requests = 2, Wipes = 0, Copies = 1, Parts = 1, Interval = 1 } checks ExactState expect holds
 /// A new primary admits a disk before it has learnt what its predecessor committed.

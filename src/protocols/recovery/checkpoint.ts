@@ -1,48 +1,105 @@
-/** The format of a checkpoint: the serialized store with its client sessions, a log position and a checksum. */
-import { persistentMap } from "lockstep";
-import { emptyService, type Service } from "../primary-backup/service.ts";
+/**
+ * The format of a checkpoint: a chain of segments with entries of the store and of its client sessions. The first
+ * segments are a full copy, and the later ones have the entries that have changed since.
+ */
+import { emptyService, type Request, type Service } from "../primary-backup/service.ts";
 
-export interface Checkpoint {
-  /** The number of log records that it covers. */
+export interface Segment {
+  /** The number of log records that were applied when it was written. */
   readonly position: number;
   readonly data: string;
-  /** Covers the position and all of the data. In a part, it is that of the whole checkpoint. */
+  /** Covers the position, the data and all earlier segments. */
   readonly checksum: number;
 }
 
+export type Checkpoint = readonly Segment[];
+
+const initialChecksum = 0x811c9dc5;
+
+/** The least size that a segment counts for, which limits their number. */
+const minSegmentSize = 4096;
+
 /** FNV-1a, 32 bits. */
-function checksumOf(position: number, data: string): number {
+function hash(previous: number, position: number, data: string): number {
   const text = `${position} ${data}`;
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
+  let value = previous | 0;
+  for (let at = 0; at < text.length; at++) value = Math.imul(value ^ text.charCodeAt(at), 0x01000193);
+  return value >>> 0;
 }
 
-export const isIntact = ({ position, data, checksum }: Checkpoint): boolean => checksum === checksumOf(position, data);
+/** The checksum of the first `count` segments. */
+export const checksumOf = (checkpoint: Checkpoint, count = checkpoint.length): number =>
+  checkpoint[count - 1]?.checksum ?? initialChecksum;
 
-/** Keys are sorted, so that all replicas write the same checkpoint for the same position. */
-export function encode(position: number, { values, sessions }: Service): Checkpoint {
-  const data = JSON.stringify({
-    values: [...values.keys()].sort().map((key) => [key, values.get(key)]),
-    sessions: [...sessions.keys()].sort().map((client) => [client, sessions.get(client)]),
-  });
-  return { position, data, checksum: checksumOf(position, data) };
-}
+export const positionOf = (checkpoint: Checkpoint): number => checkpoint.at(-1)?.position ?? 0;
 
-export function decode({ data }: Checkpoint): Service {
-  const { values, sessions } = JSON.parse(data);
-  return { values: persistentMap(values), sessions: persistentMap(sessions) };
-}
+export const sizeOf = (segments: readonly Segment[]): number =>
+  segments.reduce((sum, { data }) => sum + Math.max(minSegmentSize, data.length), 0);
 
-export const emptyCheckpoint: Checkpoint = encode(0, emptyService);
+/** Verifies the segments from the index `start`. */
+export const isIntact = (checkpoint: Checkpoint, start = 0): boolean =>
+  checkpoint.every(
+    ({ position, data, checksum }, at) => at < start || checksum === hash(checksumOf(checkpoint, at), position, data),
+  );
 
-/** Returns one of `parts` slices of equal size, numbered from 1. */
-export function partOf(checkpoint: Checkpoint, part: number, parts: number): Checkpoint {
-  const size = Math.ceil(checkpoint.data.length / parts);
-  return { ...checkpoint, data: checkpoint.data.slice((part - 1) * size, part * size) };
-}
-
-export const joinParts = (parts: readonly Checkpoint[]): Checkpoint => ({
-  ...parts[0]!,
-  data: parts.map(({ data }) => data).join(""),
+const segmentAfter = (earlier: Checkpoint, position: number, data: string): Segment => ({
+  position,
+  data,
+  checksum: hash(checksumOf(earlier), position, data),
 });
+
+/** Marks the format on disk. Version 1 has its only segment in this place, so its reader fails instead of losing data. */
+export const formatMarker: Segment = segmentAfter([], 0, "recovery/2");
+
+/** Appends the named entries in segments of about `size` characters. They are sorted, so that replicas write the same. */
+function withEntries(
+  earlier: Checkpoint,
+  position: number,
+  service: Service,
+  names: Record<keyof Service, Iterable<string>>,
+  size: number,
+): Checkpoint {
+  const groups: { values: string[]; sessions: string[]; length: number }[] = [];
+  for (const table of ["values", "sessions"] as const)
+    for (const name of [...new Set(names[table])].sort()) {
+      const entry = JSON.stringify([name, service[table].get(name)]);
+      if ((groups.at(-1)?.length ?? size) + entry.length > size) groups.push({ values: [], sessions: [], length: 0 });
+      groups.at(-1)![table].push(entry);
+      groups.at(-1)!.length += entry.length;
+    }
+  const all = [...earlier];
+  for (const { values, sessions } of groups)
+    all.push(segmentAfter(all, position, `{"values":[${values}],"sessions":[${sessions}]}`));
+  return all;
+}
+
+export const fullCopy = (position: number, service: Service, size: number): Checkpoint =>
+  withEntries([], position, service, { values: service.values.keys(), sessions: service.sessions.keys() }, size);
+
+/**
+ * Returns the checkpoint of `service`, which is the result of `records` after `earlier`. It is a new full copy only once
+ * the changes are as large as the last one, so the average cost of a record does not grow with the store.
+ */
+export function nextCheckpoint(
+  earlier: Checkpoint,
+  records: readonly Request[],
+  service: Service,
+  size: number,
+): Checkpoint {
+  const position = positionOf(earlier) + records.length;
+  const base = earlier.filter((segment) => segment.position === earlier[0]!.position);
+  if (sizeOf(earlier) >= 2 * sizeOf(base)) return fullCopy(position, service, size);
+  const values = records.filter(({ kind, key }) => kind !== "get" && service.values.has(key)).map(({ key }) => key);
+  return withEntries(earlier, position, service, { values, sessions: records.map(({ client }) => client) }, size);
+}
+
+/** Applies the entries of segments. No entry is ever removed, so `earlier` may be any state before their position. */
+export function decode(segments: readonly Segment[], earlier = emptyService): Service {
+  let { values, sessions } = earlier;
+  for (const { data } of segments) {
+    const entries = JSON.parse(data);
+    for (const [key, value] of entries.values) values = values.set(key, value);
+    for (const [client, session] of entries.sessions) sessions = sessions.set(client, session);
+  }
+  return { values, sessions };
+}

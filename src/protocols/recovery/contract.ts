@@ -1,7 +1,7 @@
 /** Postconditions that the model does not cover: it has no data, responses or timers, and may ignore any message. */
 import { type Call, effectsOf, isSame } from "lockstep";
 import { apply, type Service } from "../primary-backup/service.ts";
-import { isIntact } from "./checkpoint.ts";
+import { isIntact, positionOf } from "./checkpoint.ts";
 import type { Name, State } from "./state.ts";
 
 interface ReplicaCall extends Call {
@@ -26,14 +26,14 @@ const startsTimer = (call: Call, type: string): boolean => effectsOf(call).timer
 const between = ({ log, truncated }: State, after: number, upTo: number) =>
   log.filter((_, at) => truncated + at >= after && truncated + at < upTo);
 
-const contentOf = ({ values, sessions }: Service) => ({
+export const contentOf = ({ values, sessions }: Service) => ({
   values: Object.fromEntries(values),
   sessions: Object.fromEntries(sessions),
 });
 
-function contentOfCheckpoint({ checkpoint }: State) {
-  const { values, sessions } = JSON.parse(checkpoint.data);
-  return { values: Object.fromEntries(values), sessions: Object.fromEntries(sessions ?? []) };
+function contentOfCheckpoint({ segments }: State) {
+  const tableOf = (name: string) => Object.fromEntries(segments.flatMap(({ data }) => JSON.parse(data)[name]));
+  return { values: tableOf("values"), sessions: tableOf("sessions") };
 }
 
 /** The clients that must get a response or a redirect. */
@@ -67,6 +67,26 @@ export const contract = {
     return `${answers}` !== `${expected}` && `replies to [${answers}], expected [${expected}]`;
   }),
 
+  "a response has the result of its own request": replicaRule((call) => {
+    const isWrong = ({ to, sequence, result }: Call["input"]) =>
+      !isSame({ sequence, result }, call.after.service.sessions.get(to));
+    return sent(call, "response").some(isWrong) && "responds with a wrong result";
+  }),
+
+  "a transferred checkpoint is complete": replicaRule(
+    ({ before, input, after }) =>
+      input.type === "Chunk" &&
+      input.hasMore &&
+      after.committed > before.committed &&
+      "installs a part of a checkpoint",
+  ),
+
+  "a chunk ends once it has `ChunkSize` characters": replicaRule((call) => {
+    const segments: State["segments"] = sent(call, "Chunk")[0]?.segments ?? [];
+    const length = segments.slice(0, -1).reduce((sum, { data }) => sum + data.length, 0);
+    return length >= call.me.parameters.ChunkSize && "sends too many segments at once";
+  }),
+
   "a request is logged once": replicaRule((call) => {
     const { before, input, after } = call;
     if (input.type !== "request" || !leads(call)) return false;
@@ -89,8 +109,8 @@ export const contract = {
   }),
 
   "a new checkpoint has the store and the sessions": replicaRule(({ before, after }) => {
-    if (after.checkpoint.position <= before.checkpoint.position) return false;
-    if (!isIntact(after.checkpoint)) return "writes a checkpoint with a wrong checksum";
+    if (positionOf(after.segments) <= positionOf(before.segments)) return false;
+    if (!isIntact(after.segments)) return "writes a checkpoint with a wrong checksum";
     return (
       !isSame(contentOfCheckpoint(after), contentOf(after.service)) && "has a checkpoint that differs from its store"
     );
@@ -101,7 +121,7 @@ export const contract = {
     const { values, sessions } = contentOfCheckpoint(after);
     for (const { client, sequence, kind, key, value, expected } of between(
       after,
-      after.checkpoint.position,
+      positionOf(after.segments),
       after.committed,
     )) {
       const current = values[key] ?? null;
@@ -114,10 +134,10 @@ export const contract = {
 
   "a checkpoint is written on request, and the log is then truncated": replicaRule((call) => {
     const { before, input, after } = call;
-    if (input.type === "checkpoint" && after.checkpoint.position < after.committed) return "writes no checkpoint";
+    if (input.type === "checkpoint" && positionOf(after.segments) < after.committed) return "writes no checkpoint";
     if (input.type === "checkpoint" && sent(call, "checkpointed").length === 0) return "does not confirm a checkpoint";
-    const isDue = begins(call) || after.checkpoint.position > before.checkpoint.position;
-    return isDue && after.truncated < after.checkpoint.position && !startsTimer(call, "truncate") && "keeps its log";
+    const isDue = begins(call) || positionOf(after.segments) > positionOf(before.segments);
+    return isDue && after.truncated < positionOf(after.segments) && !startsTimer(call, "truncate") && "keeps its log";
   }),
 
   "the members monitor each other": replicaRule((call) => {

@@ -30,17 +30,20 @@ const recovery: Protocol = {
   model: { ...Recovery, config: "small" },
   set: { Disks: 6 },
   searches,
-  tunable: ["Interval"],
+  tunable: ["Interval", "ChunkSize"],
   runs: { Replicas: 3, Parts: 4, Interval: 32, Wipes: 0, "restart.total": 1 },
   sizes: [
     { Interval: 3, Wipes: 1 },
-    { Replicas: 2, Interval: 2, Wipes: 1 },
+    { Replicas: 2, Interval: 2, Wipes: 1, ChunkSize: 40 },
     { Replicas: 5, Founders: 3, Copies: 3, Interval: 4, Wipes: 1 },
   ],
   processes: { Manager: manager, Replica: { ...withDiskLoss(replica as Process), inputs } },
   // In lock-step, the random id of r2's first disk is `r2#1`.
   values: { Request: requestOf, Disk: (n) => `r${Math.ceil(n / 2)}#${2 - (n % 2)}` },
-  messages: { Chunk: ({ data, checksum, ...seen }) => seen },
+  messages: {
+    Fetch: ({ epoch, after, part }) => ({ epoch, after, part }),
+    Chunk: ({ epoch, position, part }) => ({ epoch, position, part }),
+  },
   contract,
   goal: {
     requests: [{ ...inputOf(1), to: "Replica" }],

@@ -13,24 +13,24 @@ export const plantedBugs = {
   },
   "replay repeats the records that the checkpoint covers": {
     rule: "idempotent replay",
-    edits: [["storage.ts", "recordsOf(disk, disk.checkpoint.position,", "recordsOf(disk, disk.truncated,"]],
+    edits: [["storage.ts", "recordsOf(disk, positionOf(disk.segments),", "recordsOf(disk, disk.truncated,"]],
     shows: "recovers a wrong store",
     search: 1,
   },
   "replay applies uncommitted records": {
     rule: "replay ends at the commit point",
-    edits: [["storage.ts", "disk.checkpoint.position, disk.committed)", "disk.checkpoint.position)"]],
+    edits: [["storage.ts", "positionOf(disk.segments), disk.committed)", "positionOf(disk.segments))"]],
     shows: "recovers a wrong store",
     search: 1,
   },
   "a checkpoint omits the client sessions": {
     rule: "a request takes effect once",
-    edits: [["checkpoint.ts", "[...sessions.keys()].sort()", "[...sessions.keys()].slice(1).sort()"]],
+    edits: [["checkpoint.ts", "service.sessions.keys()", "[]"]],
     shows: "has a checkpoint that differs from its store",
   },
   "a checkpoint is not written before the log is truncated": {
     rule: "checkpoint before truncation",
-    edits: [["storage.ts", "turn.keep({ checkpoint: encode", "turn.update({ checkpoint: encode"]],
+    edits: [["storage.ts", "turn.append({ segments: added })", "turn.append({ segments: [] })"]],
     shows: "checkpointed on disk",
   },
   "a restart does not finish an interrupted truncation": {
@@ -83,28 +83,25 @@ export const plantedBugs = {
   },
   "a transfer ends after its first part": {
     rule: "verification before serving",
-    edits: [["transfer.ts", "parts.length < turn.me.parameters.Parts", "parts.length < 1"]],
+    edits: [["transfer.ts", "part < turn.me.parameters.Parts", "part < 1"]],
     shows: "receives Chunk",
     search: "lost-standby",
   },
-  "a transfer combines the parts of two checkpoints and skips the checksum": {
+  "a transfer combines the parts of two checkpoints": {
     rule: "state transfer",
-    edits: [
-      ["transfer.ts", "position > current ? [] : ", ""],
-      ["transfer.ts", "  if (!isIntact(checkpoint)) return;\n", ""],
-    ],
+    edits: [["transfer.ts", "position > current", "false"]],
     shows: "receives Chunk",
     search: "second-checkpoint",
   },
   "a transferred checkpoint is not loaded": {
     rule: "state transfer",
-    edits: [["transfer.ts", "  turn.update({ service: decode(checkpoint) });\n", ""]],
+    edits: [["transfer.ts", "  turn.update({ service: decode(added, turn.state.service) });\n", ""]],
     shows: "has a checkpoint that differs from its store",
     search: "lost-standby",
   },
   "a transfer from a primary that has been replaced is continued": {
     rule: "the source may die",
-    edits: [["replica.ts", "turn.update({ staged: [], acked", "turn.update({ acked"]],
+    edits: [["replica.ts", "turn.update({ staged: [], copied", "turn.update({ copied"]],
     shows: "staged",
     search: "source-dies",
   },
@@ -128,5 +125,29 @@ export const plantedBugs = {
     rule: "enough copies",
     edits: [["failure-detection.ts", ".length > turn.me", ".length >= turn.me"]],
     shows: "proposal",
+  },
+  "a checkpoint of any size is one message": {
+    rule: "bounded messages",
+    edits: [["transfer.ts", " && length < size", ""]],
+    shows: "too many segments",
+    search: "segments",
+  },
+  "the changes in a checkpoint omit the result of a compare-and-set": {
+    rule: "a checkpoint has every change",
+    edits: [["checkpoint.ts", 'kind !== "get"', 'kind === "put"']],
+    shows: "has a checkpoint that differs from its store",
+    search: "batches",
+  },
+  "requests that commit together get the same result": {
+    rule: "concurrent requests do not interfere",
+    edits: [
+      [
+        "replication.ts",
+        "sessions.get(client)! }",
+        "sessions.get(recordsOf(state, state.truncated, state.committed).at(-1)?.client ?? client)! }",
+      ],
+    ],
+    shows: "responds with a wrong result",
+    search: "batches",
   },
 } as const;

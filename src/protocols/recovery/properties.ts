@@ -1,7 +1,8 @@
 /** The model's invariants over the real data of all nodes, and the liveness goal. */
 import { isSame } from "lockstep";
 import { apply, emptyService, type Request } from "../primary-backup/service.ts";
-import { encode } from "./checkpoint.ts";
+import { positionOf } from "./checkpoint.ts";
+import { contentOf } from "./contract.ts";
 import { isMember, type Name, type State } from "./state.ts";
 import { endOf, recordsOf } from "./storage.ts";
 
@@ -41,7 +42,7 @@ export function properties() {
       for (const [name, { service, committed }] of replicasOf(states)) {
         if (checked.has(service) || committed > history.length) continue;
         const expected = history.slice(0, committed).reduce(apply, emptyService);
-        if (encode(committed, service).data !== encode(committed, expected).data)
+        if (!isSame(contentOf(service), contentOf(expected)))
           return `the store of ${name} is not the result of the first ${committed} requests`;
         checked.add(service);
       }
@@ -58,7 +59,7 @@ export function missing(states: States): string | undefined {
   for (const [name, state] of replicasOf(states)) {
     if (state.config.epoch < config.epoch || !isMember({ state, me: { name } })) return `${name} is not a member`;
     if (state.committed < endOf(primary)) return `${name} has not committed everything`;
-    if (state.truncated < state.checkpoint.position) return `${name} has not truncated its log`;
+    if (state.truncated < positionOf(state.segments)) return `${name} has not truncated its log`;
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 /** A replica: the primary, a standby, or one that is catching up. This file has its start, heartbeats and role changes. */
 import { type Process, rules } from "lockstep";
+import { formatMarker, positionOf } from "./checkpoint.ts";
 import { failureRules, watch, watchedBy } from "./failure-detection.ts";
 import { acknowledge, commit, replicationRules, sendCommit, sendRecords } from "./replication.ts";
 import { type Extensions, forEachReplica, isMember, isPrimary, type Replica, type ReplicaTurn } from "./state.ts";
@@ -29,7 +30,7 @@ export const replica: Process<Replica, Extensions> = {
       turn.keep({ config, proposal: null });
       // Only a member is sure to have what earlier epochs committed, which the new primary's commit point may not cover.
       turn.keep({ verified: isPrimary(turn) || (isMember(turn) && endOf(state) === state.committed) });
-      turn.update({ staged: [], acked: forEachReplica(me, 0) });
+      turn.update({ staged: [], copied: null, acked: forEachReplica(me, 0) });
       if (isPrimary(turn)) commit(turn);
       report(turn);
       watch(turn, watchedBy(turn));
@@ -37,8 +38,7 @@ export const replica: Process<Replica, Extensions> = {
   }),
 
   shows: {
-    checkpointed: ({ checkpoint }) => checkpoint.position,
-    staged: ({ staged }) => staged.map(({ position }) => position),
+    checkpointed: ({ segments }) => positionOf(segments),
   },
 
   status(state, me) {
@@ -46,7 +46,7 @@ export const replica: Process<Replica, Extensions> = {
     return {
       role: isPrimary({ state, me }) ? "primary" : isStandby ? "standby" : "recovering",
       epoch: state.config.epoch,
-      checkpoint: state.checkpoint.position,
+      checkpoint: positionOf(state.segments),
       committed: state.committed,
       records: state.log.length,
     };
@@ -56,6 +56,8 @@ export const replica: Process<Replica, Extensions> = {
 /** An empty disk gets a new id, so that nothing that was promised for an earlier disk applies to it. */
 function begin(turn: ReplicaTurn, { id }: { readonly id: string }): void {
   if (turn.state.disk === null) turn.keep({ ...emptyDisk(turn.me), disk: id });
+  if (turn.state.checkpoint.data !== formatMarker.data)
+    turn.keep({ checkpoint: formatMarker, segments: turn.state.segments });
   heartbeat(turn);
   watch(turn, watchedBy(turn));
   scheduleTruncation(turn);

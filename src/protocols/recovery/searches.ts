@@ -1,5 +1,6 @@
 /** The named lock-step searches. Most have a `within` that keeps them to one kind of failure. */
 import type { Protocol } from "lockstep";
+import { positionOf } from "./checkpoint.ts";
 import type { State } from "./state.ts";
 import { endOf } from "./storage.ts";
 
@@ -20,7 +21,7 @@ const inOrder: Condition = ({ log, truncated }) => log.every(({ client }, at) =>
 const checkpointsOnly =
   (...names: readonly string[]): Condition =>
   (state, name) =>
-    state.checkpoint.position === 0 || names.includes(name) || isWiped(state);
+    positionOf(state.segments) === 0 || names.includes(name) || isWiped(state);
 
 const proposesOnly =
   (...names: readonly string[]): Condition =>
@@ -68,6 +69,11 @@ export const searches: Protocol["searches"] = {
     set: { Requests: 2, Wipes: 1, Epochs: 1, Interval: 1 },
     within: everyReplica(inOrder, wipesAfter("r2", "r1", 1), learnsByTransfer),
   },
+  segments: {
+    set: { Founders: 1, Copies: 1, Interval: 1, ChunkSize: 1 },
+    within: everyReplica((state, name) => name === "r1" || state.log.length === 0),
+  },
+  batches: { set: { Requests: 2, Epochs: 1, "restart.total": 1 }, within: everyReplica(checkpointsOnly("r1")) },
   "old-primary": { set: { Requests: 2, Copies: 1 }, within: everyReplica(diverging, proposesOnly("r2")) },
   joining: {
     set: { Founders: 1, Copies: 1, Epochs: 3 },

@@ -1,7 +1,7 @@
 /** What a replica keeps on disk and in memory, and its role in a configuration. */
 import type { NodeContext, Rules, Turn } from "lockstep";
 import type { Request, Service } from "../primary-backup/service.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import type { Checkpoint, Segment } from "./checkpoint.ts";
 import type { Replica as ModelReplica } from "./model.ts";
 
 export type Replica = ModelReplica<string, Request>;
@@ -9,13 +9,21 @@ export type Name = Replica["name"];
 export type Configuration = Replica["state"]["config"];
 export type Members = Configuration["members"];
 
-export type Disk = Required<Omit<Replica["disk"], "checkpointed">> & { readonly checkpoint: Checkpoint };
+export type Disk = Required<Omit<Replica["disk"], "checkpointed">> & {
+  readonly segments: Checkpoint;
+  /** The format marker, or the whole checkpoint in version 1. */
+  readonly checkpoint: Segment;
+};
 
 export interface State extends Disk {
   /** The result of the records up to `committed`. */
   readonly service: Service;
-  /** The parts of a checkpoint that have arrived so far. */
-  readonly staged: readonly Checkpoint[];
+  /** For each part received so far, the position of its checkpoint. */
+  readonly staged: readonly number[];
+  /** The first segments of the primary's checkpoint, during a transfer. */
+  readonly copied: Checkpoint | null;
+  /** One entry for each failure timer of a peer that has expired since its last message. */
+  readonly silences: readonly Name[];
   readonly acked: Replica["state"]["acked"];
 }
 

@@ -1,7 +1,16 @@
 /** A replica's local storage: the write-ahead log, checkpoints, truncation and replay. */
 import type { NodeContext } from "lockstep";
 import { apply, type Request } from "../primary-backup/service.ts";
-import { decode, emptyCheckpoint, encode, isIntact } from "./checkpoint.ts";
+import {
+  type Checkpoint,
+  checksumOf,
+  decode,
+  formatMarker,
+  fullCopy,
+  isIntact,
+  nextCheckpoint,
+  positionOf,
+} from "./checkpoint.ts";
 import { type Disk, forEachReplica, type ReplicaRules, type ReplicaTurn, type State, unconfigured } from "./state.ts";
 
 export const endOf = ({ truncated, log }: Disk): number => truncated + log.length;
@@ -14,21 +23,33 @@ export const emptyDisk = (me: NodeContext): Disk => ({
   disk: null,
   config: unconfigured(me),
   proposal: null,
-  checkpoint: emptyCheckpoint,
+  checkpoint: formatMarker,
+  segments: [],
   truncated: 0,
   log: [],
   committed: 0,
   verified: true,
 });
 
+function readDisk(stored: Partial<Disk>, me: NodeContext): Disk {
+  const { checkpoint, segments } = stored;
+  if (segments && checkpoint && checkpoint.data !== formatMarker.data)
+    throw new Error(`the data has the format ${checkpoint.data}, from a newer version of Lockstep`);
+  if (!checkpoint || !isIntact(segments ?? [checkpoint])) return emptyDisk(me);
+  return {
+    ...(stored as Disk),
+    segments: segments ?? fullCopy(checkpoint.position, decode([checkpoint]), me.parameters.ChunkSize),
+  };
+}
+
 /**
  * Loads the checkpoint and replays the committed records after it. A crash before truncation leaves records that the
  * checkpoint already covers, and these are skipped. A disk whose checkpoint is missing or damaged counts as empty.
  */
 export function recover(stored: Partial<Disk>, me: NodeContext): State {
-  const disk = stored.checkpoint && isIntact(stored.checkpoint) ? (stored as Disk) : emptyDisk(me);
-  const service = recordsOf(disk, disk.checkpoint.position, disk.committed).reduce(apply, decode(disk.checkpoint));
-  return { ...disk, service, staged: [], acked: forEachReplica(me, 0) };
+  const disk = readDisk(stored, me);
+  const service = recordsOf(disk, positionOf(disk.segments), disk.committed).reduce(apply, decode(disk.segments));
+  return { ...disk, service, staged: [], copied: null, silences: [], acked: forEachReplica(me, 0) };
 }
 
 export function appendRecords(turn: ReplicaTurn, requests: readonly Request[]): void {
@@ -38,23 +59,36 @@ export function appendRecords(turn: ReplicaTurn, requests: readonly Request[]): 
 
 /** Advances the commit point and returns the records that this applied. */
 export function applyUpTo(turn: ReplicaTurn, position: number): readonly Request[] {
-  const { committed, checkpoint, service } = turn.state;
+  const { committed, segments, service } = turn.state;
   if (position <= committed) return [];
   const requests = recordsOf(turn.state, committed, position);
   turn.keep({ committed: position });
   turn.update({ service: requests.reduce(apply, service) });
-  if (position - checkpoint.position >= turn.me.parameters.Interval) writeCheckpoint(turn);
+  if (position - positionOf(segments) >= turn.me.parameters.Interval) writeCheckpoint(turn);
   return requests;
 }
 
 function writeCheckpoint(turn: ReplicaTurn): void {
-  turn.keep({ checkpoint: encode(turn.state.committed, turn.state.service) });
+  const { segments, committed, service } = turn.state;
+  const records = recordsOf(turn.state, positionOf(segments), committed);
+  saveCheckpoint(turn, nextCheckpoint(segments, records, service, turn.me.parameters.ChunkSize));
   scheduleTruncation(turn);
+}
+
+/** Writes only the segments that the disk lacks, and returns them. */
+export function saveCheckpoint(turn: ReplicaTurn, segments: Checkpoint): Checkpoint {
+  const stored = turn.state.segments;
+  const isExtension = checksumOf(segments, stored.length) === checksumOf(stored);
+  const added = isExtension ? segments.slice(stored.length) : segments;
+  turn.update({ segments });
+  if (isExtension) turn.append({ segments: added });
+  else turn.store({ segments });
+  return added;
 }
 
 /** The log is truncated in a step of its own, once the checkpoint is on disk. */
 export function scheduleTruncation({ state, later }: ReplicaTurn): void {
-  if (state.truncated < state.checkpoint.position) later({ type: "truncate", after: 0 });
+  if (state.truncated < positionOf(state.segments)) later({ type: "truncate", after: 0 });
 }
 
 export function discardUpTo(turn: ReplicaTurn, position: number): void {
@@ -63,10 +97,10 @@ export function discardUpTo(turn: ReplicaTurn, position: number): void {
 
 export const storageRules: ReplicaRules = {
   checkpoint(turn, { from }) {
-    const { committed, checkpoint } = turn.state;
-    if (checkpoint.position < committed) writeCheckpoint(turn);
+    const { committed, segments } = turn.state;
+    if (positionOf(segments) < committed) writeCheckpoint(turn);
     turn.send({ type: "checkpointed", to: from, replica: turn.me.name, position: committed });
   },
 
-  truncate: (turn) => discardUpTo(turn, turn.state.checkpoint.position),
+  truncate: (turn) => discardUpTo(turn, positionOf(turn.state.segments)),
 };

@@ -2,7 +2,7 @@
 import { effectsOf } from "lockstep";
 import { describe, expect, it } from "vitest";
 import { apply, emptyService } from "../../../src/protocols/primary-backup/service.ts";
-import { type Checkpoint, encode, partOf } from "../../../src/protocols/recovery/checkpoint.ts";
+import { type Checkpoint, checksumOf, formatMarker, fullCopy } from "../../../src/protocols/recovery/checkpoint.ts";
 import { replica } from "../../../src/protocols/recovery/replica.ts";
 import { emptyDisk } from "../../../src/protocols/recovery/storage.ts";
 
@@ -10,17 +10,26 @@ const me = {
   name: "r2",
   peers: ["r1"],
   nodes: { Manager: ["manager"], Replica: ["r1", "r2"] },
-  parameters: { Parts: 2, Interval: 32, Copies: 2 },
+  parameters: { Parts: 2, Interval: 32, Copies: 2, ChunkSize: 1 },
 };
 const config = { epoch: 1, primary: "r1", members: { r1: "a", r2: "b" } };
-const intact = encode(1, apply(emptyService, { client: "c1", sequence: 1, kind: "put", key: "x", value: "é😀41" }));
-const damaged = { ...intact, data: intact.data.replace("41", "42") };
+const intact = fullCopy(
+  1,
+  apply(emptyService, { client: "c1", sequence: 1, kind: "put", key: "x", value: "é😀41" }),
+  1,
+);
+const damaged = intact.map((segment) => ({ ...segment, data: segment.data.replace("41", "42") }));
 
 describe("a checkpoint on disk", () => {
   const recovered = (checkpoint: Checkpoint) =>
-    replica.recover({ ...emptyDisk(me), disk: "b", config, checkpoint, truncated: 1, committed: 1 }, me);
+    replica.recover({ ...emptyDisk(me), disk: "b", config, segments: checkpoint, truncated: 1, committed: 1 }, me);
 
   it("is loaded if it is intact", () => expect(recovered(intact).service.values.get("x")).toBe("é😀41"));
+
+  it("is refused if it has a newer format", () => {
+    const disk = { ...emptyDisk(me), checkpoint: { ...formatMarker, data: "recovery/3" } };
+    expect(() => replica.recover(disk, me)).toThrow("recovery/3, from a newer version");
+  });
 
   it("counts as a lost disk if it is damaged", () => {
     const steps = [replica.step(recovered(damaged), { type: "restart", id: "c" }, me)].flat();
@@ -35,9 +44,23 @@ describe("a transferred checkpoint", () => {
     let steps = [];
     for (const part of [1, 2]) {
       steps = [
-        replica.step(state, { type: "Chunk", from: "r1", epoch: 1, part, ...partOf(checkpoint, part, 2) }, me),
+        replica.step(
+          state,
+          {
+            type: "Chunk",
+            from: "r1",
+            epoch: 1,
+            part,
+            position: 1,
+            start: part - 1,
+            checksum: checksumOf(checkpoint, part - 1),
+            segments: [checkpoint[part - 1]],
+            hasMore: part === 1,
+          },
+          me,
+        ) ?? [],
       ].flat();
-      state = steps.at(-1).state;
+      state = steps.at(-1)?.state ?? state;
     }
     return { state, sent: effectsOf({ steps }).sent };
   }
@@ -49,8 +72,9 @@ describe("a transferred checkpoint", () => {
   });
 
   it("is fetched again if it is damaged", () => {
-    const { state, sent } = transfer(damaged);
+    const { state } = transfer(damaged);
+    const { sent } = effectsOf({ steps: [replica.step(state, { type: "heartbeat" }, me)].flat() });
     expect(state).toMatchObject({ committed: 0, staged: [] });
-    expect(sent).toMatchObject([{ type: "Fetch", after: 0, part: 1 }]);
+    expect(sent.at(-1)).toMatchObject({ type: "Fetch", after: 0, part: 1, count: 0 });
   });
 });

@@ -165,3 +165,12 @@ brokenRules("recovery-timed", [
     "ResumesInTime",
   ],
 ]);
+
+brokenRules("recovery-failover", [
+  [
+    "the source writes checkpoints during the transfer",
+    "∧ survivor.truncated = survivor.checkpointed",
+    "∧ True",
+    "RecoveryPhases",
+  ],
+]);

@@ -3,13 +3,23 @@ import { plantedBugs } from "../../../../src/protocols/recovery/planted-bugs.ts"
 import type { Subject } from "../subject.ts";
 
 export const recovery: Subject = {
-  code: ["failure-detection.ts", "manager.ts", "replica.ts", "replication.ts", "storage.ts", "transfer.ts"],
+  code: [
+    "checkpoint.ts",
+    "failure-detection.ts",
+    "manager.ts",
+    "replica.ts",
+    "replication.ts",
+    "storage.ts",
+    "transfer.ts",
+  ],
   named: {
     small: 306,
     "lost-standby": 994,
     "lost-primary": 1046,
     restarts: 1908,
     "second-checkpoint": 348,
+    segments: 91,
+    batches: 1012,
     "old-primary": 1564,
     joining: 1704,
     "source-dies": 212,
@@ -18,7 +28,7 @@ export const recovery: Subject = {
   // The second has restarts around a checkpoint.
   searches: ["small", [{ Epochs: 1, "restart.total": 1 }, 147]],
   seeds: 100,
-  runs: [{ Interval: 3, Wipes: 1 }],
+  runs: [{ Interval: 3, Wipes: 1, ChunkSize: 40 }],
   traced: [1],
   cluster: {
     options: ["--nodes", "2"],
