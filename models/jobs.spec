@@ -1,3 +1,6 @@
+use "../spec/failure-detection.spec"
+use "../spec/faults.spec"
+
 /// A master that runs jobs on workers, as in MapReduce, generalized to stages. Every stage has `Tasks` tasks, and each task
 /// reads one block from every task of the previous stage. A batch job has one stage and a MapReduce job has two. In a graph
 /// job, each stage is a superstep, and the job ends when no task sends a message.
@@ -343,6 +346,23 @@ step invariant Durable: ∀ j ∈ old(master.jobs): ∃ k ∈ master.jobs: k.id 
 step invariant KeepsOutput: ∀ w ∈ up(Worker): ∀ o ∈ old(w.outputs) ∖ w.outputs:
   o.job ∉ master.live ∨ ∃ p ∈ w.outputs: p.job = o.job ∧ p.stage > o.stage
 
+type JobList = Seq<Job, Submissions>
+satisfies Faults only { CrashedIsSilent, CrashKeepsMemory } with {
+  Node = Master,
+  Memory = JobList,
+  crashed = Master ∖ up(Master),
+  byzantine = {},
+  correct = up(Master),
+  memory = { m: m.jobs for m in Master }
+}
+
+/// The master detects failures on behalf of all workers. Its timeouts may be wrong, so it promises no accuracy.
+satisfies FailureDetection only { StrongCompleteness } with {
+  Process = Worker,
+  crashed = Worker ∖ up(Worker),
+  suspects = { w: master.suspected for w in Worker }
+}
+
 fair weak Master.assign, Master.resend, Master.suspect, Worker.finish, Worker.heartbeat, restart
 fair weak deliver Assign, deliver Fetch, deliver Data, deliver Done, deliver Lost, deliver Heartbeat, deliver Release
 
@@ -378,7 +398,7 @@ check workerRestart { Workers = 1, Tasks = 1 } checks Dependencies, LearnsOfLoss
 /// A worker that was given up for dead, or that has a backup, finishes after all.
 check slowWorker { Tasks = 1, Timeouts = 1, crash.total = 0 } expect holds
 check masterCrash { BatchJobs = True, MapReduceJobs = False, MasterCrashes = True, WorkersCrash = False }
-  checks CommittedOnce, Durable
+  checks CommittedOnce, Durable, CrashedIsSilent, CrashKeepsMemory
   expect holds
 check retries { BatchJobs = True, MapReduceJobs = False, Tasks = 1, Errors = 2, crash.total = 0, duplication.total = 1 }
   checks Retries, GivesUp
@@ -402,5 +422,7 @@ check lateMessage {
 /// A job ends although a message is lost and either node restarts.
 check progress { Steady = True, Workers = 1, Tasks = 1, MasterCrashes = True, loss.total = 1 } checks Ends expect holds
 /// A job ends although one of two workers crashes.
-check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False } checks Ends expect holds
+check failover { Steady = True, Tasks = 1, InFlight = 1, crash.restart = False }
+  checks Ends, StrongCompleteness
+  expect holds
 check deep { InFlight = 3 } checks ExactInput, CompleteInput, CommittedOnce, Dependencies, AvoidsSuspects expect holds

@@ -1,6 +1,6 @@
 /** A client of the master, for the workload and the shell's commands. Each function returns `undefined` if it gets no answer. */
 import type { Ask } from "lockstep";
-import { pack, pieceLength, type Request, type Response, type Summary, totalLength, unpack } from "./messages.ts";
+import { pack, pieceOf, type Request, type Response, type Summary, totalLength, unpack } from "./messages.ts";
 import type { Input } from "./program.ts";
 
 type Exchange<Result> = Generator<Ask, Result | undefined, Response | undefined>;
@@ -31,12 +31,12 @@ function* ask<Type extends Response["type"]>(
 }
 
 /** The requests that carry a job's input, starting at any offset. */
-export function uploadOf(id: string, program: string, { context, splits }: Input, length = pieceLength) {
+export function uploadOf(id: string, program: string, { context, splits }: Input, length?: number) {
   const { lengths, text } = pack([context, ...splits]);
   return (offset: number): Request & { readonly type: "upload" } => ({
     ...{ type: "upload", id, program, lengths },
     offset,
-    text: text.slice(offset, offset + length),
+    text: pieceOf(text, offset, length),
   });
 }
 

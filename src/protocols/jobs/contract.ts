@@ -1,7 +1,7 @@
 /** Postconditions that the model does not cover. It has no clients, data or timers, and may leave slots idle. */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import type { State } from "./master-state.ts";
-import { pieceLength } from "./messages.ts";
+import { pack, pieceOf } from "./messages.ts";
 
 const requestTypes = ["upload", "describe", "download", "discard"];
 const isMaster = ({ me, input }: Call): boolean => me.name === "master" && input !== undefined;
@@ -17,8 +17,37 @@ export const contract = {
     const piece = effectsOf(call).sent.find(({ type }) => type === "piece");
     if (!piece) return undefined;
     const { number, offset } = call.input;
-    const expected = (call.after as State).jobs[number - 1]?.result?.text.slice(offset, offset + pieceLength);
-    return piece.text === expected ? undefined : `the piece at ${offset} is not from the result of job ${number}`;
+    const result = (call.after as State).jobs[number - 1]?.result;
+    const expected = result && [number, offset, result.lengths, pieceOf(result.text, offset)];
+    return isSame([piece.number, piece.offset, piece.lengths, piece.text], expected)
+      ? undefined
+      : `the piece at ${offset} is not from the result of job ${number}`;
+  },
+
+  // The check of the output starts from the stored input, so it cannot see a mistake in the upload.
+  "a job's input is what its own client has uploaded": (call: Call) => {
+    if (!isMaster(call) || call.input.type !== "upload") return undefined;
+    const [{ id, offset, text, lengths }, before, after] = [call.input, call.before as State, call.after as State];
+    if (after === before) return undefined;
+    const uploaded = ({ uploads }: State) => uploads.find((upload) => upload.id === id)?.text ?? "";
+    const expected = uploaded(before) + (offset === uploaded(before).length ? text : "");
+    const input = after.jobs[before.jobs.length]?.input;
+    const actual = input ? pack([input.context, ...input.splits]) : { lengths, text: uploaded(after) };
+    return isSame(actual, { lengths, text: expected }) ? undefined : `the input of ${id} differs from its pieces`;
+  },
+
+  "a summary describes the job that was asked for": (call: Call) => {
+    const summary = effectsOf(call).sent.find(({ type }) => type === "summary");
+    if (!summary) return undefined;
+    const { jobs, locations, suspected } = call.after as State;
+    const { id, number, program, status, error, stored, kind, commits } = jobs[(call.input.number ?? jobs.length) - 1]!;
+    const located = locations.filter(({ work }) => work.job === id).length;
+    const isSecond = located === call.me.parameters.Tasks;
+    const stage = status === "Succeeded" ? stored : stored + (isSecond ? 2 : 1);
+    const finished = isSecond || kind === "Batch" ? commits.length : located;
+    const workers = call.me.nodes.Worker.length - suspected.length;
+    const expected = { ...summary, number, program, status, error, stage, finished, workers };
+    return isSame(summary, expected) ? undefined : `expected ${JSON.stringify(expected)}`;
   },
 
   "a running job has an attempt while a slot is free": (call: Call) => {

@@ -3,6 +3,7 @@ import type { Protocol } from "lockstep";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { master } from "./master.ts";
+import type { State } from "./master-state.ts";
 import { messages } from "./messages.ts";
 import { Jobs } from "./model.ts";
 import { missing, output } from "./properties.ts";
@@ -12,6 +13,12 @@ import { masterInputs, workload } from "./workload.ts";
 const batch = { BatchJobs: true, MapReduceJobs: false };
 const graph = { GraphJobs: true, MapReduceJobs: false, Stages: 4 };
 const masterCrash = { MasterCrashes: true, WorkersCrash: false, "crash.total": 1 };
+
+/** The jobs are submitted in order, and all of them before any task has finished. */
+const inStep: Protocol["within"] = (states, { Submissions }) => {
+  const { jobs, locations }: State = states.get("master") ?? { jobs: [], locations: [] };
+  return jobs.every(({ id, number }) => id === `j${number}`) && (jobs.length === Submissions || locations.length === 0);
+};
 
 const jobs: Protocol = {
   model: { ...Jobs, config: "small" },
@@ -33,6 +40,17 @@ const jobs: Protocol = {
     retries: { set: { ...batch, Tasks: 1, Errors: 2, "duplication.total": 1 } },
     // Two jobs compete for one slot, and one has malformed input.
     "two-jobs": { set: { ...batch, Submissions: 2, Workers: 1, Errors: 2 } },
+    // Two graph jobs run at once on one worker, which holds the splits and the output of both.
+    "shared-worker": { set: { ...graph, Submissions: 2, Workers: 1, Slots: 2, Tasks: 1 } },
+    // Two MapReduce jobs fetch blocks at the same time.
+    "shared-shuffle": { set: { Submissions: 2, Slots: 2, InFlight: 3 }, within: inStep },
+    // Two tasks of one job fetch blocks on the same worker.
+    "shared-stage": { set: { Slots: 2, Tasks: 3, InFlight: 4 }, within: inStep },
+    // The master restarts with two jobs, or a heartbeat frees one while the other runs.
+    "shared-faults": {
+      set: { ...masterCrash, Submissions: 2, Workers: 1, Slots: 2, Tasks: 1, Timeouts: 1 },
+      within: inStep,
+    },
     // Four supersteps, and a message that arrives again in a later one.
     supersteps: { set: { ...graph, "duplication.total": 1 } },
     // The only worker loses its cached splits, or the master falls back to its checkpoint.

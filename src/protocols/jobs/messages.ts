@@ -54,8 +54,15 @@ export interface Packed {
   readonly text: string;
 }
 
-/** The longest piece that fits in a client's frame of 256 KB, even if every character needs an escape in JSON. */
-export const pieceLength = 40_000;
+/** The size of a piece in JSON. It leaves room for the other fields in a client's frame of 256 KB. */
+export const pieceBytes = 200_000;
+
+/** The piece of a text that starts at `offset`, with at most `length` characters. */
+export function pieceOf(text: string, offset: number, length = pieceBytes): string {
+  const piece = text.slice(offset, offset + length);
+  const bytes = new TextEncoder().encode(JSON.stringify(piece)).length;
+  return bytes <= pieceBytes ? piece : pieceOf(text, offset, Math.floor((0.9 * piece.length * pieceBytes) / bytes));
+}
 
 export const pack = (parts: readonly string[]): Packed => ({
   lengths: parts.map(({ length }) => length),

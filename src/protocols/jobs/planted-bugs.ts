@@ -74,4 +74,40 @@ export const plantedBugs = {
     edits: [["worker.ts", "outputs.filter(({ work }) => isLive(work.job))", "outputs"]],
     shows: "still has data of a job that has ended",
   },
+  "a task uses the cached split of another job": {
+    rule: "concurrent jobs do not interfere",
+    edits: [["worker.ts", "one.job === job && one.task === task", "one.task === task"]],
+    shows: "the final output is wrong",
+    search: "shared-worker",
+  },
+  "a block goes to the same task of every job": {
+    rule: "concurrent jobs do not interfere",
+    edits: [["worker.ts", "isSameWork(one.work, reader)", "isSameWork(one.work, { ...reader, job: one.work.job })"]],
+    shows: "executions",
+    search: "shared-shuffle",
+  },
+  "a block goes to every task of its stage": {
+    rule: "concurrent tasks do not interfere",
+    edits: [["worker.ts", "isSameWork(one.work, reader)", "isSameWork(one.work, { ...reader, task: one.work.task })"]],
+    shows: "executions",
+    search: "shared-stage",
+  },
+  "the end of one job frees the output of all": {
+    rule: "concurrent jobs do not interfere",
+    edits: [["worker.ts", "outputs.filter(({ work }) => isLive(work.job))", "[]"]],
+    shows: "outputs",
+    search: "shared-faults",
+  },
+  "an upload continues that of another client": {
+    rule: "concurrent jobs do not interfere",
+    edits: [["requests.ts", "uploads.find((upload) => upload.id === id)", "uploads[0]"]],
+    shows: "differs from its pieces",
+    search: "two-jobs",
+  },
+  "a result loses the names of the vertices": {
+    rule: "the result includes the input's context",
+    edits: [["master.ts", "job.input!.context", '""']],
+    shows: "lacks the context",
+    search: "shared-worker",
+  },
 } as const;

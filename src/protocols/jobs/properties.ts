@@ -37,6 +37,7 @@ function differenceOf(job: Job): string | undefined {
   const expected = sequentialResults(job);
   if (!result) return !expected || error?.endsWith(injectedError) ? undefined : `job ${number} failed: ${error}`;
   const [context, ...results] = unpack(result);
+  if (context !== job.input!.context) return `the result of job ${number} lacks the context of its input`;
   if (isSame(results, expected)) return undefined;
   const text = (parts: readonly string[]) => programs.get(program)!.format(parts, context!).slice(0, 20).join(", ");
   return `job ${number} (${program}) gives ${text(results)}, but a sequential run ${expected ? `gives ${text(expected)}` : "fails"}`;

@@ -2,7 +2,7 @@
 import type { Rules } from "lockstep";
 import { type Job, jobOf, nextStored } from "./job.ts";
 import { type MasterExtensions, type MasterKind, type MasterTurn, saveJob, stageOf } from "./master-state.ts";
-import { pieceLength, totalLength, unpack } from "./messages.ts";
+import { pieceOf, totalLength, unpack } from "./messages.ts";
 import { programs } from "./programs.ts";
 import { schedule } from "./scheduler.ts";
 
@@ -74,7 +74,7 @@ export const requests: Rules<MasterKind, MasterExtensions> = {
   download(turn, { from, number, offset }) {
     const result = turn.state.jobs[number - 1]?.result;
     if (!result) return refuse(turn, from, `job ${number} has no result, or it was discarded`);
-    const text = result.text.slice(offset, offset + pieceLength);
+    const text = pieceOf(result.text, offset);
     turn.send({ type: "piece", to: from, number, lengths: result.lengths, offset, text });
   },
 

@@ -35,7 +35,7 @@ export function* workload(_operation: unknown, { name, nodes, random, parameters
 /** With two tasks, a shorter path to `b` is found only after it has left the first task's vertices and come back. */
 const graph = "s a 4\ns b 9\ns c 2\ns x 1\ns a 3\nx b 1\nx y 5\nx y 2\nc a 5\nb z 1\nu s 1";
 
-/** The requests that the master may get in lock-step. Batch jobs are the cheapest, so they exercise the rarer requests. */
+/** The requests that the master may get in lock-step. Each job has its own data. Batch jobs are the cheapest, so they exercise the rarer requests. */
 export function masterInputs({ parameters }: NodeContext) {
   const { Submissions, Tasks, BatchJobs, MapReduceJobs, GraphJobs, Errors } = parameters;
   const pieces = (number: number, program: string, text: string, count = 1) => {
@@ -45,8 +45,8 @@ export function masterInputs({ parameters }: NodeContext) {
   };
   const requests = upTo(Submissions).flatMap((number) => [
     ...(MapReduceJobs ? pieces(number, "wordcount", `a b ${"a c ".repeat(number)}`) : []),
-    ...(GraphJobs ? pieces(number, "shortest-paths", graph) : []),
-    ...(BatchJobs ? pieces(number, "sum", number === 2 && Errors > 0 ? "1 x" : "1 2\n3", number === 1 ? 2 : 1) : []),
+    ...(GraphJobs ? pieces(number, "shortest-paths", number === 1 ? graph : `p q ${number}`) : []),
+    ...(BatchJobs ? pieces(number, "sum", number === 2 && Errors > 0 ? "1 x" : `${number} 2\n3`, 2) : []),
     { type: "describe", number },
     { type: "download", number, offset: 0 },
   ]);

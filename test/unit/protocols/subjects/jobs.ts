@@ -13,7 +13,11 @@ export const jobs: Subject = {
     timers: 320,
     slots: 42,
     retries: 178,
-    "two-jobs": 239,
+    "two-jobs": 327,
+    "shared-worker": 188,
+    "shared-shuffle": 7443,
+    "shared-stage": 545,
+    "shared-faults": 3758,
     supersteps: 954,
     checkpoints: 762,
   },
@@ -31,9 +35,5 @@ export const jobs: Subject = {
     "scheduler.ts schedule: drop statement 3": equivalent(
       "it only names the model's action, which is inferred otherwise",
     ),
-    "requests.ts requests.describe: drop change of a collection 1": {
-      kind: "missed",
-      why: "no check reads the number of finished tasks in a job's summary",
-    },
   },
 };
