@@ -14,14 +14,17 @@ import {
   quickCheckOf,
   root,
   settingsOf,
+  textUnitOf,
   unitOf,
 } from "../../e2e/models/model.ts";
 import { verdictOf } from "../../e2e/models/verdicts.ts";
 import { type Reduced, reductions } from "./necessity.ts";
 
+/** A variant without actions or variables of its own is covered by its base. */
 const models = readdirSync(join(root, "models"))
   .filter((name) => name.endsWith(".spec"))
-  .map((name) => `models/${name}`);
+  .map((name) => `models/${name}`)
+  .filter((path) => reductions(textUnitOf(path)).length > 0);
 
 /** The state limit for each configuration. If it is reached, the next configuration is tried. */
 const maxStates = 400_000;

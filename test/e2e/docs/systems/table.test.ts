@@ -26,12 +26,12 @@ function sketchVerdict(name: string): string {
   return `${link(name, sketchFile(name))} ${violated ? `violates ${violated}` : outcome.kind}`;
 }
 
-function modelCell({ theories = [], models = [] }: Topic): string {
+function modelCell({ theories = [], models = [], notCovered }: Topic): string {
   const links = [
     ...theories.map((name) => link(`spec/${name}`, `spec/${name}.spec`)),
     ...models.map((name) => link(name, `models/${name}.spec`)),
   ];
-  return links.join(", ") || missing;
+  return (links.join(", ") || missing) + (notCovered ? `<br>not covered: ${notCovered}` : "");
 }
 
 /** The package contains this page but not `src`, so a protocol is named without a link. */
@@ -55,7 +55,7 @@ const codeRow = (topic: Topic, sketch: string, command: string) =>
   row(topic, modelCell(topic), implementationCell(topic), sketch, `\`check ${command}\``);
 const systemRow = (topic: Topic) => codeRow(topic, sketchCell(topic) ?? "–", `lockstep ${topic.implementation}`);
 const sketchRow = (topic: Topic) => codeRow(topic, sketchCell(topic) ?? missing, sketchFile(topic.sketches![0]));
-const otherRow = (topic: Topic) => row(topic, `nothing to check: ${topic.reason}`, "–", "–", "–");
+const otherRow = (topic: Topic) => row(topic, `not covered: ${topic.reason}`, "–", "–", "–");
 const heading = (title: string) => `| **${title}** | | | | | |`;
 
 it("the table of systems is up to date", () => {

@@ -12,7 +12,9 @@ export interface Topic {
   readonly implementation?: string;
   /** What the topic is, if it needs no implementation and is not simply a definition. */
   readonly note?: string;
-  /** Why there is nothing to check. */
+  /** The part of the cited passages that the files leave out, and why. */
+  readonly notCovered?: string;
+  /** Why the whole topic is not covered. */
   readonly reason?: string;
 }
 
@@ -85,8 +87,9 @@ export const theories: readonly Topic[] = [
     topic: "Detection and recovery times",
     lines: { day49: [1156] },
     theories: ["recovery-time"],
-    models: ["recovery-timed", "failure-detector-timed"],
+    models: ["recovery-timed", "recovery-failover", "failure-detector-timed"],
     note: "timed variants",
+    notCovered: "failure prediction, for which the source gives an accuracy but no method",
   },
 ];
 
@@ -294,13 +297,27 @@ export const systems: readonly Topic[] = [
   { topic: "Degradation", lines: { day49: [1231], analysis: [75] }, models: ["gateway"], implementation: "gateway" },
   {
     topic: "Load balancing and health checks",
-    lines: { architecture: [1200], rust: [864] },
+    lines: { architecture: [1196], rust: [864] },
+    models: ["gateway"],
+    implementation: "gateway",
+  },
+  {
+    topic: "Service mesh: an access policy, and counters for each backend",
+    lines: { architecture: [1200] },
+    models: ["gateway"],
+    implementation: "gateway",
+  },
+  {
+    topic: "Orchestration: a desired number of instances",
+    lines: { architecture: [1209] },
+    notCovered: "Kubernetes, Docker Swarm and Mesos, which are only named",
     models: ["gateway"],
     implementation: "gateway",
   },
   {
     topic: "Auto-scaling",
     lines: { architecture: [1216], rust: [950] },
+    notCovered: "functions as a service, event triggers and billing, which are only named",
     models: ["gateway"],
     implementation: "gateway",
   },
@@ -311,7 +328,7 @@ export const systems: readonly Topic[] = [
     implementation: "jobs",
     sketches: ["execute-mapreduce"],
   },
-  { topic: "Task scheduling", lines: { day49: [137], architecture: [1209] }, models: ["jobs"], implementation: "jobs" },
+  { topic: "Task scheduling", lines: { day49: [137] }, models: ["jobs"], implementation: "jobs" },
   { topic: "Graph computation", lines: { day49: [251] }, models: ["jobs"], implementation: "jobs" },
   { topic: "Streams and windows", lines: { day49: [414, 908] }, models: ["stream"], implementation: "stream" },
   {
@@ -463,6 +480,16 @@ export const others: readonly Topic[] = [
     topic: "Encryption, firewalls and sandboxes",
     lines: { day49: [1188, 1200, 1216] },
     reason: "they lie below the protocols",
+  },
+  {
+    topic: "Failure-domain isolation",
+    lines: { day49: [1194] },
+    reason: "it is only named, without domains or a rule for placement",
+  },
+  {
+    topic: "Multi-path detection and classes of failures",
+    lines: { day49: [1224, 1226] },
+    reason: "they are only named, without paths, classes or a rule for deciding",
   },
   {
     topic: "Tracing, edge computing, quantum computing and AI",

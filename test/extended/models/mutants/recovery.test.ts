@@ -162,7 +162,7 @@ brokenRules("recovery-timed", [
     "a checkpoint does not truncate the log",
     "if backlog + 1 = Interval then 0 else backlog + 1",
     "backlog + 1",
-    "ResumesInTime",
+    "backlog becomes 32, outside 0..31",
   ],
 ]);
 
