@@ -1,3 +1,4 @@
+use "../spec/storage.spec"
 use "raft-compaction.spec"
 
 /// A service registry in the style of etcd and Consul: a state machine on Raft with snapshots, from which this variant
@@ -6,10 +7,12 @@ use "raft-compaction.spec"
 /// * Membership. An agent sends heartbeats for the service that it offers. Only changes go through the log: the leader
 ///   tracks leases in memory, and marks a member as failed after a whole interval without a heartbeat.
 /// * Configuration. Clients write settings, unconditionally or by compare-and-set.
-/// * Access control. The administrator decides which users may write. A request is judged when it is applied.
+/// * Access control. The administrator gives rights to roles and roles to users, or lets a user write directly. A
+///   request is judged when it is applied.
 /// * Audit. Every request and membership change gets the next revision and one event. Servers keep the latest events.
 /// * Watches and alarms. A watcher follows the events from any server. If those that it needs have been discarded, it
 ///   gets the whole membership instead. It raises an alarm for each failed member.
+/// * Links. A server probes its link to another, and rates it as slow after one timeout and as broken after two.
 ///
 /// Replies to clients are omitted; an event's outcome is the reply.
 model Registry from RaftCompaction
@@ -24,14 +27,18 @@ param Retain = 1
 param Services = 1
 param Clients = 1
 param Users = 1
+param Roles = 1
+param MaxRules = 2
+param MaxProbes = 0
 param Keys = 1
 param Values = 1
 param MaxSequence = 3
 param MaxGeneration = 2
 param HeartbeatsInFlight = 1
-/// These six parameters turn parts of the system off, so that each check can explore the others in depth.
+/// These seven parameters turn parts of the system off, so that each check can explore the others in depth.
 param MaxRequests = 0
 param Writes = True
+param Policies = False
 param Swaps = True
 param Leases = True
 param Watches = True
@@ -41,6 +48,12 @@ assume Retain > 0
 type Service = symmetric service[1..Services]
 type Client = symmetric c[1..Clients]
 type User = symmetric u[1..Users]
+type RoleName = symmetric r[1..Roles]
+/// `Write` covers settings, and `Grant` the direct right of other users to write them.
+type Right = Write | Grant
+type Rule = HasRole(holder: User, name: RoleName) | HasRight(name: RoleName, right: Right)
+type Policy = Set<Rule, MaxRules>
+type LinkStatus = Untested | Probing | Overdue | Healthy | Slow | Broken
 type Key = symmetric k[1..Keys]
 type Value = symmetric v[1..Values]
 type Sequence = 1..MaxSequence
@@ -58,6 +71,7 @@ type Operation =
   | Put(key: Key, content: Content)
   | Cas(key: Key, expected: Content, value: Value)
   | Permit(subject: User, allowed: Bool)
+  | SetRule(rule: Rule, allowed: Bool)
 /// `None` is the administrator.
 type Author = Option<User>
 type Request = { client: Client, sequence: Sequence, user: Author, operation: Operation }
@@ -78,6 +92,7 @@ replace type Machine = {
 }
 replace type Snapshot = { lastIndex: Index, lastTerm: Term, state: Machine, events: Events }
 
+define isWrite(operation: Operation) = operation is Put ∨ operation is Cas
 define unregistered: Member = { generation: 0, service: None, failed: False }
 define noMembers: Members = { a: unregistered for a in Agent }
 
@@ -86,7 +101,11 @@ message Heartbeat { generation: Generation, service: Offer } from Agent to Serve
 message Watch { after: Revision } from Watcher to Server
 message Changes { after: Revision, events: Events } from Server to Watcher
 message Reset { revision: Revision, members: Members } from Server to Watcher
+replace message InstallSnapshot { term: Term, snapshot: Snapshot, policy: Policy }
+message Probe { round: 0..MaxProbes } from Server to Server
+message Echo { round: 0..MaxProbes } from Server to Server
 
+network unordered capacity HeartbeatsInFlight overflow drop carries Probe, Echo
 network unordered capacity HeartbeatsInFlight overflow drop carries Heartbeat
 network unordered capacity InFlight overflow block carries Watch, Changes, Reset
 
@@ -99,6 +118,12 @@ process Server {
   }
   /// The latest events, up to the machine's revision.
   volatile events: Events = snapshot.events
+  /// The roles and their rights, as of the snapshot and now.
+  durable savedPolicy: Policy = {}
+  volatile policy: Policy = savedPolicy
+  /// The number of the latest probe of each link, and its result.
+  volatile rounds: Map<Server, 0..MaxProbes> = { p: 0 for p in Server }
+  volatile links: Map<Server, LinkStatus> = { p: Untested for p in Server }
   /// On the leader: the live members that have sent no heartbeat since the last sweep.
   volatile silent: Set<Agent> = {}
   /// The number of client requests that this server has appended to its log since it started.
@@ -109,6 +134,8 @@ process Server {
   /// The term of this server's last sweep, and the agents whose current heartbeat it has received since then.
   ghost sweptIn: Term = 0
   ghost heard: Set<Agent> = {}
+  /// The timeouts that have passed during the latest probe of each link.
+  ghost timeouts: Map<Server, 0..2> = { p: 0 for p in Server }
 
   replace define lastApplied = machine.index
 
@@ -190,6 +217,24 @@ process Server {
     submit(client, sequence, user, Permit(subject, allowed))
   }
 
+  action assign(client in Client, sequence in Sequence, user in Author, subject in User, roleName in RoleName, allowed in Bool)
+      when role = Leader
+      bound Policies
+        ∧ submitted < MaxRequests
+        ∧ lastLogIndex < MaxLog
+        ∧ isNewOrRetry(client, sequence, user, SetRule(HasRole(subject, roleName), allowed)) {
+    submit(client, sequence, user, SetRule(HasRole(subject, roleName), allowed))
+  }
+
+  action entitle(client in Client, sequence in Sequence, user in Author, roleName in RoleName, right in Right, allowed in Bool)
+      when role = Leader
+      bound Policies
+        ∧ submitted < MaxRequests
+        ∧ lastLogIndex < MaxLog
+        ∧ isNewOrRetry(client, sequence, user, SetRule(HasRight(roleName, right), allowed)) {
+    submit(client, sequence, user, SetRule(HasRight(roleName, right), allowed))
+  }
+
   /// The leader checks nothing yet: an entry that is still in its log may revoke the user's right.
   procedure submit(client: Client, sequence: Sequence, user: Author, operation: Operation) {
     submitted += 1
@@ -216,8 +261,12 @@ process Server {
   }
 
   define isRetry(request: Request) = ∃ s ∈ machine.sessions: s.client = request.client ∧ s.sequence ≥ request.sequence
+  define hasRight(user: User, right: Right) = ∃ rule ∈ policy:
+    rule = HasRole(user, rule.name) ∧ HasRight(rule.name, right) ∈ policy
   define isAllowed(request: Request) =
-    request.user = None ∨ (request.user.value ∈ machine.writers ∧ ¬(request.operation is Permit))
+    request.user = None
+    ∨ (isWrite(request.operation) ∧ (request.user.value ∈ machine.writers ∨ hasRight(request.user.value, Write)))
+    ∨ (request.operation is Permit ∧ hasRight(request.user.value, Grant))
   define valueOf(key: Key): Content =
     if ∃ s ∈ machine.settings: s.key = key then Some((choose s in machine.settings where s.key = key).value) else None
 
@@ -234,6 +283,7 @@ process Server {
       Permit(subject, allowed) {
         if allowed { insert subject into machine.writers } else { remove subject from machine.writers }
       }
+      SetRule(rule, allowed) { if allowed { insert rule into policy } else { remove rule from policy } }
     }
     record(Execute(request), Done)
   }
@@ -254,13 +304,59 @@ process Server {
   replace action takeSnapshot when lastApplied > snapshot.lastIndex bound Snapshots {
     let rest = log[lastApplied-snapshot.lastIndex+1..len(log)]
     snapshot := { lastIndex: lastApplied, lastTerm: termAt(lastApplied), state: machine, events: events }
+    savedPolicy := policy
     log := rest
+  }
+
+  // These two are Raft's, with the policy next to the snapshot.
+  replace action installSnapshot(follower in Server)
+      when role = Leader ∧ follower ≠ self ∧ nextIndex[follower] ≤ snapshot.lastIndex {
+    send InstallSnapshot { term: currentTerm, snapshot: snapshot, policy: savedPolicy } to follower
+  }
+  replace on InstallSnapshot from leader {
+    if msg.term > currentTerm { stepDown(msg.term) }
+    if msg.term < currentTerm {
+      reply InstallSnapshotResponse { term: currentTerm, matchIndex: 0 }
+    } else {
+      becomeFollower()
+      let lastIndex = msg.snapshot.lastIndex
+      if lastIndex > snapshot.lastIndex {
+        let follows = lastIndex ≤ lastLogIndex ∧ termAt(lastIndex) = msg.snapshot.lastTerm
+        let rest = if follows then log[lastIndex-snapshot.lastIndex+1..len(log)] else []
+        snapshot := msg.snapshot
+        savedPolicy := msg.policy
+        log := rest
+        if lastApplied < lastIndex { reset() }
+        commitIndex := max(commitIndex, lastIndex)
+      }
+      reply InstallSnapshotResponse { term: currentTerm, matchIndex: lastIndex }
+    }
   }
 
   replace procedure reset() {
     machine := snapshot.state
     events := snapshot.events
+    policy := savedPolicy
     insert self into installed
+  }
+
+  // -------------------------------------------------------------------------------------------------------- links
+
+  define isProbing(peer: Server) = links[peer] ∈ {Probing, Overdue}
+
+  action probe(peer in Server) when peer ≠ self ∧ ¬isProbing(peer) bound rounds[peer] < MaxProbes {
+    rounds[peer] += 1
+    links[peer] := Probing
+    timeouts[peer] := 0
+    send Probe { round: rounds[peer] } to peer
+  }
+  action probeTimeout(peer in Server) when isProbing(peer) {
+    timeouts[peer] += 1
+    links[peer] := if links[peer] = Probing then Overdue else Broken
+  }
+  on Probe { reply Echo { round: msg.round } }
+  on Echo from peer {
+    if isProbing(peer) ∧ msg.round = rounds[peer] { links[peer] := if links[peer] = Probing then Healthy else Slow }
   }
 
   // ------------------------------------------------------------------------------------------------------ watches
@@ -332,7 +428,7 @@ define memberAt(revision: Int, a: Agent): Member =
 define operationAt(r: Int) = audit[r].command.request.operation
 define isDone(r: Int) = audit[r].command is Execute ∧ audit[r].outcome = Done
 define lastWrite(revision: Int, key: Key) = max(
-  {0} ∪ { r for r in 1..revision where isDone(r) ∧ ¬(operationAt(r) is Permit) ∧ operationAt(r).key = key }
+  {0} ∪ { r for r in 1..revision where isDone(r) ∧ isWrite(operationAt(r)) ∧ operationAt(r).key = key }
 )
 define contentAt(r: Int): Content = if operationAt(r) is Put then operationAt(r).content else Some(operationAt(r).value)
 define settingAt(revision: Int, key: Key): Content =
@@ -342,7 +438,21 @@ define lastPermit(revision: Int, user: User) = max(
 )
 define isWriterAt(revision: Int, user: User) =
   lastPermit(revision, user) > 0 ∧ operationAt(lastPermit(revision, user)).allowed
-define writtenKeys = { operationAt(r).key for r in 1..len(audit) where isDone(r) ∧ ¬(operationAt(r) is Permit) }
+define setsRule(r: Int) = isDone(r) ∧ operationAt(r) is SetRule
+define policyAt(revision: Int) = {
+  operationAt(r).rule
+  for r in 1..revision
+  where setsRule(r)
+        ∧ operationAt(r).allowed
+        ∧ ¬(∃ q ∈ r+1..revision: setsRule(q) ∧ operationAt(q).rule = operationAt(r).rule)
+}
+define hasRightAt(revision: Int, user: User, right: Right) = ∃ rule ∈ policyAt(revision):
+  rule = HasRight(rule.name, right) ∧ HasRole(user, rule.name) ∈ policyAt(revision)
+define isAllowedAt(revision: Int, user: User, operation: Operation) =
+  if isWrite(operation)
+    then isWriterAt(revision, user) ∨ hasRightAt(revision, user, Write)
+    else operation is Permit ∧ hasRightAt(revision, user, Grant)
+define writtenKeys = { operationAt(r).key for r in 1..len(audit) where isDone(r) ∧ isWrite(operationAt(r)) }
 define subjects = { operationAt(r).subject for r in 1..len(audit) where isDone(r) ∧ operationAt(r) is Permit }
 
 /// The properties of single events examine the latest, because every event is the latest in some state.
@@ -359,6 +469,8 @@ invariant OneSequence: ∀ s ∈ Server:
 invariant Audited: ∀ s ∈ Server:
   ∧ ∀ a ∈ Agent: s.machine.members[a] = memberAt(s.machine.revision, a)
   ∧ ∀ key ∈ writtenKeys ∪ { x.key for x in s.machine.settings }: s.valueOf(key) = settingAt(s.machine.revision, key)
+  ∧ s.savedPolicy = policyAt(s.snapshot.state.revision)
+  ∧ s.policy = policyAt(s.machine.revision)
   ∧ ∀ user ∈ subjects ∪ s.machine.writers: user ∈ s.machine.writers ≡ isWriterAt(s.machine.revision, user)
 
 /// A retried request has no second event, and neither has a membership change.
@@ -368,8 +480,7 @@ invariant ChangesOnce: endsWithUpdate → audit[latest].command.member ≠ membe
 /// A request is denied exactly if its user lacks the right at the previous revision, whatever held when it was sent.
 invariant JudgedAtApply:
   endsWithRequest
-    → (audit[latest].outcome = Denied
-         ≡ author ≠ None ∧ (operationAt(latest) is Permit ∨ ¬isWriterAt(latest - 1, author.value)))
+    → (audit[latest].outcome = Denied ≡ author ≠ None ∧ ¬isAllowedAt(latest - 1, author.value, operationAt(latest)))
 
 invariant ComparesAndSets:
   endsWithRequest ∧ audit[latest].outcome ≠ Denied
@@ -388,6 +499,25 @@ invariant RenewingStay: ∀ s ∈ Server, a ∈ Agent:
 /// A watcher's view is exactly the membership at its revision, and that revision never decreases.
 invariant NoSilentGap: ∀ w ∈ Watcher, a ∈ Agent: w.revision ≤ latest ∧ w.view[a] = memberAt(w.revision, a)
 step invariant WatchesAdvance: ∀ w ∈ Watcher: w.revision ≥ old(w.revision)
+
+/// A link's rating says how long its latest probe took.
+invariant RatesLinks: ∀ s, p ∈ Server:
+  s.links[p] ≠ Untested
+    → s.timeouts[p] = (if s.links[p] = Broken then 2 else if s.links[p] ∈ {Overdue, Slow} then 1 else 0)
+
+/// The settings are one shard, which every server holds. A key is settled when all have applied its last write.
+type Shard = 1..1
+satisfies Storage with {
+  Data = Key,
+  Shard = Shard,
+  Replica = Server,
+  Content = Value,
+  shardOf = { key: 1 for key in Key },
+  replicasOf = { shard: Server for shard in Shard },
+  content = { s: { key: s.valueOf(key) for key in Key } for s in Server },
+  valid = Shard,
+  unsettled = { key for key in Key where ∃ s ∈ Server: s.machine.revision < lastWrite(latest, key) }
+}
 
 fair weak Server.sweep when Leases
 fair weak Server.commitEarlierTerms
@@ -412,6 +542,9 @@ reachable Renewed: ∃ s ∈ Server: s.heard ∩ s.live ≠ {}
 reachable Returned: endsWithUpdate ∧ memberAt(latest - 1, audit[latest].command.agent).failed
 reachable Left: ∃ a ∈ Agent: memberAt(latest, a).generation > 0 ∧ memberAt(latest, a).service = None
 reachable UserWrites: endsWithRequest ∧ isDone(latest) ∧ author ≠ None
+reachable UsesRole:
+  endsWithRequest ∧ isDone(latest) ∧ author ≠ None ∧ policyAt(latest) ≠ {} ∧ ¬isWriterAt(latest - 1, author.value)
+reachable LinkAlarms: ∃ s, p ∈ Server: s.links[p] = Slow ∧ p.links[s] = Broken ∧ s.rounds[p] > 1
 reachable Revoked:
   endsWithRequest ∧ audit[latest].outcome = Denied ∧ ∃ u ∈ User: isWriterAt(1, u) ∧ ¬isWriterAt(latest, u)
 reachable Swapped: endsWithRequest ∧ isDone(latest) ∧ operationAt(latest) is Cas
@@ -459,9 +592,28 @@ check notified { Retain = 2, MaxGeneration = 1, Snapshots = False } checks Failu
 check rights { MaxLog = 3, MaxRequests = 3, Swaps = False, Leases = False, Watches = False, Snapshots = False }
   checks Audited, ExecutedOnce, JudgedAtApply, UserWrites, Revoked
   expect holds
+/// A user gets a right through a role.
+check roles {
+  MaxLog = 3,
+  MaxRequests = 3,
+  MaxRules = 3,
+  Policies = True,
+  Swaps = False,
+  Leases = False,
+  Watches = False,
+  Snapshots = False
+}
+  checks Audited, JudgedAtApply, UsesRole
+  expect holds
+check savedRoles { MaxLog = 1, MaxRequests = 1, Policies = True, Leases = False, Watches = False }
+  checks Audited
+  expect holds
+check probes { MaxProbes = 2, MaxElections = 0, Leases = False, Watches = False, Snapshots = False }
+  checks RatesLinks, LinkAlarms
+  expect holds
 /// Two clients write, delete and swap two values.
 check settings { Clients = 2, Values = 2, MaxRequests = 2, Leases = False, Watches = False, Snapshots = False }
-  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, Swapped, Read, EveryoneApplied
+  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, Swapped, Read, EveryoneApplied, StorageConsistency, OnItsShardOnly, SomeReplica
   expect holds
 /// A server restarts from its snapshot, or gets the leader's.
 check snapshots { Servers = 3, MaxLog = 1, MaxGeneration = 1, Watches = False, restart.total = 1 }

@@ -1,9 +1,11 @@
 /** The commands of `check cluster registry`. */
 import type { Command, CommandClient, Protocol } from "lockstep";
 import { type Call, read, write } from "./client.ts";
+import { isProbing } from "./links.ts";
 import type { AuditEvent, Members, Operation, Value } from "./machine.ts";
 import { alarmsOf, eventText, instancesText, memberText, textOf } from "./reports.ts";
 import { lease } from "./timing.ts";
+import type { LinkStatus, ServerState } from "./types.ts";
 import { advance, type View } from "./watcher.ts";
 
 /** How long to wait for an agent or a watcher, and for a registration to take effect, in milliseconds. */
@@ -50,7 +52,7 @@ function* readMembers(client: CommandClient): Call<Members> {
 function* change(client: CommandClient, operation: Operation): Call<string> {
   const receipt = yield* write(client, userOf(client), operation);
   if (!receipt) return undefined;
-  const denial = operation.type === "permit" ? "only admin may change rights" : `${client.user} may not write`;
+  const denial = `${client.user} may not ${"key" in operation ? "write" : operation.type === "permit" ? "change rights" : "change roles"}`;
   const text = { Done: "ok", Denied: `denied: ${denial}`, Conflict: "conflict: the setting has another value" };
   return `${text[receipt.outcome]} (revision ${receipt.revision})`;
 }
@@ -89,6 +91,50 @@ const permit = (name: string, allowed: boolean): Command => ({
       ? client.reject("admin always has every right")
       : change(client, { type: "permit", subject: subject!, allowed }),
 });
+
+const assign = (name: string, allowed: boolean): Command => ({
+  usage: `${name} USER ROLE`,
+  help: allowed ? "give a role to a user" : "take a role from a user",
+  run: ([subject, roleName], client) =>
+    subject === "admin"
+      ? client.reject("admin always has every right")
+      : change(client, { type: "assign", subject: subject!, roleName: roleName!, allowed }),
+});
+
+const entitle = (name: string, allowed: boolean): Command => ({
+  usage: `${name} ROLE RIGHT`,
+  help: `${name} a role to \`write\` settings, or to \`grant\` and revoke that right`,
+  run([roleName, word], client) {
+    if (word !== "write" && word !== "grant")
+      client.reject(`\`${word}\` is not a right`, "the rights are write and grant");
+    return change(client, {
+      type: "entitle",
+      roleName: roleName!,
+      right: word === "write" ? "Write" : "Grant",
+      allowed,
+    });
+  },
+});
+
+/** Probes the links between these servers, and describes the slow and the broken ones. */
+function* linkAlarms(client: CommandClient, servers: readonly string[]): Call<readonly string[]> {
+  const pairs = servers.flatMap((server, at) =>
+    servers.slice(at + 1).map((peer) => ({ server, peer, status: "Untested" as LinkStatus })),
+  );
+  for (const pair of pairs) {
+    const request = { type: "probe", peer: pair.peer };
+    if (yield* ask(client, pair.server, request, "probing", lease)) pair.status = "Probing";
+  }
+  for (const pair of pairs)
+    while (isProbing(pair.status)) {
+      yield* pause(client, 50);
+      const pong = yield* ask<Pick<ServerState, "links">>(client, pair.server, { type: "ping" }, "pong", lease);
+      pair.status = pong?.links[pair.peer] ?? "Untested";
+    }
+  return pairs
+    .filter(({ status }) => status !== "Healthy")
+    .map(({ server, peer, status }) => `the link between ${server} and ${peer} is ${status.toLowerCase()}`);
+}
 
 /** Prints each change of a service's instances. If events are missed, the watcher's next full view says so. */
 function* watch(client: CommandClient, service: string): Call<string> {
@@ -182,34 +228,49 @@ export const commands: Protocol["commands"] = {
   },
   grant: permit("grant", true),
   revoke: permit("revoke", false),
+  assign: assign("assign", true),
+  unassign: assign("unassign", false),
+  allow: entitle("allow", true),
+  disallow: entitle("disallow", false),
   audit: {
     usage: "audit [COUNT]",
     help: "print the latest events (default: 20)",
     *run([word = "20"], client) {
       if (!/^[1-9]\d{0,8}$/.test(word)) client.reject(`\`${word}\` is not a number of events`, "try `audit 50`");
       const count = Number(word);
-      const found = yield* read<{ compacted: number; events: AuditEvent[] }>(client, { of: "audit", count });
-      if (!found) return undefined;
-      const { compacted, events } = found;
+      let [compacted, events] = [0, [] as AuditEvent[]];
+      do {
+        const query = {
+          of: "audit",
+          count: count - events.length,
+          ...(events[0] && { upTo: events[0].revision - 1 }),
+        } as const;
+        const page = yield* read<{ compacted: number; events: AuditEvent[] }>(client, query);
+        if (!page) return undefined;
+        [compacted, events] = [page.compacted, [...page.events, ...events]];
+      } while (events.length < count && (events[0]?.revision ?? 0) > compacted + 1);
       const gap = compacted > 0 && events.length < count ? [`events up to ${compacted} have been discarded`] : [];
       return events.length > 0 ? [...gap, ...events.map(eventText)] : "no events";
     },
   },
   alarms: {
     usage: "alarms",
-    help: "wait for the current leases to end, and list the failed servers, members and services",
+    help: "wait for the current leases to end, and list the failed servers, members and services, and slow or broken links",
     *run(_, client) {
       const unreachable: string[] = [];
       for (const server of client.nodes.Server!)
         if (!(yield* ask(client, server, { type: "ping" }, "pong", lease))) unreachable.push(server);
       for (const server of unreachable) client.print(`alarm: ${server} does not answer`);
+      const reachable = client.nodes.Server!.filter((server) => !unreachable.includes(server));
+      const links = (yield* linkAlarms(client, reachable))!;
+      for (const link of links) client.print(`alarm: ${link}`);
       // The first read waits for a leader. That leader then needs two sweeps to notice an agent that has just died.
       if (!(yield* readMembers(client))) return client.fail("alarm: no majority of the servers answers");
       yield* pause(client, 2.2 * lease);
       const members = yield* readMembers(client);
       if (!members) return undefined;
       const alarms = alarmsOf(members).map((alarm) => `alarm: ${alarm}`);
-      return alarms.length + unreachable.length > 0 ? alarms : "no alarms";
+      return alarms.length + unreachable.length + links.length > 0 ? alarms : "no alarms";
     },
   },
 };

@@ -4,21 +4,30 @@ import { contractOf } from "../raft/contract.ts";
 import { entriesAfter, entryAt, lastIndexOf } from "../raft/log.ts";
 import { obligations as raftObligations } from "../raft/obligations.ts";
 import { withSnapshotObligations } from "../raft-compaction/contract.ts";
-import { eventsAfter, isLive, memberOf, receiptOf, revisionOf } from "./machine.ts";
+import { compactedOf, eventsAfter, isLive, memberOf, membersOf, receiptOf, revisionOf } from "./machine.ts";
 import type { Entry, ServerState } from "./types.ts";
 
 type Contract = NonNullable<Protocol["contract"]>;
 
 const raft = withSnapshotObligations(raftObligations);
 
-const isRequest = ({ input }: Call): boolean => ["put", "cas", "permit", "read"].includes(input?.type);
+const isRequest = ({ input }: Call): boolean =>
+  ["put", "cas", "permit", "assign", "entitle", "read"].includes(input?.type);
+
+const startsProbe = ({ me, before, input }: Call): boolean =>
+  input?.type === "probe" &&
+  me.peers.includes(input.peer) &&
+  !["Probing", "Overdue"].includes(before.links[input.peer]);
 
 /** The answers to clients and watchers that a step of a server must send. */
 function answersOf(call: Call) {
   const { me, before, input, after } = call;
   const answers: { type: string; to: string; [field: string]: unknown }[] = [];
   if (!before) return answers;
-  if (input.type === "ping") answers.push({ type: "pong", to: input.from });
+  if (input.type === "ping") answers.push({ type: "pong", to: input.from, links: after.links });
+  if (input.type === "Probe") answers.push({ type: "Echo", to: input.from });
+  if (input.type === "probe") answers.push({ type: "probing", to: input.from });
+  if (startsProbe(call)) answers.push({ type: "Probe", to: input.peer });
   if (isRequest(call)) {
     const result = receiptOf(before.store, input);
     const { from: to, client, sequence } = input;
@@ -46,6 +55,9 @@ export const obligations: typeof raft = {
   messages: (call) => raft.messages(call).concat(answersOf(call)),
   timers(call) {
     const { before, input, after } = call;
+    if (startsProbe(call)) return [{ type: "probeTimeout", peer: input.peer, after: "slowLink" } as never];
+    if (input?.type === "probeTimeout" && (before as Call["before"]).links[input.peer] === "Probing")
+      return [{ type: "probeTimeout", peer: input.peer, after: "brokenLink" } as never];
     const sweeps = after.role === "Leader" && (before?.role !== "Leader" || input.type === "sweep");
     return sweeps ? [...raft.timers(call), { type: "sweep", after: "lease" as never }] : raft.timers(call);
   },
@@ -70,6 +82,44 @@ const serverContract: Contract = {
     return isSame(entriesAfter(after, lastIndexOf(before)), [{ term: after.currentTerm, command, from }])
       ? undefined
       : `${me.name} is the leader but does not append the request from ${from}`;
+  },
+
+  /** The model sees a read as an entry without effect. */
+  "a read returns the state at its place in the log": (call) => {
+    const { me, input, after } = call;
+    const { result } = (input?.type === "apply" && effectsOf(call).sent.find(({ type }) => type === "done")) || {};
+    const command = result && (entryAt(after, after.lastApplied) as Entry).command;
+    if (command?.type !== "read") return undefined;
+    const { store } = after;
+    const { of, key, count, upTo = revisionOf(store) } = command.query;
+    const [revision, compacted] = [revisionOf(store), compactedOf(store)];
+    const expected =
+      of === "setting"
+        ? { value: store.values.get(`setting/${key}`, null) }
+        : of === "members"
+          ? { revision, members: membersOf(store, me.nodes.Agent!) }
+          : {
+              compacted,
+              events: eventsAfter(store, compacted)
+                .filter((event) => event.revision <= upTo)
+                .slice(-Math.min(count, result.events.length || 1)),
+            };
+    return isSame(result, expected) ? undefined : `${me.name} gives a wrong answer to a read`;
+  },
+
+  /** The model cannot tell a timely echo from a timeout that comes with it. */
+  "only a timeout makes a link slow or broken": ({ me, before, input, after }) => {
+    if (!["probe", "probeTimeout", "Echo"].includes(input?.type)) return undefined;
+    const peer = input.peer ?? input.from;
+    const was: string = before.links[peer];
+    const next: { readonly [status: string]: string } =
+      input.type === "probeTimeout"
+        ? { Probing: "Overdue", Overdue: "Broken" }
+        : input.type === "Echo" && input.round === before.rounds[peer]
+          ? { Probing: "Healthy", Overdue: "Slow" }
+          : {};
+    const expected = after.rounds[peer] > before.rounds[peer] ? "Probing" : (next[was] ?? was);
+    return after.links[peer] === expected ? undefined : `${me.name} rates its link to ${peer} as ${after.links[peer]}`;
   },
 
   "a new leader can commit the entries of earlier terms": ({ me, before, after }) =>

@@ -16,13 +16,20 @@ export interface Member {
 
 export type Members = { readonly [agent: string]: Member };
 
+/** `Write` covers settings, and `Grant` the direct right of other users to write them. */
+export type Right = "Write" | "Grant";
+
 export type Operation =
   /** A value of null deletes the setting. */
   | { readonly type: "put"; readonly key: string; readonly value: Value | null }
   /** Sets the value if it is `expected`; null stands for no value. */
   | { readonly type: "cas"; readonly key: string; readonly expected: Value | null; readonly value: Value }
   /** Grants or revokes the right to write settings. */
-  | { readonly type: "permit"; readonly subject: string; readonly allowed: boolean };
+  | { readonly type: "permit"; readonly subject: string; readonly allowed: boolean }
+  /** Gives a role to a user, or takes it away. */
+  | { readonly type: "assign"; readonly subject: string; readonly roleName: string; readonly allowed: boolean }
+  /** Gives a right to a role, or takes it away. */
+  | { readonly type: "entitle"; readonly roleName: string; readonly right: Right; readonly allowed: boolean };
 
 /** A client numbers its requests, and waits for each before it sends the next. The user null is the administrator. */
 export type Request = Operation & { readonly client: string; readonly sequence: number; readonly user: string | null };
@@ -94,15 +101,32 @@ export function applyChange(machine: Machine, change: Change, retain: number): M
   return record({ values: changed, sessions: sessions.set(client, { sequence, result }) }, change, outcome, retain);
 }
 
+const listAt = (values: Machine["values"], key: string) => values.get(key, []) as readonly string[];
+
+function isAllowed({ values }: Machine, { user, type }: Request): boolean {
+  const hasRight = (right: Right) =>
+    listAt(values, `roles/${user}`).some((role) => listAt(values, `rights/${role}`).includes(right));
+  if (user === null) return true;
+  if (type === "put" || type === "cas") return values.has(`writer/${user}`) || hasRight("Write");
+  return type === "permit" && hasRight("Grant");
+}
+
 /** Every server judges a request against the same state: the one just before the request's place in the log. */
 function judge(machine: Machine, request: Request): Outcome {
-  const { user } = request;
-  const isAllowed = user === null || (request.type !== "permit" && machine.values.has(`writer/${user}`));
-  if (!isAllowed) return "Denied";
+  if (!isAllowed(machine, request)) return "Denied";
   return request.type === "cas" && settingOf(machine, request.key) !== request.expected ? "Conflict" : "Done";
 }
 
 function perform(values: Machine["values"], operation: Operation): Machine["values"] {
+  if (operation.type === "assign" || operation.type === "entitle") {
+    const [key, item] =
+      operation.type === "assign"
+        ? [`roles/${operation.subject}`, operation.roleName]
+        : [`rights/${operation.roleName}`, operation.right];
+    const others = listAt(values, key).filter((other) => other !== item);
+    const items = operation.allowed ? [...others, item].sort() : others;
+    return items.length > 0 ? values.set(key, items) : values.delete(key);
+  }
   const [key, value] =
     operation.type === "permit"
       ? [`writer/${operation.subject}`, operation.allowed || null]

@@ -60,7 +60,7 @@ export const plantedBugs = {
   },
   "a writer may change rights": {
     rule: "access control",
-    edits: [["machine.ts", 'request.type !== "permit" && ', ""]],
+    edits: [["machine.ts", 'type === "put" || type === "cas"', "type"]],
     shows: "the code takes a step that the model does not allow",
     search: "rights",
   },
@@ -90,5 +90,35 @@ export const plantedBugs = {
     edits: [["watcher.ts", "notification.after !== revision", "notification.after > revision"]],
     shows: "w1.revision",
     search: "watches",
+  },
+  "a role with one right has the other too": {
+    rule: "access control",
+    edits: [["machine.ts", ".includes(right)", ".length > 0"]],
+    shows: "the code takes a step that the model does not allow",
+    search: "roles",
+  },
+  "a role cannot be taken away": {
+    rule: "access control",
+    edits: [["machine.ts", "other !== item", "other !== key"]],
+    shows: "s1.policy",
+    search: "roles",
+  },
+  "the echo of an earlier probe hides a broken link": {
+    rule: "alarms",
+    edits: [["links.ts", " && round === rounds[from]", ""]],
+    shows: "link",
+    search: "links",
+  },
+  "a slow link counts as healthy": {
+    rule: "alarms",
+    edits: [["links.ts", ': "Slow"', ': "Healthy"']],
+    shows: "Healthy",
+    search: "links",
+  },
+  "the audit log lacks its latest event": {
+    rule: "audit",
+    edits: [["requests.ts", "revision <= upTo", "revision < upTo"]],
+    shows: "a wrong answer to a read",
+    search: "settings",
   },
 } as const;

@@ -20,6 +20,10 @@ function changeText(change: Change): string {
   if (change.type === "update") return memberText(change.agent, change.member);
   const user = textOf(change.user ?? "admin");
   if (change.type === "permit") return `${user}: ${change.allowed ? "grant" : "revoke"} ${textOf(change.subject)}`;
+  if (change.type === "assign")
+    return `${user}: ${change.allowed ? "assign" : "unassign"} ${textOf(change.subject)} ${textOf(change.roleName)}`;
+  if (change.type === "entitle")
+    return `${user}: ${change.allowed ? "allow" : "disallow"} ${textOf(change.roleName)} ${textOf(change.right).toLowerCase()}`;
   if (change.value === null) return `${user}: delete ${textOf(change.key)}`;
   const values = change.type === "cas" ? [change.key, change.expected, change.value] : [change.key, change.value];
   return `${user}: ${change.type === "cas" ? "cas" : "set"} ${values.map(textOf).join(" ")}`;

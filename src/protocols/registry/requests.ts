@@ -3,13 +3,14 @@ import { entryAt } from "../raft/log.ts";
 import { appendToLog } from "../raft/replication.ts";
 import type { ServerParts } from "../raft/types.ts";
 import { applyChange, compactedOf, eventsAfter, membersOf, receiptOf, revisionOf, settingOf } from "./machine.ts";
+import { firstPage } from "./pages.ts";
 import type { Entry, Input, Query, Turn } from "./types.ts";
 
 export const propose = (turn: Turn, content: Omit<Entry, "term">): void => appendToLog(turn as never, content);
 
 export function requestRules(raft: ServerParts["rules"]) {
   /** The leader checks no rights here, because an entry that it has not applied yet may change them. */
-  function request(turn: Turn, { from, ...command }: Input<"put" | "cas" | "permit" | "read">) {
+  function request(turn: Turn, { from, ...command }: Input<"put" | "cas" | "permit" | "assign" | "entitle" | "read">) {
     const { client, sequence } = command;
     const result = command.type === "read" ? undefined : receiptOf(turn.state.store, command);
     const { role, leader, submitted } = turn.state;
@@ -32,7 +33,7 @@ export function requestRules(raft: ServerParts["rules"]) {
     if (result) turn.send({ type: "done", to: from!, client, sequence, result });
   }
 
-  return { put: request, cas: request, permit: request, read: request, apply };
+  return { put: request, cas: request, permit: request, assign: request, entitle: request, read: request, apply };
 }
 
 /** A read is answered at its place in the log, so a deposed leader cannot return stale data. */
@@ -44,7 +45,9 @@ function answer({ state: { store }, me }: Turn, query: Query): object | undefine
       return { revision: revisionOf(store), members: membersOf(store, me.nodes.Agent!) };
     case "audit": {
       const compacted = compactedOf(store);
-      return { compacted, events: eventsAfter(store, Math.max(compacted, revisionOf(store) - query.count)) };
+      const { count, upTo = revisionOf(store) } = query;
+      const wanted = eventsAfter(store, Math.max(compacted, upTo - count)).filter(({ revision }) => revision <= upTo);
+      return { compacted, events: firstPage(wanted.toReversed()).toReversed() };
     }
   }
 }

@@ -46,7 +46,22 @@ const requests = [
   ],
 ];
 
-export const serverInputs = ({ peers, parameters: { Leases, Snapshots, MaxRequests } }: NodeContext) => [
+const assign = (allowed: boolean) => ({ type: "assign", subject: "u1", roleName: "r1", allowed });
+const entitle = (right: string) => ({ type: "entitle", roleName: "r1", right, allowed: true });
+
+const roleRequests = [
+  request(1, null, assign(true)),
+  ...["Write", "Grant"].map((right) => request(2, null, entitle(right))),
+  request(3, null, assign(false)),
+  ...[put, permit(true), entitle("Write")].map((operation) => request(3, "u1", operation)),
+  request(3, "u2", put),
+];
+
+export const serverInputs = ({
+  name,
+  peers,
+  parameters: { Policies, MaxProbes, Leases, Snapshots, MaxRequests },
+}: NodeContext) => [
   ...["timeout", "apply", ...(Leases ? ["sweep"] : []), ...(Snapshots ? ["takeSnapshot"] : [])].map((type) => ({
     type,
     from: "client",
@@ -55,7 +70,10 @@ export const serverInputs = ({ peers, parameters: { Leases, Snapshots, MaxReques
     { type: "requestVote", from: "client", peer },
     { type: "appendEntries", from: "client", follower: peer },
   ]),
-  ...(requests[MaxRequests] ?? []),
+  ...(Policies ? roleRequests : (requests[MaxRequests] ?? [])),
+  ...(MaxProbes > 0 && name === "s1"
+    ? peers.flatMap((peer) => ["probe", "probeTimeout"].map((type) => ({ type, from: "client", peer })))
+    : []),
 ];
 
 export const watcherInputs = ({ nodes, parameters: { Watches, MaxRequests } }: NodeContext) => [
@@ -123,6 +141,20 @@ export const searches: Protocol["searches"] = {
   rights: {
     set: { Leases: false, MaxRequests: 3, MaxLog: 3 },
     within: limits(["grant revoke put", "grant revoke grant"], anything, allOf(lags, hasLog("1", "1 1 1"))),
+  },
+  /** A user has a role with either right, uses it, exceeds it or loses it. Snapshots hold the roles. */
+  roles: {
+    set: { Users: 2, Leases: false, Policies: true, MaxRequests: 3, MaxLog: 3, Snapshots: true },
+    within: limits(
+      ["put", "grant", "assign", "entitle"].map((last) => `assign entitle ${last}`),
+      anything,
+      allOf(onlyStores, hasLog("1 1 1")),
+    ),
+  },
+  /** A link is healthy, slow or broken, and an echo arrives during the next probe. */
+  links: {
+    set: { Leases: false, MaxElections: 0, MaxProbes: 2, HeartbeatsInFlight: 2 },
+    within: limits([""], anything, anything),
   },
   /** A watcher falls behind a compaction, and gets a notification twice. */
   watches: { set: { Watches: true, "duplication.total": 1 }, within: limits(["join fail"], anything, lags) },

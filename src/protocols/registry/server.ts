@@ -5,6 +5,7 @@ import { statusOf } from "../raft/status.ts";
 import type { ServerParts } from "../raft/types.ts";
 import { withSnapshots } from "../raft-compaction/snapshots.ts";
 import { leaseRules, takeOverLeases } from "./leases.ts";
+import { linkRules } from "./links.ts";
 import { initialMachine, revisionOf } from "./machine.ts";
 import { requestRules } from "./requests.ts";
 import type { Input, Turn } from "./types.ts";
@@ -15,11 +16,11 @@ const { clientRequest: _, ...consensus } = baseServer.rules;
 
 const agentsOf = ({ nodes }: { readonly nodes: NodeContext["nodes"] }) => nodes.Agent!;
 
-const ping = ({ send }: Turn, { from }: Input<"ping">) => send({ type: "pong", to: from });
+const ping = ({ state, send }: Turn, { from }: Input<"ping">) => send({ type: "pong", to: from, links: state.links });
 
 const parts = withSnapshots({
   recover: (disk, me) => ({ ...baseServer.recover(disk, me), store: initialMachine(agentsOf(me)) as never }),
-  rules: { ...consensus, ...requestRules(consensus), ...leaseRules, ...watchRules, ping },
+  rules: { ...consensus, ...requestRules(consensus), ...leaseRules, ...watchRules, ...linkRules, ping },
 });
 
 /** Raft's rules may change the server's role, and may advance the state machine by an entry or by a snapshot. */
@@ -37,6 +38,8 @@ export const server: Process = {
     ...parts.recover(disk, me as never),
     silent: [],
     submitted: 0,
+    rounds: Object.fromEntries(me.nodes.Server!.map((peer: string) => [peer, 0])),
+    links: Object.fromEntries(me.nodes.Server!.map((peer: string) => [peer, "Untested"])),
     waiting: Object.fromEntries(me.nodes.Watcher!.map((watcher: string) => [watcher, null])),
   }),
   step: rules(Object.fromEntries(Object.entries(parts.rules).map(([type, rule]) => [type, withReactions(rule)]))),

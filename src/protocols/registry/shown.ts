@@ -23,6 +23,10 @@ function cached<From extends object, To>(size: number, from: From, map: (from: F
 
 function operationOf(request: Request): object {
   if (request.type === "permit") return { Permit: [request.subject, request.allowed] };
+  if (request.type === "assign")
+    return { SetRule: [{ HasRole: [request.subject, request.roleName] }, request.allowed] };
+  if (request.type === "entitle")
+    return { SetRule: [{ HasRight: [request.roleName, request.right] }, request.allowed] };
   const { key, value } = request;
   return request.type === "cas" ? { Cas: [key, request.expected, value] } : { Put: [key, value] };
 }
@@ -79,7 +83,23 @@ function emptySnapshot(store: Machine): object {
   return { lastIndex: 0, lastTerm: 0, state, events: [] };
 }
 
+function policyOf(entries: Iterable<readonly [string, unknown]>): readonly object[] {
+  const rules: object[] = [];
+  for (const [key, items] of entries) {
+    const kind = key.startsWith("roles/") ? "HasRole" : key.startsWith("rights/") && "HasRight";
+    if (kind) for (const item of items as string[]) rules.push({ [kind]: [key.slice(key.indexOf("/") + 1), item] });
+  }
+  return rules;
+}
+
+const savedPolicyOf = ({ lastIndex, values }: Snapshot) =>
+  cached(lastIndex, values, () => policyOf(Object.entries(values)));
+
 export const shows = {
+  // Only a request changes the policy, and each also changes the sessions.
+  policy: ({ store }: ServerState) =>
+    cached(store.sessions.size && revisionOf(store), store.sessions, () => policyOf(store.values)),
+  savedPolicy: ({ snapshot }: ServerState) => (snapshot ? savedPolicyOf(snapshot) : []),
   log: ({ log }: ServerState) => entriesOf(log),
   snapshot: ({ snapshot, store }: ServerState) => (snapshot ? snapshotOf(snapshot) : emptySnapshot(store)),
   machine: ({ lastApplied, store }: ServerState) => ({ index: lastApplied, ...contentsOf(store) }),
@@ -88,6 +108,10 @@ export const shows = {
 
 export const messages: Protocol["messages"] = {
   AppendEntries: (fields) => ({ ...fields, entries: entriesOf(fields.entries) }),
-  InstallSnapshot: (fields) => ({ ...fields, snapshot: snapshotOf(fields.snapshot) }),
+  InstallSnapshot: (fields) => ({
+    ...fields,
+    snapshot: snapshotOf(fields.snapshot),
+    policy: savedPolicyOf(fields.snapshot),
+  }),
   Changes: (fields) => ({ ...fields, events: fields.events.map(eventOf) }),
 };

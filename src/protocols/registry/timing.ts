@@ -14,6 +14,9 @@ export const waits = {
   lease: [lease, lease],
   /** A member survives the loss of two heartbeats in a row. */
   heartbeat: [280, 320],
+  /** The round trip from which a link is slow, and the further time after which it is broken. */
+  slowLink: [500, 500],
+  brokenLink: [1500, 1500],
   subscription: [900, 1000],
   /** How long a watcher keeps notifying a client that it has not heard from. */
   follower: [3000, 3000],

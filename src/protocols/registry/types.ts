@@ -3,11 +3,11 @@ import type * as lockstep from "lockstep";
 import type * as raft from "../raft/types.ts";
 import type { AuditEvent, Change, Machine, Members, Request } from "./machine.ts";
 
-/** What a client can read: one setting, all members, or the last `count` events. */
+/** What a client can read: one setting, all members, or the last page of the `count` events up to a revision. */
 export type Query =
   | { readonly of: "setting"; readonly key: string }
   | { readonly of: "members" }
-  | { readonly of: "audit"; readonly count: number };
+  | { readonly of: "audit"; readonly count: number; readonly upTo?: number };
 
 export interface Read {
   readonly type: "read";
@@ -22,9 +22,14 @@ export interface Entry extends raft.Entry {
   readonly from?: string;
 }
 
+export type LinkStatus = "Untested" | "Probing" | "Overdue" | "Healthy" | "Slow" | "Broken";
+
 export interface ServerState extends Omit<raft.ServerState, "log" | "store"> {
   readonly log: readonly Entry[];
   readonly store: Machine;
+  /** The number of the latest probe of each link, and its result. */
+  readonly rounds: { readonly [server: string]: number };
+  readonly links: { readonly [server: string]: LinkStatus };
   /** On the leader: the live members that have sent no heartbeat since the last sweep. */
   readonly silent: readonly string[];
   /** The number of client requests that this server has appended to its log since it started. */

@@ -1,6 +1,7 @@
 /** A watcher, which follows the membership from any server and passes the changes on to its own clients. */
 import { type Process, type Rules, rules, type Turn } from "lockstep";
 import { type Members, unregistered } from "./machine.ts";
+import { firstPage } from "./pages.ts";
 import type { Notification } from "./types.ts";
 
 /** The membership at one revision. */
@@ -21,11 +22,23 @@ export function advance({ revision, view }: View, notification: Notification): V
   return { revision: revision + notification.events.length, view: members };
 }
 
+function pagesOf(notification: Notification): readonly Notification[] {
+  if (notification.type === "Reset") return [notification];
+  const pages: Notification[] = [];
+  for (let at = 0; at < notification.events.length; ) {
+    const events = firstPage(notification.events.slice(at));
+    pages.push({ type: "Changes", after: notification.after + at, events });
+    at += events.length;
+  }
+  return pages;
+}
+
 function receive(turn: Turn, { from: server, ...notification }: Notification & { readonly from: string }): void {
   const next = advance(turn.state, notification);
   if (!next) return;
   turn.keep(next);
-  for (const to of turn.state.clients) turn.send({ type: "notification", to, notification });
+  for (const to of turn.state.clients)
+    for (const page of pagesOf(notification)) turn.send({ type: "notification", to, notification: page });
   turn.later({ type: "subscribe", server, after: 0 });
 }
 

@@ -4,7 +4,7 @@ import { searches } from "../../../../src/protocols/registry/searches.ts";
 import type { Subject } from "../subject.ts";
 
 export const registry: Subject = {
-  code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
+  code: ["agent.ts", "leases.ts", "links.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
   named: {
     small: 213,
     registrations: 7971,
@@ -12,6 +12,8 @@ export const registry: Subject = {
     "new-leader": 662,
     settings: 136,
     rights: 319,
+    roles: 482,
+    links: 37,
     watches: 21_572,
     restart: 23832,
     snapshots: 620,
