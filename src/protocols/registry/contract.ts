@@ -87,7 +87,7 @@ const serverContract: Contract = {
   /** The model sees a read as an entry without effect. */
   "a read returns the state at its place in the log": (call) => {
     const { me, input, after } = call;
-    const { result } = (input?.type === "apply" && effectsOf(call).sent.find(({ type }) => type === "done")) || {};
+    const result = input?.type === "apply" && effectsOf(call).sent.find(({ type }) => type === "done")?.result;
     const command = result && (entryAt(after, after.lastApplied) as Entry).command;
     if (command?.type !== "read") return undefined;
     const { store } = after;
