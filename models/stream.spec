@@ -1,10 +1,12 @@
+use "../spec/eventual.spec"
+
 /// Stream processing with exactly-once output: replayable sources, event-time windows with watermarks, aligned
 /// checkpoint barriers, and a sink that publishes a result only when a checkpoint that covers it is complete.
 ///
 /// Sources send their events to one operator, which counts them by window and contains the sink. After any restart or
 /// connection reset, the coordinator begins a new attempt from the latest checkpoint. Checkpoints go on forever.
 ///
-/// Events are represented by their windows alone. A source may give an event another window when it replays it, so the
+/// Events are represented by their windows and values. A source may give an event other ones when it replays it, so the
 /// properties do not depend on a deterministic replay.
 model Stream
   cites "Carbone et al., State Management in Apache Flink, VLDB 2017", "§3.2", "§4.3"
@@ -22,6 +24,12 @@ param Delay = 0
 param Buffer = 100
 /// Whether a source with nothing to send may stop holding back the watermark.
 param DetectsIdle = False
+/// The stages. The filter drops values below `MinValue`. The map turns an event into `Scale`, or with `Sums` into
+/// `Scale` times its value. The reduce stage adds these weights up.
+param MinValue = 1
+param Sums = False
+param Scale = 1
+param MaxValue = 1
 param Restarts = 1
 param Resets = 0
 /// How often a user may change the set of merged sources.
@@ -29,11 +37,13 @@ param Merges = 0
 param MaxAttempt = 1 + Restarts + Resets + Merges
 /// Enough for everything that a source can send in each attempt.
 param InFlight = MaxAttempt * (2 * Events + 3)
+assume Scale > 0
 
 /// 0 means that a task is not running.
 type Attempt = 0..MaxAttempt
 type Offset = 0..Events
-type Count = 0..Sources*Events
+type Count = 0..Sources*Events*MaxValue*Scale
+type Value = 1..MaxValue
 type Window = 0..Windows-1
 /// The windows below a watermark are complete.
 type Watermark = 0..Windows
@@ -52,7 +62,7 @@ type Checkpoint = {
 
 message Restore { attempt: Attempt, sources: Set<Source>, checkpoint: Checkpoint } from Coordinator to Operator
 message Start { attempt: Attempt, offset: Offset } from Operator to Source
-message Record { attempt: Attempt, offset: Offset, window: Window } from Source to Operator
+message Record { attempt: Attempt, offset: Offset, window: Window, value: Value } from Source to Operator
 message Credit from Operator to Source
 message Idle { attempt: Attempt } from Source to Operator
 message End { attempt: Attempt } from Source to Operator
@@ -69,6 +79,7 @@ ghost publishedWindows: Bag<Window, Sources * Events> = {}
 /// The sources that have been idle, closed or left out of the merge, so that the watermark may have passed them.
 ghost excused: Set<Source> = {}
 
+define weightOf(value: Value): Count = if value < MinValue then 0 else if Sums then value * Scale else Scale
 define zeros = { s: 0 for s in Source }
 define blank: Checkpoint = { offsets: zeros, marks: zeros, ended: {}, watermark: 0, open: {}, transaction: 0 }
 
@@ -117,6 +128,8 @@ process Source as s[1..Sources] {
   /// Alignment: after a barrier, a source sends nothing until the operator has the barriers of all sources.
   volatile isPaused: Bool = False
   volatile reported: Active | Quiet | Ended = Active
+  /// What each event must add to the output, as it was last read, unless that is 1.
+  ghost weights: Set<{ offset: Offset, weight: Count }, Events> = {}
 
   define maySend = attempt > 0 ∧ ¬isPaused
 
@@ -125,11 +138,16 @@ process Source as s[1..Sources] {
     isClosed := True
     insert self into excused
   }
-  action read(window in Window) when maySend ∧ hasCredit ∧ offset < length {
+  /// A value that no stage looks at is represented by 1.
+  action read(window in Window, value in Value)
+      when maySend ∧ hasCredit ∧ offset < length ∧ (value = 1 ∨ Sums ∨ MinValue > 1) {
     offset += 1
     hasCredit := offset mod Buffer ≠ 0
     reported := Active
-    send Record { attempt, offset, window } to operator
+    weights :=
+      { w for w in weights where w.offset ≠ offset }
+        ∪ { {offset, weight} for weight in {weightOf(value)} where weight ≠ 1 }
+    send Record { attempt, offset, window, value } to operator
   }
   action reportIdle when DetectsIdle ∧ maySend ∧ offset = length ∧ ¬isClosed ∧ reported = Active {
     reported := Quiet
@@ -161,7 +179,7 @@ process Source as s[1..Sources] {
 process Operator as operator {
   /// The results of the sink's prepared transactions.
   durable prepared: Results = []
-  /// The number of events in the published results.
+  /// The total weight of the published results.
   durable published: Count = 0
   volatile attempt: Attempt = 0
   volatile sources: Set<Source> = {}
@@ -174,11 +192,12 @@ process Operator as operator {
   on Record from source {
     if msg.attempt ≠ attempt { return }
     let window = msg.window
-    if window < max(job.watermark, job.marks[source]) {
-      output(window, 1, True)
-    } else {
+    let weight = weightOf(msg.value)
+    if weight > 0 ∧ window < max(job.watermark, job.marks[source]) {
+      output(window, weight, True)
+    } else if weight > 0 {
       let others = { pane for pane in job.open where pane.window ≠ window }
-      job.open := others ∪ {{ window, count: countOf(window) + 1 }}
+      job.open := others ∪ {{ window, count: countOf(window) + weight }}
     }
     job.marks[source] := max(job.marks[source], window - Delay)
     remove source from idle
@@ -272,14 +291,15 @@ fair weak deliver Restore,
   for each from, to
 
 define saved = coordinator.latest
+define consumed =
+  sum(saved.offsets[s] + sum(w.weight - 1 for w in s.weights where w.offset ≤ saved.offsets[s]) for s in Source)
 define awaitingCommit = sum(result.count for result in operator.prepared where result.transaction ≤ saved.transaction)
 define isFinished =
   ∧ ∀ s ∈ coordinator.sources: saved.offsets[s] = s.length
-  ∧ operator.published = sum(saved.offsets[s] for s in Source)
+  ∧ operator.published = consumed
 
 /// Each event before the latest checkpoint is published, about to be published, or in an open window, and no other is.
-invariant ExactlyOnce:
-  operator.published + awaitingCommit + sum(pane.count for pane in saved.open) = sum(saved.offsets[s] for s in Source)
+invariant ExactlyOnce: operator.published + awaitingCommit + sum(pane.count for pane in saved.open) = consumed
 invariant WindowOnce: ∀ window ∈ toSet(publishedWindows): publishedWindows[window] = 1
 /// An event is late only if it is out of order in its own source, unless that source is excused.
 invariant WaitsForSources: ∀ s ∈ Source ∖ excused: operator.job.watermark ≤ operator.job.marks[s]
@@ -296,6 +316,14 @@ reachable PassesIdleSource:
   DetectsIdle ∧ Sources > 1 → ∃ s ∈ Source: ¬s.isClosed ∧ operator.job.watermark > operator.job.marks[s]
 reachable LeavesOutSource: Merges > 0 → ∃ s ∈ Source: saved.offsets[s] = 0 ∧ s.length > 0 ∧ saved.watermark > 0
 
+/// An event is answered when a checkpoint covers it.
+type Position = (Source, Offset)
+satisfies Base with {
+  Request = Position,
+  asked = { (s, offset) for s in coordinator.sources, offset in 1..s.length },
+  answered = { (s, offset) for s in coordinator.sources, offset in 1..saved.offsets[s] }
+}
+
 check default { Sources = 1, Resets = 1, Buffer = 1 } expect holds
 check small { Sources = 1, Events = 2, Buffer = 1 } expect holds
 check reset { Sources = 1, Events = 2, Restarts = 0, Resets = 1 } expect holds
@@ -307,5 +335,8 @@ check idle { Restarts = 0, DetectsIdle = True }
   expect holds
 check merged { Restarts = 0, Windows = 1, Merges = 1 }
   checks ExactlyOnce, WindowOnce, WaitsForSources, MergeTakesEffect, LeavesOutSource, deadlock
+  expect holds
+check stages { Sources = 1, MaxValue = 2, MinValue = 2, Sums = True, Scale = 3 }
+  checks ExactlyOnce, WindowOnce, Ends
   expect holds
 check deep { } expect holds

@@ -2,6 +2,8 @@
 import { type CommandClient, isSame, type Protocol } from "lockstep";
 import { append, ask, type Exchange } from "./client.ts";
 import type { Page } from "./operator.ts";
+import type { Matches } from "./source.ts";
+import type { Predicate } from "./stages.ts";
 import type { Result, StreamEvent } from "./windows.ts";
 
 const batchSize = 200;
@@ -15,6 +17,8 @@ interface Job {
   readonly offsets: { readonly [source: string]: number };
   readonly ended: readonly string[];
   readonly transaction: number;
+  /** The extra time until the next checkpoint, in milliseconds. */
+  readonly pause: number;
 }
 
 const is = (wanted: string) => (answer: { readonly type: string }) => answer.type === wanted;
@@ -25,16 +29,37 @@ function sourceNamed(name: string | undefined, client: CommandClient, where = ""
   return client.reject(`${where}there is no source \`${name}\``, `the sources are ${sources.join(", ")}`);
 }
 
-/** Parses `SOURCE TIME KEY`. `where` begins an error message. */
+/** Parses `SOURCE TIME KEY [VALUE]`. `where` begins an error message. */
 function parseEvent(words: readonly string[], client: CommandClient, where = ""): readonly [string, StreamEvent] {
-  const [source, time = "", key = ""] = words;
-  if (words.length !== 3 || !/^\d{1,15}$/.test(time) || key.length > maxKeyLength)
+  const [source, time = "", key = "", value] = words;
+  const hasValue = words.length === 4 && /^[1-9]\d{0,8}$/.test(value!);
+  if ((words.length !== 3 && !hasValue) || !/^\d{1,15}$/.test(time) || key.length > maxKeyLength)
     client.reject(
-      `${where}expected SOURCE TIME KEY`,
-      `TIME is a non-negative integer, and KEY is a word of at most ${maxKeyLength} characters`,
+      `${where}expected SOURCE TIME KEY [VALUE]`,
+      `TIME is a non-negative integer, KEY is a word of at most ${maxKeyLength} characters, and VALUE is an integer from 1 to 999999999`,
     );
-  return [sourceNamed(source, client, where), { time: Number(time), key }];
+  return [
+    sourceNamed(source, client, where),
+    { time: Number(time), key, ...(hasValue ? { value: Number(value) } : {}) },
+  ];
 }
+
+function parsePredicate(text: string, client: CommandClient): Predicate {
+  const [, field, relation = "", operand = ""] = /^(time|key|value) ?([<>!]=|[<=>]) ?([^\s=]\S*)$/.exec(text) ?? [];
+  if (!field || (field !== "key" && !/^\d{1,15}$/.test(operand)))
+    client.reject(
+      `\`${text}\` is not a predicate`,
+      "compare time, key or value by =, !=, <, <=, > or >=: `value >= 5`",
+    );
+  return {
+    field: field as Predicate["field"],
+    relation: relation === "!=" ? "<>" : relation,
+    operand: field === "key" ? operand : Number(operand),
+  };
+}
+
+const eventText = (source: string, { time, key, value }: StreamEvent): string =>
+  `${source} ${time} ${key}${value === undefined ? "" : ` ${value}`}`;
 
 /** Appends one batch. Returns false if the source does not answer. */
 function* appendBatch(source: string, events: readonly StreamEvent[], client: CommandClient): Exchange<boolean> {
@@ -44,7 +69,12 @@ function* appendBatch(source: string, events: readonly StreamEvent[], client: Co
 }
 
 const describe = (source: string, type: "describe" | "close" = "describe", tries?: number) =>
-  ask(source, { type }, (answer) => answer.source === source && (type === "describe" || answer.isClosed), tries);
+  ask(
+    source,
+    { type },
+    (answer) => answer.type === "described" && answer.source === source && (type === "describe" || answer.isClosed),
+    tries,
+  );
 
 /** Waits for a checkpoint that covers everything that the merged sources have now. */
 function* catchUp(): Exchange<Job | undefined> {
@@ -52,7 +82,7 @@ function* catchUp(): Exchange<Job | undefined> {
   for (const source of job?.sources ?? []) {
     const wanted = yield* describe(source);
     for (let polls = 0; ; polls++) {
-      if (!job || !wanted || polls === maxPolls) return undefined;
+      if (!job || !wanted || polls >= maxPolls + (2 * job.pause) / pollInterval) return undefined;
       const offset: number = job.offsets[source]!;
       if (offset >= wanted.length && (!wanted.isClosed || job.ended.includes(source))) break;
       yield { within: pollInterval };
@@ -67,11 +97,18 @@ function* catchUp(): Exchange<Job | undefined> {
 function* published(): Exchange<readonly Result[] | undefined> {
   const job = yield* catchUp();
   const results: Result[] = [];
+  let partial: Result["counts"][number][] = [];
   for (let polls = 0; job && polls < maxPolls; ) {
-    const first = results.length;
-    const page: Page | undefined = yield* ask("operator", { type: "fetch", first }, (answer) => answer.first === first);
+    const [first, skip] = [results.length, partial.length];
+    const isPage = (answer: Page) => answer.first === first && answer.skip === skip;
+    const page: Page | undefined = yield* ask("operator", { type: "fetch", first, skip }, isPage);
     if (!page) break;
-    results.push(...page.results);
+    for (const result of page.results) {
+      for (const count of result.counts) partial.push(count);
+      if (page.isCut && result === page.results.at(-1)) break;
+      results.push({ ...result, counts: partial });
+      partial = [];
+    }
     if (results.length < page.length) continue;
     if (page.transaction >= job.transaction) return results;
     polls++;
@@ -101,7 +138,7 @@ function deliver(lines: readonly string[], none: string, file: string | undefine
 
 export const commands: Protocol["commands"] = {
   emit: {
-    usage: "emit SOURCE TIME KEY",
+    usage: "emit SOURCE TIME KEY [VALUE]",
     help: "append an event to a source",
     *run(words, client) {
       const [source, event] = parseEvent(words, client);
@@ -111,7 +148,7 @@ export const commands: Protocol["commands"] = {
 
   ingest: {
     usage: "ingest FILE",
-    help: "append the events of a file that has one `SOURCE TIME KEY` on each line",
+    help: "append the events of a file that has one `SOURCE TIME KEY [VALUE]` on each line",
     *run([file], client) {
       const events = client
         .readFile(file!)
@@ -150,6 +187,26 @@ export const commands: Protocol["commands"] = {
     },
   },
 
+  match: {
+    usage: "match PATTERN PREDICATE...",
+    help: "print the events of the selected sources that satisfy a predicate, such as `value >= 5`",
+    *run([pattern, ...words], client) {
+      const predicate = parsePredicate(words.join(" "), client);
+      const sources = yield* selection(pattern!, client);
+      const lines: string[] = [];
+      for (const source of sources ?? [])
+        for (let first: number | null = 0; first !== null; ) {
+          const isPage = (page: Matches): boolean =>
+            page.source === source && page.first === first && isSame(page.predicate, predicate);
+          const page: Matches | undefined = yield* ask(source, { type: "match", first, predicate }, isPage);
+          if (!page) return undefined;
+          for (const event of page.events) lines.push(eventText(source, event));
+          first = page.next;
+        }
+      return sources && deliver(lines, "no event matches", undefined, client);
+    },
+  },
+
   windows: {
     usage: "windows [FILE]",
     help: "wait until the job has caught up, then print or save the published windows",
@@ -169,9 +226,7 @@ export const commands: Protocol["commands"] = {
     usage: "late [FILE]",
     help: "wait until the job has caught up, then print or save the late events",
     *run([file], client) {
-      const lines = (yield* published())?.flatMap(({ late }) =>
-        late ? `${late.source} ${late.time} ${late.key}` : [],
-      );
+      const lines = (yield* published())?.flatMap(({ late }) => (late ? eventText(late.source, late) : []));
       return lines && deliver(lines, "no event is late", file, client);
     },
   },

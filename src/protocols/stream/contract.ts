@@ -1,10 +1,12 @@
 /** Postconditions that the model does not cover. It has no clients, timers or keys, and lets a source wait. */
 import { type Call, effectsOf, isSame } from "lockstep";
+import type { StreamEvent } from "./windows.ts";
 
 const answers: { readonly [request: string]: readonly string[] } = {
   append: ["appended", "refused"],
   close: ["described"],
   describe: ["described"],
+  match: ["matches"],
   merge: ["job"],
   progress: ["job"],
   fetch: ["page"],
@@ -23,10 +25,10 @@ export const contract = {
 
   "a source sends the events of its log": (call: Call) => {
     const wrong = effectsOf(call).sent.find(
-      ({ type, offset, window, time, key }) =>
+      ({ type, offset, window, time, key, value }) =>
         type === "Record" &&
         !(
-          isSame(call.after.log[offset - 1], { time, key }) &&
+          isSame({ value: 1, ...call.after.log[offset - 1] }, { time, key, value }) &&
           window === Math.floor(time / call.me.parameters.WindowSize)
         ),
     );
@@ -40,6 +42,26 @@ export const contract = {
     const isRetry = (new Map<string, number>(before.producers).get(input.producer) ?? 0) >= input.sequence;
     const added = isAccepted && !isRetry ? input.events : [];
     return isSame(after.log.slice(before.log.length), added) ? undefined : `${call.me.name} appends the wrong events`;
+  },
+
+  "a match has exactly the events that satisfy its predicate": (call: Call) => {
+    const page = effectsOf(call).sent.find(({ type }) => type === "matches");
+    if (!page) return undefined;
+    const { field, relation, operand } = call.input.predicate;
+    const expected = call.after.log.slice(call.input.first, page.next ?? undefined).filter((event: StreamEvent) => {
+      const actual = { value: 1, ...event }[field as keyof StreamEvent];
+      return [actual < operand, actual === operand, actual > operand].some(
+        (holds, at) => holds && relation.includes("<=>"[at]),
+      );
+    });
+    return isSame(page.events, expected) ? undefined : `${call.me.name} matches the wrong events`;
+  },
+
+  "a page has the published results": (call: Call) => {
+    const page = effectsOf(call).sent.find(({ type }) => type === "page");
+    if (!page || page.isCut || page.skip > 0) return undefined;
+    const expected = call.after.output.slice(page.first, page.first + Math.max(1, page.results.length));
+    return isSame(page.results, expected) ? undefined : "a page differs from the output";
   },
 
   "a quiet source reports that it is idle": (call: Call) => {

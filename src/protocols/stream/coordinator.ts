@@ -21,7 +21,8 @@ interface Own {
   readonly disk: Disk;
   readonly inputs: { readonly type: "progress" };
   readonly sends:
-    | ({ readonly type: "job"; readonly to: string } & Pick<Disk, "sources"> & Omit<Checkpoint, "open" | "marks">)
+    | ({ readonly type: "job"; readonly to: string; readonly pause: number } & Pick<Disk, "sources"> &
+        Omit<Checkpoint, "open" | "marks">)
     | {
         readonly type: "Restore";
         readonly to: "operator";
@@ -30,6 +31,10 @@ interface Own {
         readonly checkpoint: Checkpoint;
       };
 }
+
+/** A checkpoint copies every open key, so the pause after it grows with them: 1 s for each 25,000. */
+const pauseAfter = ({ open }: Checkpoint): number =>
+  200 * Math.floor(open.reduce((keys, { counts }) => keys + counts.length, 0) / 5000);
 
 export const coordinator: Process<Coordinator, Own> = {
   recover: (disk, { nodes }) => ({
@@ -57,7 +62,7 @@ export const coordinator: Process<Coordinator, Own> = {
       send({ type: "Trigger", to: sources, attempt });
     },
 
-    Snapshot({ state: { attempt, latest }, update, keep, send }, message) {
+    Snapshot({ state: { attempt, latest }, update, keep, send, later }, message) {
       if (message.attempt !== attempt) return;
       const checkpoint = message.checkpoint as unknown as Checkpoint;
       // The checkpoint is complete once it is on disk. Only then may the sink publish.
@@ -65,6 +70,8 @@ export const coordinator: Process<Coordinator, Own> = {
       if (checkpoint.transaction > latest.transaction)
         send({ type: "Commit", to: "operator", transaction: checkpoint.transaction });
       update({ isPending: false });
+      const pause = pauseAfter(checkpoint);
+      if (pause > 0) later({ type: "trigger", after: pause });
     },
 
     merge(turn, { from, selected }) {
@@ -90,5 +97,5 @@ function recover({ state: { attempt, sources, latest }, keep, update, send, late
 
 function reportProgress({ state: { sources, latest }, send }: Turn<Coordinator, Own>, to: string): void {
   const { offsets, ended, watermark, transaction } = latest;
-  send({ type: "job", to, sources, offsets, ended, watermark, transaction });
+  send({ type: "job", to, sources, offsets, ended, watermark, transaction, pause: pauseAfter(latest) });
 }

@@ -16,13 +16,25 @@ import { abstractCheckpoint } from "./windows.ts";
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at);
 
 /** Lock-step requests for a source: every sequence of single events, retries of them, and a batch without events. */
-const sourceInputs = ({ parameters: { Events, Windows, WindowSize } }: NodeContext) => {
+const sourceInputs = ({ parameters: { Events, Windows, WindowSize, MaxValue } }: NodeContext) => {
   const batch = { type: "append", from: "client", producer: "client" };
-  const events = (window: number) => [{ time: window * WindowSize, key: "a" }];
+  // Keys and times differ between events, because the model has neither.
+  const events = (at: number) =>
+    upTo(Windows).flatMap((window) =>
+      upTo(MaxValue).map((less) => ({
+        time: window * WindowSize + ((at + 1) % WindowSize),
+        key: "ba"[at % 2],
+        value: less + 1,
+      })),
+    );
   return [
-    ...upTo(Events).flatMap((at) =>
-      upTo(Windows).map((window) => ({ ...batch, sequence: at + 1, events: events(window) })),
-    ),
+    ...upTo(Events).flatMap((at) => events(at).map((event) => ({ ...batch, sequence: at + 1, events: [event] }))),
+    ...(MaxValue > 1 ? ["<", ">="] : []).map((relation) => ({
+      type: "match",
+      from: "client",
+      first: 0,
+      predicate: { field: "value", relation, operand: 2 },
+    })),
     { ...batch, sequence: 1, events: [] },
     { type: "close", from: "client" },
     { type: "describe", from: "client" },
@@ -70,6 +82,8 @@ const stream: Protocol = {
     "idle-reset": { set: { DetectsIdle: true, Resets: 1 }, within: whileOpen(["s1"], ["s1"]) },
     // A source that is left out of the merge.
     merge: { set: { Sources: 2, Merges: 1 }, within: whileOpen(["s1", "s2"], ["s1"]) },
+    // Filter, map and reduce over two keys, and predicates.
+    stages: { set: { Events: 2, MaxValue: 2, MinValue: 2, Sums: true, Scale: 3 } },
   },
   tunable: ["DetectsIdle"],
   runs: { Sources: 2, Buffer: 64, DetectsIdle: true, Restarts: 1, Resets: 1, Merges: 10_000 },
@@ -83,7 +97,12 @@ const stream: Protocol = {
     Operator: { ...operator, inputs: () => [{ type: "fetch", from: "client", first: 0 }] },
   },
   messages: {
-    Record: ({ attempt, offset, window }) => ({ attempt, offset, window }),
+    Record: ({ attempt, offset, window, value, isValueUsed }) => ({
+      attempt,
+      offset,
+      window,
+      value: isValueUsed ? value : 1,
+    }),
     Restore: withoutKeys,
     Snapshot: withoutKeys,
   },

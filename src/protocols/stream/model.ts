@@ -78,7 +78,7 @@ export interface Source {
     | { readonly type: "Credit" | "Resume"; readonly from: Operator["name"] }
     | { readonly type: "Trigger"; readonly from: Coordinator["name"]; readonly attempt: number }
     | { readonly type: "append" | "close" | "reportIdle" | "reportEnd" | "barrier"; readonly from: string }
-    | { readonly type: "read"; readonly from: string; readonly window: number };
+    | { readonly type: "read"; readonly from: string; readonly window: number; readonly value: number };
   readonly sends:
     | {
         readonly type: "Record";
@@ -86,6 +86,7 @@ export interface Source {
         readonly attempt: number;
         readonly offset: number;
         readonly window: number;
+        readonly value: number;
       }
     | { readonly type: "Idle" | "End"; readonly to: OneOrMany<Operator["name"]>; readonly attempt: number }
     | {
@@ -164,6 +165,7 @@ export interface Operator {
         readonly attempt: number;
         readonly offset: number;
         readonly window: number;
+        readonly value: number;
       }
     | { readonly type: "Idle" | "End"; readonly from: Source["name"]; readonly attempt: number }
     | { readonly type: "Barrier"; readonly from: Source["name"]; readonly attempt: number; readonly offset: number }

@@ -4,13 +4,18 @@
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Operator, Source } from "./model.ts";
+import { pageOf } from "./pages.ts";
+import { weightOf } from "./stages.ts";
 import {
-  abstractCheckpoint,
   abstractResult,
   blankCheckpoint,
   type Checkpoint,
+  checkpointOf,
   type Result,
+  type RunningJob,
+  restored,
   type StreamEvent,
+  storedPane,
   totalOf,
   watermarkOf,
   withEvent,
@@ -25,7 +30,7 @@ interface Disk {
 export interface OperatorState extends Disk {
   readonly attempt: number;
   readonly sources: readonly Source["name"][];
-  readonly job: Checkpoint;
+  readonly job: RunningJob;
   readonly idle: readonly string[];
   readonly aligned: readonly string[];
   readonly pending: readonly Result[];
@@ -35,6 +40,10 @@ export interface OperatorState extends Disk {
 export interface Page {
   readonly type: "page";
   readonly first: number;
+  /** The number of keys that are left out of the first result. */
+  readonly skip: number;
+  /** Whether the last result has more keys. */
+  readonly isCut: boolean;
   readonly results: readonly Result[];
   readonly length: number;
   readonly transaction: number;
@@ -43,7 +52,7 @@ export interface Page {
 interface Own {
   readonly state: OperatorState;
   readonly disk: Disk;
-  readonly inputs: { readonly type: "fetch"; readonly first: number };
+  readonly inputs: { readonly type: "fetch"; readonly first: number; readonly skip?: number };
   readonly sends:
     | (Page & { readonly to: string })
     | {
@@ -54,18 +63,16 @@ interface Own {
       };
 }
 
-const pageSize = 50;
-
 const adding = (names: readonly string[], name: string): readonly string[] => [...new Set([...names, name])].sort();
 
 export const operator: Process<Operator, Own> = {
   recover: (disk, { nodes }) => ({
-    ...{ attempt: 0, sources: [], job: blankCheckpoint(nodes.Source), idle: [], aligned: [], pending: [] },
+    ...{ attempt: 0, sources: [], job: restored(blankCheckpoint(nodes.Source)), idle: [], aligned: [], pending: [] },
     ...{ prepared: [], output: [], ...disk },
   }),
 
   shows: {
-    job: ({ job }) => abstractCheckpoint(job),
+    job: ({ job }) => ({ ...job, open: job.open.map(({ window, total }) => ({ window, count: total })) }),
     pending: ({ pending }) => pending.map(abstractResult),
     prepared: ({ prepared }) => prepared.map(abstractResult),
     published: ({ output }) => output.reduce((sum, result) => sum + totalOf(result), 0),
@@ -91,7 +98,7 @@ export const operator: Process<Operator, Own> = {
     },
 
     Restore(turn, { attempt, sources: selected, checkpoint }) {
-      const job = checkpoint as unknown as Checkpoint;
+      const job = restored(checkpoint as unknown as Checkpoint);
       const sources = [...selected];
       // The checkpoint is complete even if its `Commit` was lost. Later transactions are aborted.
       commit(turn, job.transaction);
@@ -102,22 +109,23 @@ export const operator: Process<Operator, Own> = {
     },
 
     Record(turn, record) {
-      const { from, attempt, offset, window, time, key } = record as typeof record & StreamEvent;
+      const { from, attempt, offset, window, time, key, value } = record as typeof record & StreamEvent;
       const { job, idle, pending } = turn.state;
       const { Delay, Buffer } = turn.me.parameters;
       if (attempt !== turn.state.attempt) return;
       // Comparing with the source's own watermark makes the result independent of how the sources interleave.
       const isLate = window < Math.max(job.watermark, job.marks[from]!);
       const marks = { ...job.marks, [from]: Math.max(job.marks[from]!, window - Delay) };
+      const weight = weightOf(value, turn.me.parameters);
       const late: Result = {
         transaction: job.transaction + 1,
         window,
-        counts: [[key, 1]],
-        late: { source: from, time, key },
+        counts: [[key, weight]],
+        late: { source: from, time, key, ...(value === 1 ? {} : { value }) },
       };
       turn.update({
-        job: { ...job, marks, open: isLate ? job.open : withEvent(job.open, window, key) },
-        pending: isLate ? [...pending, late] : pending,
+        job: { ...job, marks, open: isLate || weight === 0 ? job.open : withEvent(job.open, window, key, weight) },
+        pending: isLate && weight > 0 ? [...pending, late] : pending,
         idle: idle.filter((source) => source !== from),
       });
       advance(turn);
@@ -146,13 +154,13 @@ export const operator: Process<Operator, Own> = {
 
     Commit: (turn, { transaction }) => commit(turn, transaction),
 
-    fetch({ state: { output }, send }, { from, first }) {
-      const results = output.slice(first, first + pageSize);
+    fetch({ state: { output }, send }, { from, first, skip = 0 }) {
       send({
         type: "page",
         to: from,
         first,
-        results,
+        skip,
+        ...pageOf(output, first, skip),
         length: output.length,
         transaction: output.at(-1)?.transaction ?? 0,
       });
@@ -163,7 +171,8 @@ export const operator: Process<Operator, Own> = {
 /** Advances the watermark, and turns the windows below it into results. */
 function advance({ state: { job, sources, idle, pending }, update }: Turn<Operator, Own>): void {
   const watermark = watermarkOf(job, sources, idle);
-  const complete = job.open.filter(({ window }) => window < watermark);
+  if (watermark === job.watermark) return;
+  const complete = job.open.filter(({ window }) => window < watermark).map(storedPane);
   update({
     job: { ...job, watermark, open: job.open.slice(complete.length) },
     pending: [...pending, ...complete.map((pane) => ({ transaction: job.transaction + 1, ...pane, late: null }))],
@@ -178,7 +187,7 @@ function snapshot(turn: Turn<Operator, Own>): void {
     turn.update({ job: { ...job, transaction: job.transaction + 1 } });
   }
   turn.update({ aligned: [], pending: [] });
-  turn.send({ type: "Snapshot", to: "coordinator", attempt, checkpoint: turn.state.job });
+  turn.send({ type: "Snapshot", to: "coordinator", attempt, checkpoint: checkpointOf(turn.state.job) });
   turn.send({ type: "Resume", to: sources });
 }
 

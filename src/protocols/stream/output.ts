@@ -1,8 +1,9 @@
 /** Checks of a finished run, against a sequential computation that shares no code with the operator. */
-import { type FinishedRun, isSame, type Protocol } from "lockstep";
+import type { FinishedRun, Protocol } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
 import type { OperatorState } from "./operator.ts";
 import type { SourceState } from "./source.ts";
+import type { StreamEvent } from "./windows.ts";
 
 type States = FinishedRun["states"];
 
@@ -25,14 +26,15 @@ export function unfinished(states: States): string | undefined {
 }
 
 /** The events that the job has consumed. One is late if its source had an event more than `Delay` windows later. */
-function expectedEvents({ states, parameters: { WindowSize, Delay } }: FinishedRun) {
+function expectedEvents({ states, parameters: { WindowSize, Delay, MinValue, Sums, Scale } }: FinishedRun) {
   const { offsets } = (states.get("coordinator") as CoordinatorState).latest;
   return sourcesIn(states).flatMap(([name, { log }]) => {
     let newest = 0;
-    return log.slice(0, offsets[name]).map(({ time, key }) => {
+    return log.slice(0, offsets[name]).flatMap(({ time, key, value = 1 }) => {
       const window = Math.floor(time / WindowSize);
       newest = Math.max(newest, window);
-      return { window, key, isLate: window < newest - Delay };
+      const count = Sums ? Scale * value : Scale;
+      return value >= MinValue ? [{ window, key, count, isLate: window < newest - Delay }] : [];
     });
   });
 }
@@ -41,7 +43,7 @@ type Counted = ReturnType<typeof expectedEvents>[number];
 
 const publishedEvents = ({ states }: FinishedRun): readonly Counted[] =>
   (states.get("operator") as OperatorState).output.flatMap(({ window, counts, late }) =>
-    counts.flatMap(([key, count]) => Array<Counted>(count).fill({ window, key, isLate: late !== null })),
+    counts.map(([key, count]) => ({ window, key, count, isLate: late !== null })),
   );
 
 /** Describes the first event that is published too often or too rarely. */
@@ -49,11 +51,22 @@ function difference(run: FinishedRun, describe: (event: Counted) => string): str
   const surplus = new Map<string, number>();
   const add = (event: Counted, count: number) =>
     surplus.set(describe(event), (surplus.get(describe(event)) ?? 0) + count);
-  for (const event of publishedEvents(run)) add(event, 1);
-  for (const event of expectedEvents(run)) add(event, -1);
+  for (const event of publishedEvents(run)) add(event, event.count);
+  for (const event of expectedEvents(run)) add(event, -event.count);
   const [text, count = 0] = [...surplus].find(([, count]) => count !== 0) ?? [];
   return text && `the count of ${text} is ${Math.abs(count)} too ${count > 0 ? "high" : "low"}`;
 }
+
+const textOf = (source: string, { time, key, value = 1 }: StreamEvent): string => `${source} ${time} ${key} ${value}`;
+
+function tally(texts: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return counts;
+}
+
+const storedEvents = (states: States) =>
+  tally(sourcesIn(states).flatMap(([name, { log }]) => log.map((event) => textOf(name, event))));
 
 export const output: Protocol["output"] = {
   "each event is published once": (run) => difference(run, ({ window, key }) => `${key} in window ${window}`),
@@ -72,16 +85,34 @@ export const output: Protocol["output"] = {
     return difference(run, ({ window, key, isLate }) => `${isLate ? "late" : "timely"} ${key} in window ${window}`);
   },
 
+  "each late event is an event of its source": ({ states }) => {
+    const stored = storedEvents(states);
+    const { output } = states.get("operator") as OperatorState;
+    const late = output.find(({ late }) => late && !stored.has(textOf(late.source, late)))?.late;
+    return late ? `the late event \`${textOf(late.source, late)}\` was never appended` : undefined;
+  },
+
+  // Events may be equal, so they are counted. A batch without an answer may or may not have been appended.
   "each acknowledged batch is in its source once": ({ states, requests, responses, hasAllMessages }) => {
     if (!hasAllMessages) return undefined;
-    const isAcknowledged = ({ from, sequence }: { readonly from: string; readonly sequence: number }) =>
-      responses.some((answer) => answer.type === "appended" && answer.to === from && answer.sequence === sequence);
-    // The workload never emits two equal events.
-    const wrong = requests
-      .filter((request) => request.type === "append" && isAcknowledged(request))
-      .find(
-        ({ to, events }) => (states.get(to) as SourceState).log.filter((one) => isSame(one, events[0])).length !== 1,
+    const appended = responses.filter(({ type }) => type === "appended");
+    const answered = new Set(appended.map(({ from, to, sequence }) => `${to} ${from} ${sequence}`));
+    const appends = requests.filter(({ type }) => type === "append");
+    const eventsOf = (some: typeof requests) => {
+      const batches = new Map(some.map((batch) => [`${batch.producer} ${batch.to} ${batch.sequence}`, batch]));
+      return tally(
+        [...batches.values()].flatMap(({ to, events }) => events.map((event: StreamEvent) => textOf(to, event))),
       );
-    return wrong && `batch ${wrong.sequence} of ${wrong.from} is not in ${wrong.to} exactly once`;
+    };
+    const [stored, sent] = [storedEvents(states), eventsOf(appends)];
+    const acknowledged = eventsOf(
+      appends.filter(({ from, to, sequence }) => answered.has(`${from} ${to} ${sequence}`)),
+    );
+    for (const [text, least] of acknowledged) {
+      const count = stored.get(text) ?? 0;
+      if (count < least || count > sent.get(text)!)
+        return `\`${text}\` has ${count} copies and ${least} acknowledgements`;
+    }
+    return undefined;
   },
 };

@@ -72,8 +72,33 @@ export const plantedBugs = {
     shows: "appends the wrong events",
   },
   "the counts of a window's other keys are lost": {
-    edits: [["windows.ts", "[...before, [key, count + 1], ...after]", "[[key, count + 1], ...after]"]],
+    edits: [["windows.ts", "counts.set(key,", "counts.filter(() => false).set(key,"]],
     shows: "each event is published once",
     by: "simulation",
+  },
+  "an event is counted under another key of its window": {
+    edits: [["windows.ts", "const pane = {", "key = [...counts.keys()][0] ?? key;\nconst pane = {"]],
+    shows: "each event is published once",
+    search: "late",
+  },
+  "a late event loses its time": {
+    edits: [["operator.ts", "source: from, time,", "source: from, time: window,"]],
+    shows: "was never appended",
+    search: "late",
+  },
+  "the filter comes after the map": {
+    edits: [["stages.ts", "value < MinValue", "value * Scale < MinValue"]],
+    shows: "operator.job",
+    search: "stages",
+  },
+  "a sum counts its events": {
+    edits: [["stages.ts", "Sums ? value : 1", "1"]],
+    shows: "operator.job",
+    search: "stages",
+  },
+  "a predicate compares the wrong way round": {
+    edits: [["stages.ts", "actual < operand", "actual > operand"]],
+    shows: "matches the wrong events",
+    search: "stages",
   },
 } as const;

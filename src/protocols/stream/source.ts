@@ -4,6 +4,8 @@
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Source } from "./model.ts";
+import { bytesOf, maxPageBytes } from "./pages.ts";
+import { type Predicate, satisfies } from "./stages.ts";
 import { type StreamEvent, windowOf } from "./windows.ts";
 
 interface Disk {
@@ -25,11 +27,25 @@ export interface Append {
   readonly events: readonly StreamEvent[];
 }
 
+/** The matching events from index `first` on. `next` is where to continue, or null at the end of the log. */
+export interface Matches {
+  readonly type: "matches";
+  readonly source: string;
+  readonly first: number;
+  readonly predicate: Predicate;
+  readonly events: readonly StreamEvent[];
+  readonly next: number | null;
+}
+
 interface Own {
   readonly state: SourceState;
   readonly disk: Disk;
-  readonly inputs: Append | { readonly type: "idle" | "describe" };
+  readonly inputs:
+    | Append
+    | { readonly type: "idle" | "describe" }
+    | { readonly type: "match"; readonly first: number; readonly predicate: Predicate };
   readonly sends:
+    | (Matches & { readonly to: string })
     | {
         readonly type: "appended" | "refused";
         readonly to: string;
@@ -43,7 +59,7 @@ interface Own {
         readonly length: number;
         readonly isClosed: boolean;
       }
-    | (Extract<Source["sends"], { readonly type: "Record" }> & StreamEvent);
+    | (Extract<Source["sends"], { readonly type: "Record" }> & StreamEvent & { readonly isValueUsed: boolean });
 }
 
 const stopped = { attempt: 0, offset: 0, hasCredit: true, triggered: 0, isPaused: false, reported: "Active" } as const;
@@ -77,7 +93,7 @@ export const source: Process<Source, Own> = {
       if (isNew) {
         turn.keep({ producers: [...producers.filter(([other]) => other !== producer), [producer, sequence]] });
         turn.append({ log: events });
-        turn.update({ log: [...log, ...events], isQuiet: false });
+        turn.update({ log: log.concat(events), isQuiet: false });
         watchForIdleness(turn);
       }
       turn.send({ type: "appended", to, sequence });
@@ -88,6 +104,17 @@ export const source: Process<Source, Own> = {
       if (!turn.state.isClosed) turn.keep({ isClosed: true });
       describe(turn, from);
       pump(turn);
+    },
+
+    match({ state: { log }, me, send }, { from: to, first, predicate }) {
+      const events: StreamEvent[] = [];
+      let at = first;
+      for (let room = maxPageBytes; log[at] && room > 0; at++) {
+        if (!satisfies(log[at]!, predicate)) continue;
+        events.push(log[at]!);
+        room -= bytesOf(log[at]);
+      }
+      send({ type: "matches", to, source: me.name, first, predicate, events, next: log[at] ? at : null });
     },
 
     describe: (turn, { from }) => describe(turn, from),
@@ -104,7 +131,8 @@ export const source: Process<Source, Own> = {
 const isValid = (events: readonly StreamEvent[]): boolean =>
   Array.isArray(events) &&
   events.length > 0 &&
-  events.every((event) => Number.isSafeInteger(event?.time) && event.time >= 0 && typeof event.key === "string");
+  events.every((event) => Number.isSafeInteger(event?.time) && event.time >= 0 && typeof event.key === "string") &&
+  events.every(({ value = 1 }) => Number.isSafeInteger(value) && value > 0);
 
 function describe({ state: { log, isClosed }, me, send }: Turn<Source, Own>, to: string): void {
   send({ type: "described", to, source: me.name, length: log.length, isClosed });
@@ -117,14 +145,25 @@ function watchForIdleness({ me, later }: Turn<Source, Own>): void {
 /** Applies `changes`, and sends everything that is due. Events go first, so that frequent barriers cannot starve them. */
 function pump(turn: Turn<Source, Own>, changes: Partial<SourceState> = {}): void {
   const { update, send } = turn;
-  const { Buffer, WindowSize } = turn.me.parameters;
+  const { Buffer, WindowSize, Sums, MinValue } = turn.me.parameters;
+  const isValueUsed = Sums || MinValue > 1;
   update(changes);
   const { attempt, log, isPaused, isClosed, isQuiet, triggered } = turn.state;
   if (attempt === 0 || isPaused) return;
   let { offset, hasCredit, reported } = turn.state;
   while (hasCredit && offset < log.length) {
-    const { time, key } = log[offset++]!;
-    send({ type: "Record", to: "operator", attempt, offset, window: windowOf(time, WindowSize), time, key });
+    const { time, key, value = 1 } = log[offset++]!;
+    send({
+      type: "Record",
+      to: "operator",
+      attempt,
+      offset,
+      window: windowOf(time, WindowSize),
+      time,
+      key,
+      value,
+      isValueUsed,
+    });
     hasCredit = offset % Buffer !== 0;
     reported = "Active";
   }

@@ -2,13 +2,16 @@
  * Event-time windows and watermarks (Akidau et al., "The Dataflow Model", VLDB 2015), as pure functions of the operator's
  * state. Windows have a fixed size and are numbered from 0. A watermark is the number of the first incomplete window.
  */
+import { type PersistentMap, persistentMap } from "lockstep";
 
 export interface StreamEvent {
   readonly time: number;
   readonly key: string;
+  /** A positive integer (default: 1). */
+  readonly value?: number;
 }
 
-/** The number of events for each key, sorted by key. */
+/** The count or sum for each key, sorted by key. */
 export type Counts = readonly (readonly [key: string, count: number])[];
 
 export interface Pane {
@@ -35,6 +38,27 @@ export interface Checkpoint {
   readonly transaction: number;
 }
 
+/** A pane in the operator's memory, where an event must not cost time for each key. */
+interface OpenPane {
+  readonly window: number;
+  readonly total: number;
+  readonly counts: PersistentMap<string, number>;
+}
+
+export type RunningJob = Omit<Checkpoint, "open"> & { readonly open: readonly OpenPane[] };
+
+export const storedPane = ({ window, counts }: OpenPane): Pane => ({
+  window,
+  counts: [...counts].sort((one, other) => (one[0] < other[0] ? -1 : 1)),
+});
+
+export const checkpointOf = (job: RunningJob): Checkpoint => ({ ...job, open: job.open.map(storedPane) });
+
+export const restored = (checkpoint: Checkpoint): RunningJob => ({
+  ...checkpoint,
+  open: checkpoint.open.map((pane) => ({ ...pane, total: totalOf(pane), counts: persistentMap(pane.counts) })),
+});
+
 export function blankCheckpoint(sources: readonly string[]): Checkpoint {
   const zeros = Object.fromEntries(sources.map((source) => [source, 0]));
   return { offsets: zeros, marks: zeros, ended: [], watermark: 0, open: [], transaction: 0 };
@@ -44,24 +68,20 @@ export const windowOf = (time: number, size: number): number => Math.floor(time 
 
 export const totalOf = ({ counts }: Pane): number => counts.reduce((sum, [, count]) => sum + count, 0);
 
-/** Counts an event in its window. */
-export function withEvent(open: readonly Pane[], window: number, key: string): readonly Pane[] {
-  const counts = open.find((pane) => pane.window === window)?.counts ?? [];
-  const count = counts.find(([other]) => other === key)?.[1] ?? 0;
-  const before = counts.filter(([other]) => other < key);
-  const after = counts.filter(([other]) => other > key);
-  return [
-    ...open.filter((pane) => pane.window < window),
-    { window, counts: [...before, [key, count + 1], ...after] },
-    ...open.filter((pane) => pane.window > window),
-  ];
+/** The reduce stage: adds an event's weight to its key in its window. */
+export function withEvent(open: readonly OpenPane[], window: number, key: string, weight: number): readonly OpenPane[] {
+  const at = open.findLastIndex((pane) => pane.window < window) + 1;
+  const known = open[at]?.window === window ? open[at] : undefined;
+  const { total, counts } = known ?? { total: 0, counts: persistentMap<string, number>() };
+  const pane = { window, total: total + weight, counts: counts.set(key, counts.get(key, 0) + weight) };
+  return open.toSpliced(at, known ? 1 : 0, pane);
 }
 
 /**
  * Returns the watermark of the merged sources. It is that of the slowest source that is neither idle nor at its end, and
  * it never goes back.
  */
-export function watermarkOf(job: Checkpoint, sources: readonly string[], idle: readonly string[]): number {
+export function watermarkOf(job: RunningJob, sources: readonly string[], idle: readonly string[]): number {
   const live = sources.filter((source) => !job.ended.includes(source));
   const active = live.filter((source) => !idle.includes(source));
   const marksOf = (some: readonly string[]) => some.map((source) => job.marks[source]!);

@@ -55,6 +55,7 @@ brokenRules("stream", [
   ],
   ["the operator ignores a reset", "    attempt := 0\n    send Failed to coordinator", "", "deadlocks", "reset"],
   ["the coordinator ignores a reset", "on disconnect { recover() }", "on disconnect { }", "deadlocks", "reset"],
+  ["the stages are skipped", "weightOf(msg.value)", "msg.value", "ExactlyOnce", "stages"],
   ["a source ignores its credit", "maySend ∧ hasCredit", "maySend", "BoundedBuffer"],
 ]);
 

@@ -3,7 +3,7 @@ import { plantedBugs } from "../../../../src/protocols/stream/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const stream: Subject = {
-  code: ["coordinator.ts", "source.ts", "operator.ts", "windows.ts"],
+  code: ["coordinator.ts", "source.ts", "operator.ts", "windows.ts", "stages.ts"],
   named: {
     small: 137,
     restart: 3427,
@@ -13,6 +13,7 @@ export const stream: Subject = {
     idle: 3557,
     "idle-reset": 900,
     merge: 1662,
+    stages: 993,
   },
   searches: ["small", [{ Buffer: 1, DetectsIdle: true }, 556]],
   seeds: 100,
