@@ -1,5 +1,10 @@
+use "../spec/system.spec"
+
 /// Authenticated, reliable messaging between nodes in a row, each of which has links to its neighbours only. A message to
 /// any other node is relayed: each hop stores it, and forwards it over the next link. The target returns a receipt.
+///
+/// With `Ring`, the ends of the row are linked too, so there are two routes. A source starts with the shorter one, and
+/// changes to the other if receipts stop. Messages then have numbers, by which the target discards second copies.
 ///
 /// Each direction of a link numbers its frames, and the numbers outlive connections. The sender opens a session with a
 /// handshake in which the receiver says how many frames it has, and resumes from there. Every later packet carries a
@@ -14,6 +19,9 @@ model Channel
   cites "Day 49: 高级分布式系统语义分析", "send_message", "网络安全保护"
 
 param Nodes = 2
+param Ring = False
+/// Whether the link between the first and the last node is down for good.
+param BrokenLink = False
 param Values = 2
 /// False: only the first node posts messages, and only to the last.
 param AllPairs = False
@@ -26,6 +34,7 @@ param MaxPosts = 2
 param MaxNonce = 2
 param InFlight = 2
 assume Nodes ≥ 2
+assume Ring → Nodes ≥ 3
 
 type Value = symmetric v[1..Values]
 type Count = 0..MaxPosts
@@ -34,7 +43,9 @@ type Nonce = 1..MaxNonce
 type Item = { source: Node, target: Node, text: Option<Value> }
 type Session = { caller: Node, called: Node, first: Nonce, second: Nonce }
 /// These two carry a MAC. Only the nodes have the key, so the attacker can read and copy them, but not make one.
-type Frame = SignedFrame(session: Session, sequence: Count, item: Item)
+type Frame =
+  | SignedFrame(session: Session, sequence: Count, item: Item)
+  | NumberedFrame(session: Session, sequence: Count, item: Item, number: Count)
 type Report = SignedReport(session: Session, frames: Count)
 type Call = Closed | Calling(nonce: Nonce) | Open(session: Session, written: Count)
 
@@ -55,6 +66,8 @@ ghost answered: Bag<Session, Nodes * MaxNonce> = {}
 ghost opened: Bag<Session, Nodes * MaxNonce> = {}
 ghost used: Bag<Session, Nodes * MaxNonce> = {}
 
+define areLinked(p: Node, q: Node) = abs(index(p) - index(q)) = 1 ∨ (Ring ∧ abs(index(p) - index(q)) = Nodes - 1)
+
 process Node as n[1..Nodes] ordered {
   durable nonces: 0..MaxNonce = 0
   /// By neighbour: the number of frames that it has acknowledged, the frames after those, and the number taken from it.
@@ -65,6 +78,11 @@ process Node as n[1..Nodes] ordered {
   durable inbox: Map<Node, Seq<Value, MaxPosts>> = { p: [] for p in Node }
   durable posted: Map<Node, Count> = { p: 0 for p in Node }
   durable confirmed: Map<Node, Count> = { p: 0 for p in Node }
+  /// In a ring: the message number of each queued item, the targets for which the longer route is in use, and the
+  /// latest messages to each target that have taken only one route and lack their receipts.
+  durable numbers: Map<Node, Seq<Count, MaxPosts>> = { p: [] for p in Node }
+  durable detours: Set<Node> = {}
+  durable copies: Map<Node, Seq<Value, MaxPosts>> = { p: [] for p in Node }
   volatile outgoing: Map<Node, Call> = { p: Closed for p in Node }
   volatile incoming: Map<Node, Option<Session>> = { p: None for p in Node }
   ghost texts: Map<Node, Seq<Value, MaxPosts>> = { p: [] for p in Node }
@@ -78,17 +96,41 @@ process Node as n[1..Nodes] ordered {
     posts += 1
     posted[target] += 1
     append text to texts[target]
-    route({ source: self, target: target, text: Some(text) })
+    if Ring { append text to copies[target] }
+    enqueue(firstHop(target), { source: self, target: target, text: Some(text) }, posted[target])
   }
 
-  procedure route(item: Item) {
-    if item.target > self { append item to queue[Node[index(self) + 1]] }
-    else if item.target < self { append item to queue[Node[index(self) - 1]] }
-    else if item.text = None { confirmed[item.source] += 1 }
-    else {
-      append item.text.value to inbox[item.source]
-      let back = if item.source > self then index(self) + 1 else index(self) - 1
-      append { source: self, target: item.source, text: None } to queue[Node[back]]
+  /// Links lose nothing, so no message has to take a route twice.
+  action reroute(target in Node) when copies[target] ≠ [] {
+    if target ∈ detours { remove target from detours } else { insert target into detours }
+    for i in 1..len(copies[target]) {
+      let item = { source: self, target: target, text: Some(copies[target][i]) }
+      enqueue(firstHop(target), item, posted[target] - len(copies[target]) + i)
+    }
+    copies[target] := []
+  }
+
+  define neighbour(isUp: Bool) = Node[(index(self) + (if isUp then 0 else Nodes - 2)) mod Nodes + 1]
+  define isUpShorter(target: Node) =
+    if Ring then 2 * ((index(target) - index(self) + Nodes) mod Nodes) ≤ Nodes else target > self
+  define firstHop(target: Node) = neighbour(isUpShorter(target) ≠ (target ∈ detours))
+
+  procedure enqueue(peer: Node, item: Item, number: Count) {
+    append item to queue[peer]
+    if Ring { append number to numbers[peer] }
+  }
+
+  /// An item keeps its direction, and a receipt returns the way that its message came. In a row, `number` is 0.
+  procedure route(peer: Node, item: Item, number: Count) {
+    let source = item.source
+    if item.target ≠ self { enqueue(neighbour(peer ≠ neighbour(True)), item, number) }
+    else if item.text = None {
+      confirmed[source] := if Ring then max(confirmed[source], number) else confirmed[source] + 1
+      let count = len(copies[source])
+      copies[source] := copies[source][max(0, count - posted[source] + confirmed[source])+1..count]
+    } else {
+      if ¬Ring ∨ number > len(inbox[source]) { append item.text.value to inbox[source] }
+      enqueue(peer, { source: self, target: source, text: None }, number)
     }
   }
 
@@ -113,7 +155,9 @@ process Node as n[1..Nodes] ordered {
     let session = outgoing[peer].session
     let sequence = outgoing[peer].written + 1
     outgoing[peer] := Open(session, sequence)
-    send Data { frame: SignedFrame(session, sequence, queue[peer][sequence - acked[peer]]) } to peer
+    let place = sequence - acked[peer]
+    if Ring { send Data { frame: NumberedFrame(session, sequence, queue[peer][place], numbers[peer][place]) } to peer }
+    else { send Data { frame: SignedFrame(session, sequence, queue[peer][place]) } to peer }
   }
 
   on Ack from peer {
@@ -123,6 +167,7 @@ process Node as n[1..Nodes] ordered {
   procedure release(peer: Node, frames: Count) {
     if frames > acked[peer] {
       queue[peer] := queue[peer][frames-acked[peer]+1..len(queue[peer])]
+      if Ring { numbers[peer] := numbers[peer][frames-acked[peer]+1..len(numbers[peer])] }
       acked[peer] := frames
     }
   }
@@ -130,7 +175,7 @@ process Node as n[1..Nodes] ordered {
   // The receiving end.
 
   on Hello from peer bound nonces < MaxNonce {
-    if abs(index(peer) - index(self)) = 1 {
+    if areLinked(self, peer) ∧ ¬(BrokenLink ∧ abs(index(peer) - index(self)) > 1) {
       nonces += 1
       let session = { caller: peer, called: self, first: msg.nonce, second: nonces }
       incoming[peer] := Some(session)
@@ -146,7 +191,7 @@ process Node as n[1..Nodes] ordered {
       used := if unused[peer] then used ∪ {session} else used
       unused[peer] := False
       received[peer] += 1
-      route(msg.frame.item)
+      route(peer, msg.frame.item, if msg.frame is NumberedFrame then msg.frame.number else 0)
       reply Ack { report: SignedReport(session, received[peer]) }
     }
   }
@@ -158,7 +203,7 @@ process Node as n[1..Nodes] ordered {
 }
 
 fair weak restart
-define isSettled = ∀ p, q ∈ Node: p.queue[q] = [] ∧ p.confirmed[q] = p.posted[q]
+define isSettled = ∀ p, q ∈ Node: (BrokenLink ∨ p.queue[q] = []) ∧ p.confirmed[q] = p.posted[q]
 define isBusy =
   inFlight(Hello)
   ∨ inFlight(Resume)
@@ -167,6 +212,7 @@ define isBusy =
   ∨ inFlight(disconnect)
   ∨ enabled(Node.connect)
   ∨ enabled(Node.transmit)
+  ∨ enabled(Node.reroute)
 terminal when isSettled
 
 /// What is delivered is a prefix of what was posted: nothing is lost, repeated, reordered or made up.
@@ -185,12 +231,45 @@ reachable Authenticated: used ≠ {}
 reachable Delivered: ∃ p, q ∈ Node: q.inbox[p] ≠ []
 reachable Confirmed: ∃ p, q ∈ Node: p.confirmed[q] > 0
 
+type Link = (Node, Node)
+satisfies Channels with {
+  Link = Link,
+  links = { (p, q) for p in Node, q in Node where areLinked(p, q) },
+  sentOver = { (p, q) for p in Node, q in Node where p.acked[q] + len(p.queue[q]) > 0 },
+  receivedOver = { (p, q) for p in Node, q in Node where q.received[p] > 0 }
+}
+
 check default { } expect holds
 check small { MaxPosts = 1, Values = 1, InFlight = 1, disconnect.total = 0 } expect holds
 check oneAtATime { Backlog = 1, Values = 1, disconnect.total = 0 } expect holds
 check bothWays { AllPairs = True, Values = 1, InFlight = 1, disconnect.total = 0 } expect holds
 check crashes { MaxPosts = 1, Values = 1, InFlight = 1, crash.total = 2, disconnect.total = 0 } expect holds
 check relay { Nodes = 3, MaxNonce = 6, InFlight = 3, Timeouts = False, attacker.active = False } expect holds
+/// Copies of two messages race along both routes.
+check ring {
+  Nodes = 3,
+  Ring = True,
+  Values = 1,
+  MaxNonce = 4,
+  InFlight = 3,
+  Timeouts = False,
+  attacker.active = False,
+  disconnect.total = 0
+}
+  expect holds
+/// The shorter route is broken, and every message still gets its receipt.
+check detour {
+  Nodes = 3,
+  Ring = True,
+  BrokenLink = True,
+  Values = 1,
+  MaxNonce = 4,
+  InFlight = 3,
+  Timeouts = False,
+  attacker.active = False,
+  disconnect.total = 0
+}
+  expect holds
 check deep {
   Nodes = 3,
   Backlog = 3,

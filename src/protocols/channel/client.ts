@@ -1,5 +1,5 @@
 /** The requests of a client, and the workload that simulation and `run` use. */
-import type { Ask, Client, FinishedRun } from "lockstep";
+import { type Ask, type Client, type FinishedRun, isSame } from "lockstep";
 import type { Flow, State } from "./state.ts";
 
 /** A node's reply. Which of the optional fields it has depends on the request. */
@@ -9,6 +9,8 @@ export interface Reply extends Partial<Flow> {
   readonly number?: number;
   readonly reason?: string;
   readonly messages?: State["mailbox"];
+  /** The number of messages in the whole inbox. */
+  readonly length?: number;
   readonly sequence?: number;
   readonly rejected?: string;
 }
@@ -50,14 +52,23 @@ export const output = {
     states,
     requests,
     responses,
+    hasAllMessages,
   }: FinishedRun) {
-    for (const { type, from, id, number } of responses) {
-      if (type !== "accepted") continue;
-      const { target, text } = requests.find((request) => request.id === id);
-      const delivered = (states.get(target) as State).mailbox.filter(({ source }) => source === from);
-      const places = delivered.flatMap((message, at) => (message.text === text ? [at + 1] : []));
-      if (`${places}` !== `${number}`) return `message ${number} from ${from} to ${target} is delivered as [${places}]`;
-    }
+    const posts = new Map(requests.filter(({ type }) => type === "post").map((post) => [post.id, post]));
+    const accepted = responses.filter(({ type }) => type === "accepted");
+    for (const [target, { mailbox, flows }] of states as ReadonlyMap<string, State>)
+      for (const source of Object.keys(flows)) {
+        const delivered = mailbox.filter((message) => message.source === source);
+        const wrong = accepted.find(
+          ({ from, id, number }) =>
+            from === source &&
+            posts.get(id).target === target &&
+            !isSame(delivered[number - 1]?.text, posts.get(id).text),
+        );
+        if (wrong) return `message ${wrong.number} from ${source} to ${target} is not in its place`;
+        const given = [...posts.values()].filter((post) => post.to === source && post.target === target);
+        if (hasAllMessages && delivered.length > given.length) return `${target} has a message from ${source} twice`;
+      }
     return undefined;
   },
 };

@@ -70,8 +70,12 @@ export const commands: Protocol["commands"] = {
     help: "print the messages that were delivered to a node",
     *run([node = ""], client) {
       checkNodes(client, node);
-      const reply = yield* call(client, node, "inbox");
-      return reply?.messages?.map(({ source, text }) => `${source}: ${text}`);
+      for (const lines: string[] = []; ; ) {
+        const page = yield* call(client, node, "inbox", { first: lines.length });
+        if (!page) return undefined;
+        for (const { source, text } of page.messages!) lines.push(`${source}: ${text}`);
+        if (lines.length >= page.length!) return lines;
+      }
     },
   },
   replay: {

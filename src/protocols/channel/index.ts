@@ -51,6 +51,16 @@ const within = (states: States, { MaxNonce }: NodeContext["parameters"]): boolea
 const oneHandshake = (states: States): boolean =>
   [...states.values()].every(({ nonces, links }) => nonces <= 2 * Object.keys(links).length);
 
+/** Allows no second call on a link: every nonce is still in use. */
+const withoutRetries = (states: States): boolean =>
+  [...states.values()].every(
+    ({ nonces, connections }) =>
+      nonces ===
+      Object.values(connections)
+        .flatMap(({ calling, outgoing, incoming }) => [calling, outgoing, incoming])
+        .filter(Boolean).length,
+  );
+
 const channel: Protocol = {
   model: "models/channel.spec",
   set: { MaxPosts: 1, Values: 1, MaxNonce: 2, "attacker.active": false, "disconnect.total": 0 },
@@ -65,6 +75,10 @@ const channel: Protocol = {
     reset: { set: { MaxNonce: 3, "disconnect.total": 1 } },
     crash: { set: { MaxNonce: 3, "crash.total": 1, "loss.total": 1 } },
     relay: { set: { Nodes: 3, MaxNonce: 4, "disconnect.total": 1 }, within: oneHandshake },
+    // A message takes the other route of a ring, and either copy arrives first.
+    ring: { set: { Nodes: 3, Ring: true, MaxNonce: 4 }, within: withoutRetries },
+    // Two messages in opposite directions, so that a link carries a message and a receipt at once.
+    "both-ways": { set: { AllPairs: true, MaxPosts: 2, Backlog: 1 } },
   },
   runs: {
     Nodes: 3,
@@ -78,7 +92,7 @@ const channel: Protocol = {
     "crash.total": 1,
     "loss.total": 1,
   },
-  sizes: [{ Nodes: 2, Backlog: 2 }, { Nodes: 4 }],
+  sizes: [{ Nodes: 2, Backlog: 2 }, { Nodes: 4 }, { Nodes: 4, Ring: true }],
   processes: { Node: { ...node, inputs, shows } },
   messages,
   forgery,
@@ -87,6 +101,6 @@ const channel: Protocol = {
   output,
   workload,
   commands,
-  waits: { retry: [400, 600] },
+  waits: { retry: [400, 600], receipt: [1500, 2000] },
 };
 export default channel;

@@ -1,9 +1,21 @@
 /** A node: the rule for each input. */
 import { type Process, rules } from "lockstep";
 import { onData, onHello, whyRejected } from "./receiver.ts";
-import { onPost } from "./routing.ts";
+import { onPost, reroute, watchRoute } from "./routing.ts";
 import { connect, flush, onAck, onResume } from "./sender.ts";
 import { closed, type NodeTurn, recover, type State, updateConnection } from "./state.ts";
+
+const maxPageBytes = 128 * 1024;
+
+/** Returns as many messages from `first` on as fit into a reply, and at least one. */
+function pageOf(mailbox: State["mailbox"], first: number): State["mailbox"] {
+  let end = first;
+  for (let bytes = 0; mailbox[end]; end++) {
+    bytes += new TextEncoder().encode(JSON.stringify(mailbox[end])).length;
+    if (bytes > maxPageBytes && end > first) break;
+  }
+  return mailbox.slice(first, end);
+}
 
 export const node: Process = {
   recover,
@@ -15,6 +27,7 @@ export const node: Process = {
     Data: onData,
     Ack: onAck,
     retry: (turn, { peer }) => connect(turn, peer),
+    reroute: (turn, { target }) => reroute(turn, target),
 
     disconnect(turn: NodeTurn, { from }) {
       if (!turn.state.links[from]) return;
@@ -24,14 +37,16 @@ export const node: Process = {
 
     restart(turn: NodeTurn) {
       for (const peer of Object.keys(turn.state.links)) flush(turn, peer);
+      if (turn.me.parameters.Ring) for (const target of turn.me.peers) watchRoute(turn, target);
     },
 
     progress({ state, send }: NodeTurn, { from, id, target }) {
-      send({ type: "progress", to: from, id, ...state.flows[target] });
+      const { posted, confirmed } = state.flows[target] ?? {};
+      send({ type: "progress", to: from, id, posted, confirmed });
     },
 
-    inbox({ state, send }: NodeTurn, { from, id }) {
-      send({ type: "inbox", to: from, id, messages: state.mailbox });
+    inbox({ state, send }: NodeTurn, { from, id, first = 0 }) {
+      send({ type: "inbox", to: from, id, messages: pageOf(state.mailbox, first), length: state.mailbox.length });
     },
 
     /** Shows what an attacker would achieve with a recorded frame: as it was, or renumbered to be the next one. */

@@ -17,6 +17,8 @@ export interface Item {
   readonly source: string;
   readonly target: string;
   readonly text: unknown;
+  /** In a ring: the message's number among those from its source to its target. */
+  readonly number?: number;
 }
 
 export interface Frame {
@@ -41,7 +43,9 @@ export const isSameSession = (one: Session | null | undefined, other: Session): 
 function macOf(content: Frame | Report): string {
   const rest =
     "item" in content
-      ? ["frame", content.sequence, content.item.source, content.item.target, content.item.text]
+      ? ["frame", content.sequence, content.item.source, content.item.target, content.item.text].concat(
+          content.item.number ?? [],
+        )
       : ["report", content.frames];
   return hmac(key, JSON.stringify([...fieldsOf(content.session), ...rest]));
 }

@@ -81,4 +81,23 @@ export const plantedBugs = {
     shows: "still has frames",
     search: 1,
   },
+  "a message that took both routes is delivered twice": {
+    edits: [["routing.ts", "number > delivered[source]!", "number >= delivered[source]!"]],
+    shows: "n3.inbox",
+    search: "ring",
+  },
+  "a message takes the failed route again": {
+    edits: [["routing.ts", "target, !isDetour)", "target, isDetour)"]],
+    shows: "n1.queue",
+    search: "ring",
+  },
+  "a source waits for a receipt forever": {
+    edits: [["routing.ts", "Ring && copies.length === 0", "Ring && copies.length > 0"]],
+    shows: "depend on one route",
+    search: "ring",
+  },
+  "a page of the inbox skips a message": {
+    edits: [["node.ts", "slice(first, end)", "slice(first + 1, end)"]],
+    shows: "is wrong",
+  },
 } as const;

@@ -29,7 +29,7 @@ export function onData(
   if (whyRejected(turn.state, from, frame)) return;
   // The count and the item are one write, so that a crash can neither lose the item nor deliver it twice.
   keepLink(turn, from, { received: sequence });
-  const hop = route(turn, item);
+  const hop = route(turn, from, item);
   turn.update({ captured: { ...turn.state.captured, [from]: frame } });
   turn.send({ type: "Ack", to: from, ...signed({ session, frames: sequence }) });
   if (hop) flush(turn, hop);

@@ -14,18 +14,53 @@ export interface Post {
   readonly text: unknown;
 }
 
-/** Delivers an item or queues it. Returns the neighbour whose queue has grown, if any. */
-export function route(turn: NodeTurn, item: Item): string | undefined {
-  const { source, target, text } = item;
+/**
+ * Delivers an item from `peer`, or queues it for the other neighbour. A receipt returns the way that its message came.
+ * Returns the neighbour whose queue has grown, if any.
+ */
+export function route(turn: NodeTurn, peer: string, item: Item): string | undefined {
+  const { source, target, text, number } = item;
+  const { links, mailbox, delivered } = turn.state;
   if (target !== turn.me.name) {
-    const hop = nextHop(turn.me, target);
+    const hop = Object.keys(links).find((other) => other !== peer) ?? peer;
     enqueue(turn, hop, item);
     return hop;
   }
-  if (text === null) return void count(turn, source, "confirmed");
-  turn.append({ mailbox: [{ source, text }] });
-  turn.update({ mailbox: [...turn.state.mailbox, { source, text }] });
-  return route(turn, { source: target, target: source, text: null });
+  if (text === null) return void confirm(turn, source, number);
+  // Each route keeps the order and skips only confirmed messages, so a new number is always the next one.
+  if (number === undefined || number > delivered[source]!) {
+    turn.append({ mailbox: [{ source, text }] });
+    turn.update({
+      mailbox: mailbox.concat({ source, text }),
+      delivered: { ...delivered, [source]: delivered[source]! + 1 },
+    });
+  }
+  enqueue(turn, peer, { ...item, source: target, target: source, text: null });
+  return peer;
+}
+
+function confirm(turn: NodeTurn, target: string, number: number | undefined): void {
+  const { confirmed, copies = [] } = turn.state.flows[target]!;
+  if (number === undefined) keepFlow(turn, target, { confirmed: confirmed + 1 });
+  else if (number > confirmed) {
+    keepFlow(turn, target, { confirmed: number, copies: copies.filter((copy) => copy.number! > number) });
+    watchRoute(turn, target);
+  }
+}
+
+/** Restarts the wait for a receipt, or ends it if no message could take another route. */
+export function watchRoute({ state, later }: NodeTurn, target: string): void {
+  later({ type: "reroute", target, after: state.flows[target]!.copies?.length ? "receipt" : null });
+}
+
+/** Changes to the other route. Links lose nothing, so no message has to take a route twice. */
+export function reroute(turn: NodeTurn, target: string): void {
+  const { isDetour, copies } = turn.state.flows[target]!;
+  if (!copies?.length) return;
+  const hop = nextHop(turn.me, target, !isDetour);
+  keepFlow(turn, target, { isDetour: !isDetour, copies: [] });
+  for (const copy of copies) enqueue(turn, hop, copy);
+  flush(turn, hop);
 }
 
 /** Accepts a client's message once it is on disk. The reply has its number among the messages to that target. */
@@ -37,9 +72,15 @@ export function onPost(turn: NodeTurn, post: Post): void {
   if (known) turn.send({ type: "accepted", to: from, ...known });
   else if (refusal) turn.send({ type: "refused", to: from, id, reason: refusal });
   else {
-    const request = { id, number: count(turn, target, "posted") };
+    const { posted, isDetour, copies = [] } = state.flows[target]!;
+    const request = { id, number: posted + 1 };
     turn.keep({ requests: [...state.requests, request].slice(-maxRequests) });
-    const hop = route(turn, { source: me.name, target, text })!;
+    const { Ring } = me.parameters;
+    const item = { source: me.name, target, text, ...(Ring ? { number: request.number } : {}) };
+    keepFlow(turn, target, { posted: request.number, ...(Ring ? { copies: [...copies, item] } : {}) });
+    if (Ring && copies.length === 0) watchRoute(turn, target);
+    const hop = nextHop(me, target, isDetour);
+    enqueue(turn, hop, item);
     turn.send({ type: "accepted", to: from, ...request });
     flush(turn, hop);
   }
@@ -52,8 +93,6 @@ function whyRefused({ state, me }: NodeTurn, { id, target, text }: Post): string
   return posted - confirmed < me.parameters.Backlog ? undefined : `too many messages to ${target} await their receipts`;
 }
 
-function count({ state: { flows }, keep }: NodeTurn, node: string, counter: keyof Flow): number {
-  const value = flows[node]![counter] + 1;
-  keep({ flows: { ...flows, [node]: { ...flows[node], [counter]: value } } });
-  return value;
+function keepFlow({ state: { flows }, keep }: NodeTurn, target: string, changes: Partial<Flow>): void {
+  keep({ flows: { ...flows, [target]: { ...flows[target], ...changes } } });
 }

@@ -1,4 +1,4 @@
-/** What a node keeps in memory and on disk. The nodes stand in a row, and each has a link to its neighbours. */
+/** What a node keeps in memory and on disk. The nodes stand in a row or a ring, and each has a link to its neighbours. */
 import type { NodeContext, Turn } from "lockstep";
 import type { Frame, Item, Session, Signed } from "./packets.ts";
 
@@ -24,6 +24,10 @@ export interface Connection {
 export interface Flow {
   readonly posted: number;
   readonly confirmed: number;
+  /** In a ring: whether the longer route is in use. */
+  readonly isDetour?: boolean;
+  /** In a ring: the unconfirmed messages that have taken only one route. */
+  readonly copies?: readonly Item[];
 }
 
 type ByNode<Entry> = { readonly [node: string]: Entry };
@@ -38,6 +42,8 @@ export interface Disk {
 }
 
 export interface State extends Disk {
+  /** The number of messages in the mailbox from each source. */
+  readonly delivered: ByNode<number>;
   readonly connections: ByNode<Connection>;
   /** The last frame accepted from each neighbour, for the `replay` command. */
   readonly captured: ByNode<Signed<Frame>>;
@@ -49,10 +55,13 @@ export const closed: Connection = { calling: null, outgoing: null, written: 0, i
 
 const row = ({ nodes }: NodeContext): readonly string[] => nodes.Node!;
 
-/** The neighbour on the way to another node. */
-export function nextHop(me: NodeContext, target: string): string {
+/** The neighbour on the shorter route to another node, or on the longer one. */
+export function nextHop(me: NodeContext, target: string, isDetour = false): string {
+  const { length } = row(me);
   const own = row(me).indexOf(me.name);
-  return row(me)[own + Math.sign(row(me).indexOf(target) - own)]!;
+  const distance = row(me).indexOf(target) - own;
+  const isUpShorter = me.parameters.Ring ? 2 * ((distance + length) % length) <= length : distance > 0;
+  return row(me).at((own + (isUpShorter === isDetour ? -1 : 1)) % length)!;
 }
 
 export function recover(disk: Partial<Disk>, me: NodeContext): State {
@@ -61,11 +70,14 @@ export function recover(disk: Partial<Disk>, me: NodeContext): State {
     Object.fromEntries(nodes.map((node) => [node, entry]));
   return {
     nonces: 0,
-    links: each(neighbours, { acked: 0, queue: [], received: 0 }),
     flows: each(row(me), { posted: 0, confirmed: 0 }),
     mailbox: [],
     requests: [],
     ...disk,
+    links: { ...each(neighbours, { acked: 0, queue: [], received: 0 }), ...disk.links },
+    delivered: Object.fromEntries(
+      me.peers.map((peer) => [peer, disk.mailbox?.filter(({ source }) => source === peer).length ?? 0]),
+    ),
     connections: each(neighbours, closed),
     captured: {},
   };

@@ -24,6 +24,7 @@ const alterations = (value: unknown): readonly unknown[] =>
 
 it.each([
   { session, sequence: 1, item },
+  { session, sequence: 1, item: { ...item, number: 1 } },
   { session, frames: 1 },
 ])("rejects every alteration of %j", (content) => {
   const packet = signed(content);
@@ -35,7 +36,7 @@ it.each([
   ["Resume", { calling: 1, outgoing: null }],
   ["Ack", { calling: null, outgoing: session }],
 ])("ignores a %s whose count was raised", (type, connection) => {
-  const me = { name: "n1", peers: ["n2"], nodes: { Node: ["n1", "n2"] } };
+  const me = { name: "n1", peers: ["n2"], parameters: {}, nodes: { Node: ["n1", "n2"] } };
   const links = { n2: { acked: 0, queue: [item], received: 0 } };
   const state = { ...node.recover({ links }, me), connections: { n2: { written: 0, incoming: null, ...connection } } };
   const discards = (report: object) =>

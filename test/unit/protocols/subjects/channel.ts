@@ -11,6 +11,8 @@ export const channel: Subject = {
     reset: 345,
     crash: 1613,
     relay: 2682,
+    ring: 1315,
+    "both-ways": 393,
   },
   searches: ["small", "loss", "reset"],
   seeds: 100,
