@@ -26,12 +26,12 @@ function sketchVerdict(name: string): string {
   return `${link(name, sketchFile(name))} ${violated ? `violates ${violated}` : outcome.kind}`;
 }
 
-function modelCell({ theories = [], models = [] }: Topic): string {
+function modelCell({ theories = [], models = [], notCovered }: Topic): string {
   const links = [
     ...theories.map((name) => link(`spec/${name}`, `spec/${name}.spec`)),
     ...models.map((name) => link(name, `models/${name}.spec`)),
   ];
-  return links.join(", ") || missing;
+  return (links.join(", ") || missing) + (notCovered ? `<br>not covered: ${notCovered}` : "");
 }
 
 /** The package contains this page but not `src`, so a protocol is named without a link. */

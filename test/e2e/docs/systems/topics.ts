@@ -12,7 +12,9 @@ export interface Topic {
   readonly implementation?: string;
   /** What the topic is, if it needs no implementation and is not simply a definition. */
   readonly note?: string;
-  /** Why there is nothing to check. */
+  /** The part of the cited passages that the files leave out, and why. */
+  readonly notCovered?: string;
+  /** Why the whole topic is not covered. */
   readonly reason?: string;
 }
 
@@ -313,13 +315,20 @@ export const systems: readonly Topic[] = [
   },
   { topic: "Task scheduling", lines: { day49: [137], architecture: [1209] }, models: ["jobs"], implementation: "jobs" },
   { topic: "Graph computation", lines: { day49: [251] }, models: ["jobs"], implementation: "jobs" },
-  { topic: "Streams and windows", lines: { day49: [414, 908] }, models: ["stream"], implementation: "stream" },
+  {
+    topic: "Streams and windows",
+    lines: { day49: [414, 908] },
+    models: ["stream"],
+    implementation: "stream",
+    notCovered: "parallel operators by key, since one operator runs all stages",
+  },
   {
     topic: "Merged streams and patterns",
     lines: { analysis: [495] },
     models: ["stream"],
     implementation: "stream",
     sketches: ["merged-streams"],
+    notCovered: "the predicates of `match` in the model, which stores no events; the contract checks them",
   },
 ];
 

@@ -1,0 +1,46 @@
+/** Runs the commands of `stream`, `channel` and `registry` as processes, with replies that need several pages. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
+
+async function answersTo(options: string, script: string, file = ""): Promise<readonly string[]> {
+  const cwd = mkdtempSync(join(tmpdir(), "lockstep-commands-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  writeFileSync(join(cwd, "input.txt"), file);
+  const { exit, errors, output } = await runProgram(["cluster", ...options.split(" "), "--do", script], { cwd });
+  expect(exit, errors).toBe(0);
+  return output.split("\n");
+}
+
+/** 90 KB as JSON, but short enough for a command line. */
+const large = "\u0001".repeat(15_000);
+
+it("stream sums a window that exceeds a reply, and verifies equal events", async () => {
+  const keys = Array.from({ length: 1200 }, (_, at) => `${"状".repeat(90)}${1000 + at}`);
+  const events = keys.map((key) => `s1 1 ${key} 2`);
+  const answers = await answersTo(
+    "stream --set Sources=1 --set Sums=True --set MinValue=2 --set Scale=10",
+    "emit s1 1 a 3; emit s1 1 a 3; emit s1 1 a 1; ingest input.txt; close; windows; verify; match all key != a",
+    events.join("\n"),
+  );
+  expect(answers).toContain(`0..9 a=60 ${keys.map((key) => `${key}=20`).join(" ")}`);
+  expect(answers.filter((line) => line.startsWith("s1 1 "))).toEqual(events);
+});
+
+it("channel avoids a broken link, prints a large inbox, and verifies equal messages", async () => {
+  const script = `cut n1 n3; ${`send n1 n3 ${large}; `.repeat(3)}flush n1 n3; heal n1 n3; verify; inbox n3`;
+  const answers = await answersTo("channel --set Ring=True", script);
+  expect(answers.filter((line) => line.startsWith("n1: "))).toHaveLength(3);
+});
+
+it("registry honours roles, prints a large audit log, and reports a broken link", async () => {
+  const writes = `ann: set k ${large}; `.repeat(3);
+  const script = `allow dev write; assign ann dev; ${writes}unassign ann dev; ann: set k 1; audit; cut s1 s2; alarms`;
+  const answers = await answersTo("registry --set Agents=1", script);
+  const audit = answers.filter((line) => /^\d {2}/.test(line));
+  expect(audit.map((line) => line[0]).join("")).toBe("1234567");
+  expect(audit.filter((line) => line.endsWith("(denied)"))).toEqual(["7  ann: set k 1 (denied)"]);
+  expect(answers).toContain("alarm: the link between s1 and s2 is broken");
+});
