@@ -44,7 +44,7 @@ brokenRules("channel", [
     "default",
   ],
   ["both copies are delivered", "¬Ring ∨ number > len(inbox[source])", "True", "Prefix", "ring"],
-  ["the route never changes", " else { insert target into detours }", "", "NoStall", "detour"],
+  ["the route never changes", "when copies[target] ≠ []", "when False", "NoStall", "detour"],
   ["a restart repeats nonces", "durable nonces", "volatile nonces", "CalledIsAuthentic", "crashes"],
   ["a restart forgets what was received", "durable received", "volatile received", "AckedIsStored", "crashes"],
   [
