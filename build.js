@@ -134,6 +134,13 @@ async function buildPlainCheck() {
   files.set("plain-check.js", outputFiles[0].text.replace(/[\u0080-\uffff]/g, escaped));
 }
 
+/** Bundles what Node preloads into the programs that a store's `setup` starts. `--require` needs CommonJS. */
+async function buildSetupGuard() {
+  const entryPoints = ["src/conformance/databases/setup/preload.ts"];
+  const outfile = `${outdir}/setup-guard.cjs`;
+  addOutput(await build({ ...common, entryPoints, outfile, format: "cjs", platform: "node", target: "node20.19" }));
+}
+
 /** Bundles the web UI, minified because browsers download it. Returns the paths of the input files. */
 async function buildForBrowser() {
   const options = { ...common, outdir: `${outdir}/page`, target: "es2022", minify: true };
@@ -225,7 +232,7 @@ function writeOutput() {
       rmSync(join(outdir, name), { recursive: true, force: true });
 }
 
-const [, ...inputs] = await Promise.all([buildPlainCheck(), buildForNode(), buildForBrowser()]);
+const [, , ...inputs] = await Promise.all([buildPlainCheck(), buildSetupGuard(), buildForNode(), buildForBrowser()]);
 addEntryPoints();
 files.set("licences.txt", licencesOf(inputs.flat()) + noticesInJiti("node_modules/jiti"));
 writeOutput();

@@ -4,6 +4,7 @@ import { isOptionsObject, validateOptions } from "../base/options/index.ts";
 import {
   createdStores,
   DatabaseThread,
+  openStores,
   runSetup,
   ServerError,
   type ServerKind,
@@ -17,9 +18,12 @@ import { files } from "./model-file.ts";
 export interface ServerOptions {
   /**
    * Creates the initial data, once. It is SQL (for Redis, one command per line), or a function that gets the store's URL and
-   * does real I/O. While the function runs, `DATABASE_URL` or `REDIS_URL` and their relatives point at the store.
+   * does real I/O. While the function runs, `DATABASE_URL` or `REDIS_URL` and their relatives point at the store, and
+   * neither it nor the Node programs that it starts can connect elsewhere. A native program is only checked before it starts.
    */
   readonly setup?: string | ((url: string) => unknown);
+  /** Exempts addresses (`host:port`), files and programs from the guard of `setup`. Each refusal prints its entry. */
+  readonly allow?: readonly string[];
   /** The folder of the server's programs (default: PATH, and the folders of conda, Debian and Homebrew). */
   readonly bin?: string;
   /** Whether every order of statements is run, without merging states that look alike (default false). It is much slower. */
@@ -106,7 +110,7 @@ async function enqueue<Data>(kind: ServerKind, options: ServerOptions, caller: C
 
 async function createStore<Data>(
   kind: ServerKind,
-  { setup, bin, exact = false, now: time }: ServerOptions,
+  { setup, allow = [], bin, exact = false, now: time }: ServerOptions,
 ): Promise<ServerStore<Data>> {
   if (!sharedThread || sharedThread.failure)
     sharedThread = new DatabaseThread(join(files.packageFolder, "dist", "database-thread.js"));
@@ -117,11 +121,24 @@ async function createStore<Data>(
     env: { ...process.env },
     now: now ?? epoch,
   });
-  // A node's copy of a script passes the `close` of an earlier search.
-  const close = async () => void (currentActivity() || (await thread.call("close", port)));
+  openStores.set(port, { kind, hasSetupFunction: typeof setup === "function" });
+  const close = async () => {
+    // A node's copy of a script passes the `close` of an earlier search.
+    if (currentActivity()) return;
+    openStores.delete(port);
+    await thread.call("close", port);
+  };
   try {
     if (typeof setup === "string") await thread.call("runScript", port, setup);
-    else if (setup) await runSetup(kind, url, setup, realmOf(setup).process.env);
+    else if (setup) {
+      const preload = join(files.packageFolder, "dist", "setup-guard.cjs");
+      await runSetup(setup, { kind, url, allowed: allow, preload, env: realmOf(setup).process.env });
+      if (!(await thread.call("wasUsed", port)))
+        process.emitWarning(
+          `the \`setup\` of ${kind}() never reached the private server, so the store is empty. ` +
+            "Check that it awaits its work, and that its programs use the URL that `setup` receives: a native program may have changed another database.",
+        );
+    }
     await thread.call("snapshot", port);
   } catch (error) {
     await close();

@@ -184,6 +184,7 @@ const entryPoints = new Set([
   "apps/cli/child.ts",
   "apps/cli/job-runner.ts",
   "conformance/databases/database-thread.ts",
+  "conformance/databases/setup/preload.ts",
   "host/worker.ts",
   "host/service-host.ts",
   "apps/web/start.ts",

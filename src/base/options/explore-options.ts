@@ -42,6 +42,7 @@ export const server = {
   setup: {
     library: types.valueType("text or a function", (value) => typeof value === "string" || typeof value === "function"),
   },
+  allow: { library: { ...types.texts, expected: 'a list such as `["localhost:9000"]`' } },
   bin: { library: types.text },
   exact: { library: types.boolean },
   now: { library: time },

@@ -11,7 +11,7 @@ export {
   UnmergeableError,
 } from "./core/server.ts";
 export type { ServerStep, StateFacts } from "./core/server-states.ts";
-export { runSetup } from "./run-setup.ts";
+export { openStores, runSetup } from "./setup/run-setup.ts";
 export { createdStores, type Server, serverOf, servers } from "./stores.ts";
 export { DatabaseThread, maxStepSeconds } from "./thread-client.ts";
 export { wireProtocols } from "./wire-protocols.ts";

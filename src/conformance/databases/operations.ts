@@ -39,6 +39,7 @@ export const operations = {
     return { port, url: machine.urlAt(port) };
   },
   runScript: async (port: number, text: string) => (await activate(port)).machine.runScript(text),
+  wasUsed: async (port: number) => stores.get(port)!.setupPort.wasUsed,
   async snapshot(port: number) {
     const { machine, setupPort } = await activate(port);
     setupPort.detach();

@@ -1,0 +1,145 @@
+/** `setup` reaches only the private server. A second store, which this file starts, plays the developer's database. */
+import { exec, execFileSync, execSync, fork, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { createRequire } from "node:module";
+import net from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import threads from "node:worker_threads";
+import { afterAll, afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { clientFile, startPostgres, startRedis } from "./servers.ts";
+
+const wipe = clientFile("wipe.js");
+const pg = createRequire(wipe)("pg");
+const own = await startPostgres("create table customer as select 'kept' as name");
+const drop = "-c 'drop table if exists customer; create table migrated ()'";
+const cwd = mkdtempSync(join(tmpdir(), "own database-"));
+for (const [name, text] of Object.entries({
+  ".env": `DATABASE_URL=${own.url}\nDB_URL="${own.url}"\n`,
+  "config.json": JSON.stringify({ url: own.url }),
+  "package.json": JSON.stringify({ scripts: { reset: `NODE_OPTIONS=--no-warnings node ${wipe} config.json` } }),
+  "reset.sh": `. ./.env\npsql "$DB_URL" ${drop}`,
+  "default.sh": `psql "\${DATABASE_URL:-${own.url}}" ${drop}`,
+  "reset.py": "open('settings.yml')",
+  "settings.yml": `database:\n  host: 127.0.0.1\n  port: ${own.port}`,
+  "reset.sql": `\\connect ${own.url}\ndrop table customer`,
+}))
+  writeFileSync(join(cwd, name), text);
+
+const shell = (command) => () => execSync(command, { cwd, stdio: "pipe" });
+const refusal = `127.0.0.1:${own.port}, which is not the private server`;
+
+async function rowsAt(url, sql) {
+  const client = new pg.Client(url);
+  await client.connect();
+  return (await client.query(sql).finally(() => client.end())).rows;
+}
+
+function watchWarnings() {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  return () => warn.mock.calls.join();
+}
+
+afterEach(async () => expect(await rowsAt(own.url, "table customer")).toEqual([{ name: "kept" }]));
+afterAll(() => rmSync(cwd, { recursive: true }));
+
+it.each(
+  Object.entries({
+    "a child with a configuration file": () => execFileSync("node", [wipe, "config.json"], { cwd }),
+    "a child without an environment, whose failure is ignored": () =>
+      spawnSync(process.execPath, [wipe, own.url], { env: {} }),
+    "a fork": () => once(fork(wipe, [own.url], { execArgv: [] }), "exit"),
+    "an npm script that replaces NODE_OPTIONS": shell("npm run --no-update-notifier reset"),
+    "a thread": () => once(new threads.Worker(wipe, { argv: [own.url], execArgv: [] }), "exit"),
+    "a thread that shares the environment": () =>
+      once(new threads.Worker(wipe, { argv: [own.url], env: threads.SHARE_ENV }), "exit"),
+    "psql with a URL": shell(`psql ${own.url} ${drop}`),
+    "psql with a computed port": shell(`psql -p $((${own.port - 1} + 1)) ${own.database} ${drop}`),
+    "psql with \\connect": shell("psql -f reset.sql"),
+    "a shell script that reads .env": shell("sh reset.sh"),
+    "a Python script with a configuration file": shell("python3 reset.py"),
+  }),
+)("stops %s", async (_, setup) => {
+  const { message } = await startPostgres(setup).catch((error) => error);
+  expect(message).toContain(refusal);
+  expect(message).not.toContain(own.password);
+});
+
+it.each(
+  Object.entries({
+    "a variable that only .env has": shell(`node --env-file=.env ${wipe} DB_URL`),
+    "an environment that was copied earlier": () =>
+      execFileSync(process.execPath, [wipe, "MAIN"], { env: { MAIN: own.url } }),
+    "psql without an address": shell(`psql ${drop}`),
+    "a shell script with a default": shell("sh default.sh"),
+  }),
+)("leads %s to the private server", async (_, setup) => {
+  const warnings = watchWarnings();
+  expect(await rowsAt((await startPostgres(setup)).url, "table migrated")).toEqual([]);
+  expect(warnings()).toBe("");
+});
+
+it.each(["idle", "busy"])("stops a request on an earlier connection that is %s", async (state) => {
+  // Code outside `setup` may use any store, so this client needs an address that is not a store's.
+  const relay = net
+    .createServer((socket) => socket.pipe(net.connect(own.port, own.host)).pipe(socket))
+    .listen(0, own.host);
+  await once(relay.unref(), "listening");
+  const { port } = relay.address();
+  const [client, holder] = [new pg.Client({ ...own, port }), new pg.Client(own.url)];
+  for (const one of [client, holder]) await one.on("error", () => {}).connect();
+  onTestFinished(() => void client.connection.stream.destroy());
+  await holder.query("select pg_advisory_lock(1)");
+  if (state === "busy") void client.query("select pg_advisory_xact_lock(1)");
+  const setup = () => {
+    holder.connection.stream.destroy();
+    return client.query("drop table customer");
+  };
+  await expect(startPostgres(setup)).rejects.toThrow(`uses an open connection to 127.0.0.1:${port},`);
+});
+
+it("reports a `setup` that does not await its work, and still guards that work", async () => {
+  const warnings = watchWarnings();
+  let resume = () => {};
+  await startPostgres(
+    () => void new Promise((resolve) => (resume = resolve)).then(() => rowsAt(own.url, "drop table customer")),
+  );
+  expect(warnings()).toContain("never reached the private server");
+  resume();
+  await expect.poll(warnings).toContain(refusal);
+});
+
+it("checks redis-cli, which reads no variables", async () => {
+  const cache = await startRedis("set kept 1");
+  await expect(startRedis(shell(`redis-cli -u ${cache.url} flushall`))).rejects.toThrow(`127.0.0.1:${cache.port}`);
+  // This program does not exist, so the default port is not contacted even if the check fails.
+  await expect(startRedis(() => execFileSync(join(cwd, "redis-cli"), ["ping"]))).rejects.toThrow("127.0.0.1:6379");
+  const filled = await startRedis(shell('redis-cli -u "$REDIS_URL" set kept 2'));
+  expect([cache, filled].map(({ url }) => String(shell(`redis-cli -u ${url} get kept`)()))).toEqual(["1\n", "2\n"]);
+});
+
+it("blocks a program's HTTP request without failing, unless `allow` lists the address", async () => {
+  const serve = vi.fn((_, response) => response.end());
+  const server = createServer(serve).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => void server.close());
+  const address = `127.0.0.1:${server.address().port}`;
+  const fetchThen = (operator) => () =>
+    promisify(exec)(`node -e 'fetch("http://${address}")' ${operator} node ${wipe} DATABASE_URL`);
+  await startPostgres(fetchThen(";"));
+  await expect(startPostgres(fetchThen("&&"))).rejects.toThrow(`allow: ["${address}"]`);
+  expect(serve).not.toHaveBeenCalled();
+  await startPostgres(fetchThen("&&"), { allow: [address] });
+  expect(serve).toHaveBeenCalledOnce();
+});
+
+it("gives the variables of the other kind of server valid values", async () => {
+  watchWarnings();
+  let env = {};
+  await startPostgres(() => (env = { ...process.env }));
+  expect(env).toMatchObject({ REDIS_HOST: "setup.invalid", REDIS_PORT: "6379", REDIS_DB: "0" });
+});
