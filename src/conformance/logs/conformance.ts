@@ -6,7 +6,7 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../../checker/search/index.ts";
-import { declaredSizeOf, showType } from "../../language/ir/index.ts";
+import { declaredSizeOf } from "../../language/ir/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
 import { withCheckpoints } from "./checkpoints.ts";
@@ -23,6 +23,7 @@ import type { ConformanceOutcome } from "./outcome.ts";
 import { PathCheck } from "./path-check.ts";
 import { type ConformanceRequest, prepareSearch } from "./prepare-search.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
+import { describeOrRaise, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
 import { findRemedies } from "./remedies.ts";
 import { TooFewMembers } from "./values.ts";
@@ -63,10 +64,7 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   const diagnostics = [...unexpected, ...fitter.diagnostics];
   if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...diagnostics] };
 
-  /** For each model error message, how often the bounds were enlarged because of it. */
-  const errors = new Map<string, number>();
-  /** For each source offset in the model, the first error there, before any bound was enlarged. */
-  const first = new Map<number, string>();
+  const refitter = new Refitter(fitter);
   for (;;) {
     progress.phase = "fitting";
     request.checkpoint?.();
@@ -74,42 +72,25 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
     if (!fitted) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...buildErrors] };
     const nodes = checkNodeNames(request, survey, fitted);
     if (nodes.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...nodes] };
-    const genuineErrors = new Set([...errors].filter(([, count]) => count > 2).map(([message]) => message));
+    const { genuineErrors } = refitter;
     try {
       return decide({ request, survey, fitted, genuineErrors, progress });
     } catch (problem) {
       // A remedy may read further than the search did, which does not affect the rejection.
-      if (
-        problem instanceof TooFewMembers &&
-        (progress as Progress).phase === "remedies" &&
-        errors.get(problem.message) === 2
-      )
+      if (problem instanceof TooFewMembers && (progress as Progress).phase === "remedies" && refitter.isFixed(problem))
         return { kind: "held", conformance: progress.conformance(progress.decided!) };
       progress.retract();
-      const factor = growthFactor(progress.explained, survey.events);
-      if (problem instanceof TooFewMembers) {
-        const count = errors.get(problem.message) ?? 0;
-        if (count < 2) {
-          const grown = count === 0 ? fitter.grow(problem.members, factor) : fitter.grow(undefined);
-          errors.set(problem.message, grown ? count + 1 : 2);
-          continue;
-        }
+      if (problem instanceof TooFewMembers && refitter.isFixed(problem)) {
         const limited = declaredSizeOf(problem.type) && progress.limitedBy(fixedLimitText(problem.type));
         if (limited) return limited;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
       if (problem instanceof NoInitialState)
-        return { kind: "refused", diagnostics: [noInitialStateError(survey, fitted, problem, first)] };
+        return { kind: "refused", diagnostics: [noInitialStateError(survey, fitted, problem, refitter.firstErrors)] };
       if (problem instanceof LogTooWide)
         return { kind: "refused", diagnostics: [{ rule: "trace-order", message: problem.message }] };
-      if (!(problem instanceof OutOfBounds)) throw problem;
-      if (fitter.widen(problem)) continue;
-      const { start } = problem.failure.span;
-      first.set(start, first.get(start) ?? problem.message);
-      const count = errors.get(problem.message) ?? 0;
-      const grown = count < 2 && (count === 0 ? fitter.grow(problem.limit, factor) : fitter.grow(undefined));
-      if (!grown && fitter.widen(problem, true)) continue;
-      errors.set(problem.message, grown ? count + 1 : 3);
+      if (!(problem instanceof OutOfBounds || problem instanceof TooFewMembers)) throw problem;
+      refitter.refit(problem, growthFactor(progress.explained, survey.events));
     }
   }
 }
@@ -162,13 +143,7 @@ function limitBehind(
     prepareSearch({ ...request, limits }, survey, { ...fitted, lean }, genuineErrors, {}).run(),
   );
   progress.decided = finished;
-  if (limit?.kind === "domain") {
-    const { span, of: exceeded } = limit;
-    const message = `a choice is outside ${showType(exceeded)}`;
-    if (!genuineErrors.has(message))
-      throw new OutOfBounds({ kind: "error", rule: "range", message, span, values: [], exceeded }, false);
-  }
-  return limit && fixedLimitText(limit);
+  return limit && describeOrRaise(limit, genuineErrors);
 }
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
