@@ -15,6 +15,7 @@ import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
 import { createFakeHost } from "../unit/apps/cli/fake-host.ts";
 import { connect } from "../unit/apps/mcp/client.ts";
+import { releases } from "./releases.ts";
 
 interface Offered {
   /** By command; `""` is the main one. A flag that takes a value is followed by ` 1`. */
@@ -31,8 +32,6 @@ interface Command {
   /** Of `--json`, as `fieldsOf` lists them. */
   readonly fields?: readonly string[];
 }
-
-const releases = ["0f38c42", "7ab3765", "e7064343"];
 
 const fixture = (release: string, name: string) => path.join(import.meta.dirname, release, name);
 const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSync(fixture(release, name), "utf8"));
@@ -58,8 +57,9 @@ beforeAll(async () => {
   cpSync(path.join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
   for (const name of ["ts-morph", "@types"]) symlinkSync(path.resolve("node_modules", name), path.join(modules, name));
   for (const release of releases) {
-    // The fixtures of e7064343 have only the inputs and JSON fields that it added.
-    if (release === "e7064343") cpSync(fixture("7ab3765", "commands"), folderOf(release), { recursive: true });
+    // The fixtures of a release after 7ab3765 have only the inputs and JSON fields that it added.
+    for (const earlier of releases.slice(1, releases.indexOf(release)))
+      cpSync(fixture(earlier, "commands"), folderOf(release), { recursive: true });
     cpSync(fixture(release, "commands"), folderOf(release), { recursive: true });
     for (const name of ["models", "spec"])
       symlinkSync(path.join(modules, "lockstep", name), path.join(folderOf(release), name));

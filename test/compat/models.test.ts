@@ -7,6 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { createSession, type Session } from "../e2e/docs/session.ts";
+import { releases } from "./releases.ts";
 
 interface Outcome {
   readonly verdict: string;
@@ -79,7 +80,7 @@ async function expectRecorded(session: Session, root: string, recorded: Recorded
   return report;
 }
 
-describe.each(["0f38c42", "7ab3765", "e7064343"])("release %s", (release) => {
+describe.each(releases)("release %s", (release) => {
   const root = `test/compat/${release}`;
   const recorded = recordedIn(root);
 

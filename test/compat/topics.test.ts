@@ -5,10 +5,11 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
 import { explanationOf } from "../../src/apps/help/topics.ts";
 import { createHost } from "../../src/host/host.ts";
+import { releases } from "./releases.ts";
 
 const host = createHost(pathToFileURL("dist/cli.js").href);
 
-describe.each(["7ab3765", "e7064343"])("the topics of %s", (release) => {
+describe.each(releases.slice(1))("the topics of %s", (release) => {
   const { pages, sections } = JSON.parse(readFileSync(`test/compat/${release}/topics.json`, "utf8")) as Record<
     "pages" | "sections",
     string[]
