@@ -2,7 +2,7 @@
 import { createRequire, isBuiltin } from "node:module";
 import { pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
-import { attempt, isOwn, type Runtime, restart } from "../runtime/index.ts";
+import { attempt, hookedAddon, isOwn, type Runtime, restart } from "../runtime/index.ts";
 import { ModuleGraph, type ModuleRecord, type ModuleTools } from "./module-graph.ts";
 import { ModuleRegistry, type RegistryHost } from "./module-registry.ts";
 import { SharedPackages } from "./shared-packages.ts";
@@ -54,8 +54,9 @@ export class ModuleSystem implements RegistryHost {
   externalExportsOf(record: ModuleRecord): unknown {
     const { file } = record;
     if (this.#external.has(record)) return this.#external.get(record);
-    if (isBuiltin(file) || file.endsWith(".node"))
-      return cached(this.#external, record, () => createRequire(this.baseFile)(file));
+    if (file.endsWith(".node"))
+      return cached(this.#external, record, () => hookedAddon(file, createRequire(file)(file)));
+    if (isBuiltin(file)) return cached(this.#external, record, () => createRequire(this.baseFile)(file));
     throw restart(async () => {
       const required = attempt(() => createRequire(file)(file));
       const exports = required.ok ? required.value : await import(pathToFileURL(file).href);

@@ -81,6 +81,7 @@ export class NodeInstance {
   #code: NodeCode;
   #result: unknown;
   #hasServed = false;
+  #wasRefused = false;
   #shown: Encoded | undefined;
   #effects: NodeEffect[] = [];
   #recorded: readonly NodeEffect[] | undefined;
@@ -206,6 +207,7 @@ export class NodeInstance {
     if (!taken.ok) this.#threw("callback", taken.error);
     const drained = attempt(drainMicrotasks);
     activity.end();
+    this.#wasRefused = activity.refusal !== undefined;
     if (activity.refusal) throw activity.refusal;
     if (!drained.ok) throw drained.error;
     const showReadsClock = this.#show(now);
@@ -326,6 +328,8 @@ export class NodeInstance {
   }
 
   #call(target: string, method: string, given: readonly unknown[], site?: CallSite): Promise<unknown> {
+    // Native work that was refused may still complete. Its callback must not end the process with an exception.
+    if (this.#wasRefused && !currentActivity()) return new Promise(() => {});
     this.#running();
     const isFunction = (value: unknown) => typeof value === "function";
     const isCallback = given.some(isFunction) && this.#options.directory?.memberOf(target, method) !== undefined;

@@ -2,9 +2,12 @@
 import { syncBuiltinESMExports } from "node:module";
 import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
-import { createResourceHook } from "./globals/async-resources.ts";
+import { AddonThread } from "./globals/addon-thread.ts";
+import { createResourceHook, hookUnannouncedWork } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
+import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
+import { watchOutsidePromises } from "./globals/outside-promises.ts";
 import { Patches } from "./globals/patches.ts";
 import { hookProcess } from "./globals/process.ts";
 import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
@@ -60,11 +63,13 @@ export class Runtime {
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
+  readonly #addons = new AddonThread();
   readonly #realms = new Set<Realm>([globalThis]);
   readonly #prepared = new WeakSet<object>();
   readonly #scopes: OuterScope[] = [];
   readonly #packageScopes: OuterScope[] = [];
   #patches: Patches | undefined;
+  #stopWatchingPromises: (() => void) | undefined;
 
   constructor({ turnTimeout }: RuntimeOptions) {
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
@@ -135,6 +140,7 @@ export class Runtime {
     setActivity(undefined);
     this.#uninstall();
     this.#crypto.close();
+    this.#addons.close();
     this.inspector?.close();
   }
 
@@ -146,6 +152,7 @@ export class Runtime {
     hookHttpClients(patches);
     hookRealIo(patches);
     hookThreadPool(patches, this.#crypto);
+    hookAddons(patches, this.#addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse())
       for (const hook of [
@@ -155,6 +162,7 @@ export class Runtime {
         hookOutput,
         hookProcess,
         hookWebAssembly,
+        hookUnannouncedWork,
         hookErrorStacks,
       ])
         hook(patches, realm);
@@ -162,11 +170,15 @@ export class Runtime {
     syncBuiltinESMExports();
     for (const scope of this.#scopes) scope.hookCaptured(patches, { ...readingSubstitutes, fetch: virtualFetch });
     this.#resources.enable();
+    this.#stopWatchingPromises = watchOutsidePromises(
+      this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]),
+    );
   }
 
   #uninstall(): void {
     if (!this.#patches) return;
     this.#resources.disable();
+    this.#stopWatchingPromises?.();
     this.#patches.restore();
     this.#patches = undefined;
     syncImports();

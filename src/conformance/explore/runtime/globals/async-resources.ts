@@ -1,11 +1,14 @@
 /**
  * Watches the async resources that user code creates, which shows what no hook on a function can. A timer that was set through
- * a kept reference becomes virtual, an exception in a tick becomes an effect, and any other resource is real I/O.
+ * a kept reference becomes virtual, an exception in a tick becomes an effect, and any resource that is not known to be
+ * controlled is refused.
  */
-import { type AsyncHook, createHook } from "node:async_hooks";
+import { type AsyncHook, AsyncResource, createHook } from "node:async_hooks";
 import { callerSite } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { immediate } from "../step/steps.ts";
+import type { Realm } from "../values/realm.ts";
+import type { Patches } from "./patches.ts";
 import { noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
 
@@ -26,7 +29,20 @@ interface RealTimer {
 /** After this many promises and ticks in one step, the running line is noted in case the step never ends. */
 const busyMicrotasks = 50_000;
 
-/** The resources of Node's native code, by what they do. Packages name their own resources in other ways. */
+/** Besides promises, ticks, timers and the jobs of `crypto`, only these resources never run code outside a step. */
+const controlledResources = new Set([
+  // `thread-pool.ts` makes each write a task.
+  "ZLIB",
+  // The HTTP parsers, which read from virtual sockets.
+  "HTTPINCOMINGMESSAGE",
+  "HTTPCLIENTREQUEST",
+  // Posting a message is refused, so a port stays silent.
+  "MESSAGEPORT",
+  // `monitorEventLoopDelay`, which has no callback.
+  "ELDHISTOGRAM",
+]);
+
+/** Descriptions of Node's other resources, for the refusal. */
 const nativeResources: readonly (readonly [RegExp, string])[] = [
   [/^(?:FS|FILEHANDLE|DIRHANDLE|STATWATCHER)[A-Z]*$/, "uses the file system"],
   [/^(?:GETADDRINFO|GETNAMEINFO|QUERY|DNS)[A-Z]+$/, "looks up a host name"],
@@ -38,6 +54,8 @@ const nativeResources: readonly (readonly [RegExp, string])[] = [
 ];
 
 const keptFunctionAdvice = "It would finish in another thread. Get the module that calls it with the node's `load`.";
+const unknownWorkAdvice =
+  "The search cannot control when it ends. A native add-on's functions work in a module from the node's `load`, but the methods of its classes do not.";
 
 export const createResourceHook = (): AsyncHook => createHook({ init });
 
@@ -57,17 +75,37 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
       "draws real random bytes",
       "It calls a function of `crypto` that cannot be made virtual. Pass the value in, or call `crypto.randomBytes` directly.",
     );
-  else if (/^(?:SCRYPT|PBKDF2|DERIVEBITS|SIGN|VERIFY|KEY\w*GEN|\w+PRIME)REQUEST$/.test(type))
+  else if (/^(?:SCRYPT|PBKDF2|ARGON2|DERIVEBITS|HASH|CIPHER|SIGN|VERIFY|KEY\w+|\w+PRIME)REQUEST$/.test(type))
     // Only a job that runs in the thread pool gets a callback, after it has been announced.
     Object.defineProperty(resource, "ondone", {
       get: () => () => {},
       set: () =>
         activity.refuse("io", "calls a function of `crypto` that was kept before the search", keptFunctionAdvice),
     });
-  else {
-    const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
-    if (what) refuseIo(activity, what);
-  }
+  // An `AsyncResource` only carries a context: JavaScript decides when its callbacks run.
+  else if (!(resource instanceof AsyncResource) && !controlledResources.has(type)) noteNativeWork(activity, type);
+}
+
+function noteNativeWork(activity: Activity, type: string): void {
+  const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
+  if (what) refuseIo(activity, what);
+  else if (activity.onNativeWork) activity.onNativeWork();
+  else activity.refuse("io", `starts the asynchronous work \`${type}\``, unknownWorkAdvice);
+}
+
+/** Refuses the asynchronous functions of the platform that create no async resource. */
+export function hookUnannouncedWork(patches: Patches, realm: Realm): void {
+  const functions: readonly (readonly [object | undefined, string])[] = [
+    [realm.Atomics, "Atomics.waitAsync"],
+    [realm.WebAssembly, "WebAssembly.compileStreaming"],
+    [realm.WebAssembly, "WebAssembly.instantiateStreaming"],
+    [process.getBuiltinModule("node:vm"), "vm.measureMemory"],
+    [Reflect.get(process.getBuiltinModule("node:worker_threads"), "locks"), "locks.request"],
+  ];
+  for (const [owner, name] of functions)
+    patches.hook(owner, name.split(".")[1]!, ({ activity }) => {
+      throw activity.refuse("io", `calls \`${name}\``, "The search cannot control when it ends.");
+    });
 }
 
 /** Node sets the callback of a microtask only after it has announced the resource. */

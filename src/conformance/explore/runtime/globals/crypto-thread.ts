@@ -4,28 +4,24 @@
  */
 import { KeyObject } from "node:crypto";
 import { types } from "node:util";
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { cached } from "../../../../base/source/index.ts";
 import { type Activity, type Attempt, attempt, outsideActivity } from "../step/activity.ts";
 import { encode } from "../values/encode.ts";
 import { userRealm } from "../values/realm.ts";
+import { BlockingThread } from "./blocking-thread.ts";
 
-const program = `
-  const crypto = process.getBuiltinModule("node:crypto");
-  const { port, signal } = process.getBuiltinModule("node:worker_threads").workerData;
-  port.on("message", async ([name, given]) => {
+const answer = `async ([name, given]) => {
+    const crypto = process.getBuiltinModule("node:crypto");
     try {
       const value = name.startsWith("subtle.")
         ? await crypto.subtle[name.slice(7)](...given)
         : await new Promise((resolve) => crypto[name](...given, (...results) => resolve(results)));
-      port.postMessage({ value });
+      return { value };
     } catch (error) {
       const { name, message, code } = error;
-      port.postMessage({ error: { name, message, code, isDomException: error instanceof DOMException } });
+      return { error: { name, message, code, isDomException: error instanceof DOMException } };
     }
-    Atomics.store(signal, 0, 1);
-    Atomics.notify(signal, 0);
-  });`;
+  }`;
 
 interface Reply {
   readonly value?: unknown;
@@ -42,7 +38,7 @@ const maxReplies = 10_000;
 export class CryptoThread {
   readonly #randomReplies = new Map<string, Reply>();
   readonly #replies = new Map<string, Reply>();
-  #thread: { readonly worker: Worker; readonly port: MessagePort; readonly signal: Int32Array } | undefined;
+  readonly #thread = new BlockingThread<Reply>(answer);
 
   /** `name` is `subtle.METHOD`, or a function that takes a callback. The value of the latter is the callback's arguments. */
   call(activity: Activity, name: string, given: readonly unknown[]): Attempt<unknown> {
@@ -53,7 +49,7 @@ export class CryptoThread {
         if (this.#replies.size > maxReplies) this.#replies.clear();
         if (isRandom) key += ` ${activity.stream.fraction()}`;
         const { value, error } = cached(isRandom ? this.#randomReplies : this.#replies, key, () =>
-          this.#ask(name, given),
+          this.#thread.ask([name, given]),
         );
         if (!error) return structuredClone(value);
         if (error.isDomException) throw new DOMException(error.message, error.name);
@@ -64,23 +60,7 @@ export class CryptoThread {
   }
 
   close(): void {
-    this.#thread?.port.close();
-    void this.#thread?.worker.terminate();
-  }
-
-  #ask(name: string, given: readonly unknown[]): Reply {
-    if (!this.#thread) {
-      const { port1, port2 } = new MessageChannel();
-      const signal = new Int32Array(new SharedArrayBuffer(4));
-      const options = { eval: true, workerData: { port: port2, signal }, transferList: [port2], execArgv: [], env: {} };
-      // Unpiped streams keep the worker from scheduling output in the node's step.
-      this.#thread = { worker: new Worker(program, { ...options, stdout: true, stderr: true }), port: port1, signal };
-    }
-    const { port, signal } = this.#thread;
-    Atomics.store(signal, 0, 0);
-    port.postMessage([name, given]);
-    while (Atomics.load(signal, 0) === 0) Atomics.wait(signal, 0, 0);
-    return receiveMessageOnPort(port)!.message;
+    this.#thread.close();
   }
 }
 

@@ -12,11 +12,11 @@ import type { AnyFunction, Patches, Substitute } from "./patches.ts";
 /** Functions of `crypto` that finish in the thread pool when they are given a callback. */
 const pooledCrypto = /^(?:pbkdf2|scrypt|hkdf|argon2|sign|verify|checkPrime|generateKey|generateKeyPair|generatePrime)$/;
 
-function startTask(activity: Activity, task: string, callback: () => void): void {
+export function startTask(activity: Activity, task: string, callback: () => void): void {
   activity.requireNode(`calls \`${task}\``).timers.create({ callback, delay: 0, repeats: false, task });
 }
 
-const settleLater = (activity: Activity, task: string, result: Attempt<unknown>): Promise<unknown> =>
+export const settleLater = (activity: Activity, task: string, result: Attempt<unknown>): Promise<unknown> =>
   new (userRealm().Promise)((resolve, reject) =>
     startTask(activity, task, () => (result.ok ? resolve(result.value) : reject(result.error))),
   );

@@ -87,6 +87,8 @@ export class Activity {
   /** Whether to look for the line that calls `import()`, which is no longer on the stack when the loader does I/O. */
   tracksImports = false;
   importSite: CallSite | undefined;
+  /** Set while a hooked function of an add-on runs, which takes responsibility for the native work that it starts. */
+  onNativeWork: (() => void) | undefined;
   /** What to do with the real globals when the activity ends. */
   readonly deferred: (() => void)[] = [];
 
