@@ -17,6 +17,7 @@ import { isAlwaysLogged } from "./log/logged.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
 import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
+import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
@@ -103,11 +104,12 @@ interface Round {
   /** The messages of model errors that are not caused by a bound. */
   readonly genuineErrors: ReadonlySet<string>;
   readonly progress: Progress;
+  readonly guessing?: Guessing;
 }
 
 function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
-  const finished = searchWithDuplicates(round);
+  const finished = searchWithGuesses(round);
   const { attempt } = finished;
   progress.decided = finished;
   if (attempt.result.verdict !== "accepted") {
@@ -147,11 +149,14 @@ function limitBehind(
 }
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
-function searchAndCheck({ request, survey, fitted, genuineErrors, progress }: Round, searched = fitted): FinishedPass {
+function searchAndCheck(
+  { request, survey, fitted, genuineErrors, progress, guessing }: Round,
+  searched = fitted,
+): FinishedPass {
   const path = new PathCheck(fitted, request, survey.events, genuineErrors);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
   let first = true;
-  const search = prepareSearch(request, survey, searched, genuineErrors, {}, (places, moves) => {
+  const search = prepareSearch(request, survey, searched, genuineErrors, { guessing }, (places, moves) => {
     const start = places[0]?.before;
     if (!start) return;
     progress.phase = "invariants";
@@ -180,6 +185,14 @@ function searchAndCheck({ request, survey, fitted, genuineErrors, progress }: Ro
   if (start) path.start(start.state);
   path.finish();
   return { pass, attempt };
+}
+
+/** Searches with guessed parameters first. Guesses can only show that the log conforms: see `Guessing`. */
+function searchWithGuesses(round: Round): FinishedPass {
+  const guessing = { isUsed: false };
+  const finished = searchWithDuplicates({ ...round, guessing });
+  const conforms = finished.attempt.result.verdict === "accepted" && !finished.pass.path.hasViolation;
+  return conforms || !guessing.isUsed ? finished : searchWithDuplicates(round);
 }
 
 /**

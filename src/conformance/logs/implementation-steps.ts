@@ -19,7 +19,7 @@ import {
   type TargetValue,
 } from "../matching/index.ts";
 import type { LoggedMessage } from "./message-views.ts";
-import { guessesOf, isWorthGuessing } from "./model/guesses.ts";
+import { type Guessing, guessesOf, isWorthGuessing } from "./model/guesses.ts";
 import { whyNotLocal } from "./model/locality.ts";
 import { outOfRangeParameters, type RequestedAction } from "./requested-action.ts";
 
@@ -100,6 +100,7 @@ export interface StepEvent extends EventContext {
   readonly received: LoggedMessage | undefined;
   /** The action that the input requested. */
   readonly asked: RequestedAction | undefined;
+  readonly guessing: Guessing | undefined;
 }
 
 export interface EventMatches {
@@ -218,7 +219,7 @@ const maxGuessedStates = 200;
 
 /** Returns the step sequences that are consistent with the logged event. */
 export function matchImplementationStep(machine: Machine, event: StepEvent): EventMatches {
-  const { followUps, opened, refusals, start, self, sent, received, asked, parametersOf } = event;
+  const { followUps, opened, refusals, start, self, sent, received, asked, parametersOf, guessing } = event;
   const { actions, isIdle, isCut: isInterrupted, hasUnloggedVariables } = followUps;
   if (isIdle && !isInterrupted && opened.length === 0 && !refusals.some(({ failure }) => failure))
     return { explanations: [{ steps: [], target: start }] };
@@ -234,11 +235,16 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
   };
   // The likely explanations come first: those with the event's arguments, and with its messages in the logged order.
   const likely = { ...complete, take, ignoresResends: !complete.isExhaustive };
-  if (!complete.isExhaustive && actions.all.some(({ action }) => isWorthGuessing(action))) {
+  const mayGuess = !complete.isExhaustive || (guessing !== undefined && !isInterrupted);
+  if (mayGuess && actions.all.some(({ action }) => isWorthGuessing(action))) {
     const messages = [received ?? [], sent ?? []].flat();
     const rowsOf = (action: Action) => guessesOf(action, parametersOf(action), messages);
     const { found } = findMatches({ ...likely, rowsOf, maxStates: maxGuessedStates });
-    if (found.length > 0) return { explanations: found.map(explanationOf) };
+    if (guessing && complete.isExhaustive) guessing.isUsed = true;
+    if (found.length > 0) {
+      if (hasUnloggedVariables) refusals.push(...refused);
+      return { explanations: found.map(explanationOf) };
+    }
     // No step can reach a value that exceeds its type, so it is enough to know one bound that has to grow.
     for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
     const isOutgrown = complete.targets.some(({ variable, value }) => !machine.isOfType(variable.type, value));

@@ -22,6 +22,7 @@ import {
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import { MessageViews, onlyEnvelopeOf } from "./message-views.ts";
+import type { Guessing } from "./model/guesses.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
 import { matchNamedActions, nearMissesOfNamed } from "./named-actions.ts";
@@ -77,11 +78,13 @@ export class Matcher {
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #values: ValueReader;
+  readonly #guessing: Guessing | undefined;
   readonly #parser: EventParser;
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
 
-  constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader) {
+  constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader, guessing?: Guessing) {
+    this.#guessing = guessing;
     this.machine = machine;
     this.#model = machine.model;
     this.#mapping = mapping;
@@ -285,6 +288,7 @@ export class Matcher {
           opened: candidates,
           received: pattern,
           asked: parsed.asked,
+          guessing: this.#guessing,
         },
       );
     const { explanations, limit }: EventMatches = event

@@ -15,6 +15,7 @@ import { TooManyInstances } from "./limited-machine.ts";
 import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
+import type { Guessing } from "./model/guesses.ts";
 import { checkBounds } from "./model/out-of-bounds.ts";
 import { limitText } from "./model/widened-types.ts";
 import { ObservedResets } from "./observed-resets.ts";
@@ -22,8 +23,9 @@ import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
 
-/** Extra assumptions about a log. Empty except when searching for changes that would make a rejected log pass. */
+/** Extra assumptions about a log. All but `guessing` serve the search for changes that would make a rejected log pass. */
 export interface Assumptions {
+  readonly guessing?: Guessing | undefined;
   /** Events to skip, as keys from `eventName`. */
   readonly ignored?: ReadonlySet<string>;
   /** For each event, the variables that are not compared. */

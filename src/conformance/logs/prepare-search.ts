@@ -101,7 +101,7 @@ export function prepareSearch(
     from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
   const values = from?.values ?? new ValueReader(members);
-  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values);
+  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing);
   const copies = countEnvelopes(matcher, survey.duplications);
   const messages = new MessageTracker(machine, copies, countEnvelopes(matcher, survey.losses));
   const items = from ? from.moves.context.items : new LogItems(request.open, survey);

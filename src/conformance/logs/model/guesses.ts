@@ -10,6 +10,15 @@ interface ObservedMessage {
   readonly fields: readonly (Value | undefined)[];
 }
 
+/**
+ * A search's permission to guess for nodes with unlogged variables. For such a node, a value that was not guessed may
+ * explain the same event and leave those variables in another state, which a later event needs. So a search that has
+ * used the permission can accept a log, but must be repeated without it before it reports anything else.
+ */
+export interface Guessing {
+  isUsed: boolean;
+}
+
 type Row = ReadonlyMap<string, Value>;
 
 /** For a domain with more values than this, guessing pays off. */
