@@ -5,6 +5,7 @@
 
 import { types } from "node:util";
 import { TupleSet } from "../../base/tuples/index.ts";
+import { factsOf } from "../javascript/index.ts";
 import type { WorldFunction } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { refusingUnknownNames } from "./runtime/index.ts";
@@ -49,10 +50,7 @@ export class Observer<Result> {
 
   /** Whether it has run without reading anything, although it is more than a constant. */
   get isBlind(): boolean {
-    const isConstant = /^[^=]*=>\s*(?:true|undefined|void 0|\{\s*\})$|^[^{]*\{\s*(?:return true;?\s*)?\}$/.test(
-      String(this.#fn),
-    );
-    return this.hasRun && this.#reads.length === 0 && !this.#readsClock && !isConstant;
+    return this.hasRun && this.#reads.length === 0 && !this.#readsClock && !factsOf(this.#fn).isConstant;
   }
 
   of(row: Row): Result {

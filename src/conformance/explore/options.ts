@@ -11,6 +11,7 @@ import {
   validateOptions,
   valueText,
 } from "../../base/options/index.ts";
+import { factsOf } from "../javascript/index.ts";
 import { isObject } from "./stores/index.ts";
 
 /** `always`, `atEnd` or `as`. */
@@ -71,7 +72,7 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
     if (typeof main !== "function")
       yield mismatch(`nodes.${name}`, main, "a function, which is called at each start of the node");
   for (const [name, value] of [...entriesOf(stores), ...entriesOf(nodes)])
-    if (typeof value === "function" && /^class\b/.test(String(value)))
+    if (typeof value === "function" && factsOf(value).isClass)
       yield `\`${name}\` is a class; give a function that creates an instance, such as \`() => new ${value.name}()\``;
   for (const [name, budget] of definedEntriesOf(faults))
     if (!faultNames.includes(name)) yield unknownName("fault", name, faultNames);

@@ -1,4 +1,6 @@
 /** Hooks the clocks, random sources and timers that a module captured when it was loaded, as in `const now = Date.now`. */
+
+import { factsOf } from "../javascript/index.ts";
 import type { Inspector } from "./inspector.ts";
 import { type AnyFunction, hookFor, type Observer, observed } from "./interception.ts";
 import type { Capture, Reachable } from "./reachable.ts";
@@ -47,7 +49,7 @@ export function hookPrivateFields(
   for (const { owner, key, value, source } of capturingFields) {
     // Another class may have a field of the same name.
     const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
-    for (const holder of [...variables.keys()].filter((fn) => Function.prototype.toString.call(fn).includes(`.${key}`)))
+    for (const holder of [...variables.keys()].filter((fn) => factsOf(fn).namesProperty(key)))
       inspector.onEntry(holder, (entry) => {
         const set = entry.evaluate(setter) as ((owner: object, hook: AnyFunction) => void) | undefined;
         set?.(owner, hookOf(source, value as AnyFunction));

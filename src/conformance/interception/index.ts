@@ -31,12 +31,14 @@ export {
   type Capture,
   isModule,
   isNodeScope,
+  isRequire,
   type PrivateField,
   platformVariable,
   Reachable,
   type Reference,
   type Variable,
   variablesIn,
+  variablesOf,
 } from "./reachable.ts";
 export { Snapshot } from "./snapshot.ts";
 export { currentSources, type Readings, type Source, temporalClocks, temporalValue } from "./sources.ts";

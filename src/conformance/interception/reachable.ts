@@ -5,6 +5,7 @@
  */
 
 import { cached } from "../../base/source/index.ts";
+import { factsOf, isNative, sourceOf } from "../javascript/index.ts";
 import { effectsOf, ruleHelpers } from "../protocol/definition/index.ts";
 import { isSame, pageOf, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
@@ -161,26 +162,24 @@ export class Reachable {
   }
 
   #visitFunction(fn: AnyFunction, name: string): void {
-    if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
+    if (isProgramCall(fn) || isRequire(fn as unknown) || isImmutable(Object(fn.prototype))) return;
     const { scopes, bound, realm = globalThis } = this.#limits.internalsOf?.(fn) ?? this.#inspector.internalsOf(fn);
     if (this.#limits.skipsScopes?.(scopes)) return;
     if (!this.#seen.has(realm)) this.#addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.#add(part, name);
     for (const argument of bound?.given ?? []) this.#noteUnreplaceable(argument, name);
-    const text = Function.prototype.toString.call(fn);
-    if (text.endsWith("{ [native code] }")) return;
-    const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
-    // A name after a dot is a property, unless the dot is part of a spread.
-    const names = new Set(text.match(/(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
+    if (isNative(fn)) return;
+    const facts = factsOf(fn);
+    const text = sourceOf(fn);
     // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process.
     const isNodes = isNodeScope(scopes) && this.#inspector.fileOf(fn)?.startsWith("node:");
-    const variables = variablesIn(scopes, names).filter(({ depth }) => !isNodes || depth < scopes.length - 1);
+    const variables = variablesOf(fn, scopes).filter(({ depth }) => !isNodes || depth < scopes.length - 1);
     this.variables.set(fn, variables);
     for (const variable of variables) {
       if (platformVariable.test(variable.name)) continue;
       this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
-      if (isModule(target)) this.#visitModule(target, words);
+      if (isModule(target)) this.#visitModule(target, facts.namesProperty);
       else this.#follow(variable.value, variable.name, fn, true);
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
@@ -190,7 +189,7 @@ export class Reachable {
       this.#add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
     }
     this.#from = { holder: fn };
-    if (/\bstatic\s+#/.test(text)) this.#visitPrivateFields(fn, name);
+    if (facts.hasStaticPrivateMembers) this.#visitPrivateFields(fn, name);
     // `super()` in a subclass of `Date` reads the clock.
     for (let child: object | null = fn; child; child = Object.getPrototypeOf(child)) {
       const parent: unknown = Object.getPrototypeOf(child);
@@ -200,8 +199,8 @@ export class Reachable {
   }
 
   /** Compilers turn imports into properties of the module: only those that the function names are followed. */
-  #visitModule(module: object, words: ReadonlySet<string>): void {
-    for (const name of Object.keys(module).filter((key) => words.has(key))) {
+  #visitModule(module: object, isUsed: (key: string) => boolean): void {
+    for (const name of Object.keys(module).filter(isUsed)) {
       const value = valueIn(module, name);
       this.#from = { ...this.#from, variable: name };
       if (this.#sources.has(value)) this.mayImportSources = true;
@@ -273,10 +272,14 @@ export class Reachable {
 
   /** Recognizes the real `Date` and `Date.now` while fake timers have replaced them. */
   #dateSourceOf(fn: AnyFunction): Source | undefined {
-    const name = /^function (now|Date)\(\) \{ \[native code\] \}$/.exec(Function.prototype.toString.call(fn))?.[1];
+    const name = /^function (now|Date)\(\) \{ \[native code\] \}$/.exec(sourceOf(fn))?.[1];
     return name === undefined ? undefined : this.#sources.get(name === "now" ? Date.now : Date);
   }
 }
+
+/** The variables in a function's scopes that it uses: all of them, if its text cannot be analysed. */
+export const variablesOf = (fn: AnyFunction, scopes: readonly Scope[]): readonly Variable[] =>
+  variablesIn(scopes, factsOf(fn).variables?.keys() ?? new Set(scopes.flatMap(({ object }) => Object.keys(object))));
 
 /** Resolves each name in the innermost scope that declares it. */
 export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): readonly Variable[] {
@@ -297,6 +300,10 @@ function valueIn(object: object, name: string): unknown {
   }
 }
 
+/** Whether a value is `require`, under any name. Its cache leads to every module in the process. */
+export const isRequire = (value: unknown): value is NodeJS.Require =>
+  typeof value === "function" && Object.hasOwn(value, "cache") && Object.hasOwn(value, "resolve");
+
 const isNamespace = (module: object): boolean => builtin("node:util")?.types.isModuleNamespaceObject(module) ?? false;
 
 export const isModule = (value: unknown): value is object =>
@@ -316,5 +323,5 @@ const isRuntimeObject = (object: object): boolean =>
 
 function isUserClass(prototype: object): boolean {
   const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-  return typeof made !== "function" || !Function.prototype.toString.call(made).endsWith("{ [native code] }");
+  return typeof made !== "function" || !isNative(made);
 }

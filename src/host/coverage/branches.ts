@@ -5,8 +5,15 @@
  * it may be that of an enclosing range, and an `if` without `else` has no range for its false case. So all other counts
  * follow from the syntax.
  */
+
+import {
+  childrenOf,
+  contains,
+  type FunctionSyntax,
+  type Range,
+  type SyntaxNode,
+} from "../../conformance/javascript/index.ts";
 import type { BranchKind, CoveredBranch, CoveredFunction, Hits } from "../../output/report/conformance/index.ts";
-import { childrenOf, contains, type FunctionSyntax, type Range, type SyntaxNode } from "./syntax.ts";
 
 interface CountedFunction extends Pick<CoveredFunction, "hits" | "statements" | "branches"> {
   /** The functions and classes directly inside this one, and how often each was created. */

@@ -3,13 +3,13 @@ import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached, type Source } from "../../base/source/index.ts";
+import { contains, parseFile, type Range, type Syntax } from "../../conformance/javascript/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";
 import { countFunctions } from "./branches.ts";
 import type { Use } from "./implementation-functions.ts";
 import { type Counts, countAt, type Profiler } from "./profiler.ts";
 import { type OriginalFile, Script } from "./script.ts";
-import { contains, functionAt, parse, type Range, type Syntax } from "./syntax.ts";
 
 export class ImplementationCode {
   readonly #profiler: Profiler;
@@ -31,11 +31,13 @@ export class ImplementationCode {
     const offset = script.offsetAt(lineNumber, columnNumber);
     const generated = this.#includeAt(script, offset) ? this.#parsed(script) : undefined;
     const range = generated && definitionAt(generated, offset);
-    return (
-      range &&
-      generated.references.filter(
-        ({ start, scope }) => contains(range, { start, end: start + 1 }) && !(scope && contains(range, scope)),
-      )
+    if (!range) return undefined;
+    // An assignment does not lead to the variable's value, and `this` comes from outside even where it is declared.
+    return generated.references.filter(
+      ({ node, name, scope }) =>
+        contains(range, node as Range) &&
+        !generated.assigned.has(node) &&
+        (name === "this" || !scope || !contains(range, scope as Range)),
     );
   }
 
@@ -102,7 +104,7 @@ export class ImplementationCode {
   }
 
   #parsed({ path, text }: OriginalFile): Syntax | undefined {
-    return cached(this.#syntax, text, () => parse(text, path));
+    return cached(this.#syntax, text, () => parseFile(text, path));
   }
 
   /** Packages and Lockstep are not reported, except for the bundled protocols and the package of the definition. */
@@ -115,7 +117,8 @@ export class ImplementationCode {
 
 /** The function or class that V8 locates at an offset. A class is located at its constructor, if it has one. */
 function definitionAt(syntax: Syntax, offset: number): Range | undefined {
-  const found = functionAt(syntax, offset);
+  const found = syntax.functions.findLast(({ start, body }) => start <= offset && offset < body.start);
   if (found && found.node.kind !== "constructor") return found;
-  return syntax.classes.findLast(({ start, end }) => start <= offset && offset < end);
+  const classes = syntax.paths.flatMap(({ node, parent }) => (node.type === "ClassBody" ? (parent.node as Range) : []));
+  return classes.findLast(({ start, end }) => start <= offset && offset < end);
 }

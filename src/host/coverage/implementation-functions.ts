@@ -5,16 +5,22 @@
  */
 import type { Debugger } from "node:inspector";
 import { types } from "node:util";
-import { Inspector, platformVariable } from "../../conformance/interception/index.ts";
+import {
+  Inspector,
+  type Internals,
+  isRequire,
+  platformVariable,
+  variablesOf,
+} from "../../conformance/interception/index.ts";
+import { factsOf, isNative, type Reference } from "../../conformance/javascript/index.ts";
 import type { Processes } from "../../conformance/protocol/definition/index.ts";
-import type { Reference } from "./syntax.ts";
 
 type AnyFunction = (...given: never[]) => unknown;
 export type Use = Pick<Reference, "name" | "member">;
 
 /**
  * Calls `visit` with each function that is found. It returns the variables from outside that the function uses, or
- * undefined if every word of its text should be taken for one.
+ * undefined if it does not know them.
  */
 export function walkImplementation(
   processes: readonly Processes[string][],
@@ -34,10 +40,10 @@ export function walkImplementation(
     const known = usesThis.get(fn);
     if (known !== undefined) return known;
     const location = inspector.locationOf(fn);
-    const uses = location ? (visit(location) ?? wordsOf(fn)) : [];
+    const { scopes, bound } = inspector.internalsOf(fn);
+    const uses = location ? (visit(location) ?? usesOf(fn, scopes)) : [];
     const isMethod = uses.some(({ name }) => name === "this");
     usesThis.set(fn, isMethod);
-    const { scopes, bound } = inspector.internalsOf(fn);
     if (bound) for (const value of [bound.target, bound.self, ...bound.given]) add(value);
     for (const { name, member } of uses) {
       if (platformVariable.test(name)) continue;
@@ -71,19 +77,12 @@ export function walkImplementation(
 }
 
 const isBuiltIn = (value: unknown): boolean =>
-  typeof value === "function" &&
-  !String(value.name).startsWith("bound ") &&
-  Function.prototype.toString.call(value).endsWith("{ [native code] }");
+  typeof value === "function" && !String(value.name).startsWith("bound ") && isNative(value);
 
-/** Its cache leads to every module in the process, including the compiler. */
-const isRequire = (value: unknown): boolean =>
-  typeof value === "function" && Object.hasOwn(value, "cache") && Object.hasOwn(value, "resolve");
-
-const wordsOf = (fn: AnyFunction): readonly Use[] =>
-  Array.from(new Set(Function.prototype.toString.call(fn).match(/[\p{ID_Continue}$]+/gu)), (name) => ({
-    name,
-    member: undefined,
-  }));
+function usesOf(fn: AnyFunction, scopes: Internals["scopes"]): readonly Use[] {
+  const names = variablesOf(fn, scopes).map(({ name }) => name);
+  return (factsOf(fn).usesThis ? ["this", ...names] : names).map((name) => ({ name, member: undefined }));
+}
 
 const isPlainObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { isAbsolute } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import type { Range } from "../../conformance/javascript/index.ts";
 import type { LoadedScript } from "./profiler.ts";
-import type { Range } from "./syntax.ts";
 
 /** A file as its author wrote it. `path` is absolute. */
 export interface OriginalFile {

@@ -16,6 +16,7 @@ import {
   type Snapshot,
   variablesIn,
 } from "../../interception/index.ts";
+import { factsOf } from "../../javascript/index.ts";
 import { ImplementationError, ImpureCodeError } from "../../protocol/runtime/index.ts";
 
 export interface RepeatableCall {
@@ -137,7 +138,7 @@ export class HiddenState {
       const { owner, key, name, value: first } = field;
       const latest = cached(current, owner, () => new Map(this.#inspector.privateFieldsOf(owner))).get(key);
       if (Object.is(first, latest)) return [];
-      const holders = [...this.#reachable.variables.keys()].filter((fn) => String(fn).includes(`.${key}`));
+      const holders = [...this.#reachable.variables.keys()].filter((fn) => factsOf(fn).namesProperty(key));
       return [{ name, first, latest, holders, field }];
     });
   }

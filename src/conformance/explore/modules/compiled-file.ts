@@ -12,15 +12,19 @@ import { pathToFileURL } from "node:url";
 import { runInThisContext } from "node:vm";
 import { cached } from "../../../base/source/index.ts";
 import { packageOf } from "../../interception/index.ts";
+import { assignedGlobals, Syntax } from "../../javascript/index.ts";
 import { attempt, userRealm } from "../runtime/index.ts";
-import { importVariable, ModuleSyntax } from "./module-syntax.ts";
+import { defaultVariable, importVariable, ModuleSyntax } from "./module-syntax.ts";
 
 export type Factory = (this: unknown, ...given: unknown[]) => unknown;
 
 const commonParameters = `${importVariable}, require, __filename, __dirname`;
 /** Precedes the module's own text. Coverage looks for it. */
 const codeMarker = "/* module */";
-const classDeclaration = /\b(?:class|function)\s+([A-Z][\w$]*)|\b([A-Z][\w$]*)\s*=\s*class\b/g;
+/** `import()` needs the keyword, which cannot be escaped, and then a parenthesis or the start of a comment. */
+const mayImport = /\bimport\s*[(/<-]/;
+/** Node loads its implementation of these on first use, which is too slow for a step. */
+const fetchClasses = ["Response", "Request", "Headers", "FormData", "WebSocket", "MessageEvent"];
 
 export class CompiledFile {
   readonly text: string;
@@ -31,13 +35,16 @@ export class CompiledFile {
    * CommonJS: they have `require`, honour `__esModule`, and may import names that are only types.
    */
   readonly isNativeModule: boolean;
-  /** The numbers of the variables that can be read from outside: exports, and names that look like classes. */
+  /** The numbers of the variables that can be read from outside: all of the top level, if the file is parsed. */
   readonly variables = new Map<string, number>();
-  /** If the code mentions the global object: the names of the properties that it assigns, on any object. */
-  readonly globalNames: readonly string[] | undefined;
-  /** Whether the code may contain `import()` or `import.meta`. */
+  /** The global variables that the code visibly assigns, if the file is parsed. */
+  readonly globalNames: readonly string[];
+  /** Whether the code contains `import()` or `import.meta`. */
   readonly usesImporter: boolean;
   readonly #file: string;
+  /** Undefined for a CommonJS file of a package without `import()`. Those are many, and run as they are. */
+  readonly #parsed: ModuleSyntax | undefined;
+  readonly #classVariables = new Map<string, readonly (number | string)[]>();
   /** By realm, and by the text before the code. */
   readonly #factories = new WeakMap<object, Map<string, Factory>>();
 
@@ -46,22 +53,38 @@ export class CompiledFile {
     this.#file = file;
     this.text = text.replace(/^(\uFEFF?)#!/, "$1//");
     this.isNativeModule = isNativeModule;
-    if (/\bglobalThis\b|\bglobal\s*[.[;,)]/.test(text))
-      this.globalNames = [...new Set(text.match(/(?<=(?<!\bthis)\.)[\w$]+(?=\s*(?:\?\?|\|\|)?=[^=])/g))];
-    this.usesImporter = /\bimport\s*[(.]/.test(text);
-    const add = (name: string) => cached(this.variables, name, () => this.variables.size);
-    for (const [, declared, assigned] of text.matchAll(classDeclaration)) add(declared ?? assigned!);
-    const isCommonJs = !isNativeModule && attempt(() => this.commonJsFactory()).ok;
-    this.syntax = isCommonJs ? undefined : new ModuleSyntax(this.text, "module");
-    for (const local of this.syntax?.exports.values() ?? []) if (typeof local === "string") add(local);
-    // Node loads its implementation of `fetch` on first use, which must not happen in a step.
-    if (/\b(?:Response|Request|Headers|FormData|WebSocket|MessageEvent)\b/.test(text)) void Response;
+    const runsAsItIs =
+      !isNativeModule &&
+      packageOf(file) !== undefined &&
+      !mayImport.test(text) &&
+      attempt(() => this.commonJsFactory()).ok;
+    const tree = runsAsItIs ? undefined : parseModule(this.text, isNativeModule);
+    this.#parsed = tree && new ModuleSyntax(this.text, tree);
+    this.syntax = tree?.program.sourceType === "module" ? this.#parsed : undefined;
+    this.usesImporter = this.#parsed?.usesImporter ?? false;
+    this.globalNames = tree ? assignedGlobals(tree) : [];
+    for (const name of [...(tree?.topLevelNames ?? []), ...(this.syntax?.exports.values() ?? [])])
+      if (typeof name === "string") cached(this.variables, name, () => this.variables.size);
+    if (fetchClasses.some((name) => text.includes(name))) void Response;
+  }
+
+  /**
+   * The arguments for GET that may give the class of this name. In the user's files, any variable may hold it, since a
+   * minifier can rename the variable and keep the name of the class.
+   */
+  variablesForClass(name: string): readonly (number | string)[] {
+    return cached(this.#classVariables, name, () => {
+      if (packageOf(this.#file) === undefined) return [...this.variables.values()];
+      if (!this.#parsed) return /^[\w$]+$/.test(name) && this.text.includes(name) ? [name] : [];
+      const index = this.variables.get(name === "default" ? defaultVariable : name);
+      return index === undefined ? [] : [index];
+    });
   }
 
   /** Its parameters are the `commonParameters`, `module` and `exports`. */
   commonJsFactory(): Factory {
     return this.#compile(`(function (${commonParameters}, module, exports) {`, () => {
-      const body = this.usesImporter ? new ModuleSyntax(this.text, "commonjs").body : this.text;
+      const body = this.#parsed?.body ?? this.text;
       return `${body}\n;${importVariable}.bind(${this.#getter()}); })`;
     });
   }
@@ -81,7 +104,7 @@ export class CompiledFile {
   }
 
   #getter(): string {
-    return accessor([...this.variables.keys()]);
+    return this.#parsed ? accessor([...this.variables.keys()]) : "(name$$) => eval(name$$)";
   }
 
   #compile(head: string, rest: () => string): Factory {
@@ -98,6 +121,12 @@ export class CompiledFile {
       },
     );
   }
+}
+
+/** A file that Node's rules do not make an ES module is one only if it cannot be CommonJS. */
+function parseModule(text: string, isNativeModule: boolean): Syntax {
+  const script = isNativeModule ? undefined : attempt(() => new Syntax(text, { sourceType: "commonjs" }));
+  return script?.ok ? script.value : new Syntax(text, { sourceType: "module" });
 }
 
 /** The text of a function that evaluates one of these expressions, by its number. */

@@ -1,4 +1,4 @@
-/** Gives each instance of a node its own copies of modules. It includes a parser, so it is loaded on demand. */
+/** Gives each instance of a node its own copies of modules. It is loaded on demand. */
 
 export type { ModuleTools } from "./module-graph.ts";
 export { ModuleSystem } from "./module-system.ts";

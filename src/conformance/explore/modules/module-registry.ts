@@ -36,7 +36,7 @@ export interface RegistryHost {
   externalExportsOf(record: ModuleRecord): unknown;
 }
 
-type Accessor = (index: number, value?: unknown) => unknown;
+type Accessor = (index: number | string, value?: unknown) => unknown;
 
 class ModuleCopy {
   status: "new" | "evaluating" | "evaluated" | "failed" = "new";
@@ -113,13 +113,16 @@ export class ModuleRegistry implements NodeModules {
   prototypeOf(key: string): object | undefined {
     const name = classNameOf(key);
     let named: object | undefined;
-    for (const [record, { getVariable }] of this.#copies) {
-      const index = record.compiled?.variables.get(name);
-      const found = index === undefined ? undefined : attempt(() => Object(getVariable?.(index)).prototype);
-      if (!found?.ok || !found.value) continue;
-      if (keyOfClass(found.value) === key) return found.value;
-      if (record.package === undefined) named ??= found.value;
-    }
+    for (const [record, { getVariable }] of this.#copies)
+      for (const variable of record.compiled?.variablesForClass(name) ?? []) {
+        const found = attempt(() => {
+          const value = getVariable?.(variable);
+          return typeof value === "function" && value.name === name && value.prototype;
+        });
+        if (!found.ok || !found.value) continue;
+        if (keyOfClass(found.value) === key) return found.value;
+        if (record.package === undefined) named ??= found.value;
+      }
     return named ?? this.#shared?.prototypeOf(key);
   }
 

@@ -3,20 +3,21 @@
  * Every edit keeps the length of the text, so positions in stacks and in coverage need no source map.
  */
 import {
-  type AnyNode,
   type ExportDefaultDeclaration,
   type ExportNamedDeclaration,
-  type Identifier,
-  type Literal,
+  isInFunction,
   type Node,
-  parse,
-} from "acorn";
-import { ancestor } from "acorn-walk";
-import { namesIn } from "../sharing/declarations.ts";
+  nameOf,
+  type Range,
+  type Syntax,
+  stringOf,
+  targetsIn,
+} from "../../javascript/index.ts";
 
 /** The variable that stands in for `import` in `import()` and `import.meta`. It has the same length. */
 export const importVariable = "$mport";
-const defaultVariable = "$default";
+/** Holds a default export that has no name. */
+export const defaultVariable = "$default";
 
 /** An export of another module. The name `*` stands for its namespace. */
 export interface Import {
@@ -36,39 +37,29 @@ export class ModuleSyntax {
   /** The names to which a function assigns. Their importers must see later values. */
   readonly reassigned = new Set<string>();
   hasAwait = false;
+  /** Whether the code contains `import()` or `import.meta`. */
+  usesImporter = false;
   /** Whether the module has nothing but imports and re-exports. */
   isBarrel = true;
   readonly #text: string;
   readonly #edits: { start: number; end: number; text: string }[] = [];
 
-  /** Throws a `SyntaxError`. In a CommonJS module, only `import()` is rewritten. */
-  constructor(text: string, sourceType: "module" | "commonjs") {
+  /** In a CommonJS module, only `import()` is rewritten. */
+  constructor(text: string, { program, paths, references, assigned }: Syntax) {
     this.#text = text;
-    const program = parse(text, { ecmaVersion: "latest", sourceType });
-    for (const statement of program.body) this.#readStatement(statement);
+    for (const statement of program.body) this.#readStatement(statement as Node & Range);
     for (const [name, local] of this.exports)
       if (typeof local === "string") this.exports.set(name, this.imports.get(local) ?? local);
-    const isInFunction = (parents: readonly Node[]) =>
-      parents.some(({ type }) => /Function|^PropertyDefinition/.test(type));
-    const noteAssignment = (target: AnyNode, parents: readonly Node[]) => {
-      if (target.type !== "MemberExpression" && isInFunction(parents))
-        for (const name of namesIn(target)) this.reassigned.add(name);
-    };
-    const renameImport = ({ start }: Node) => this.#replace(start, start + importVariable.length, importVariable);
-    ancestor(program, {
-      ImportExpression: renameImport,
-      MetaProperty: (node) => node.meta.name === "import" && renameImport(node),
-      AssignmentExpression: ({ left }, _, parents) => noteAssignment(left, parents),
-      UpdateExpression: ({ argument }, _, parents) => noteAssignment(argument, parents),
-      ForInStatement: ({ left }, _, parents) => noteAssignment(left, parents),
-      ForOfStatement: (node, _, parents) => {
-        noteAssignment(node.left, parents);
-        this.hasAwait ||= node.await && !isInFunction(parents);
-      },
-      AwaitExpression: (_node, _, parents) => {
-        this.hasAwait ||= !isInFunction(parents);
-      },
-    });
+    for (const one of references)
+      if (assigned.has(one.node) && one.scope === program && isInFunction(one)) this.reassigned.add(one.name);
+    for (const path of paths) {
+      const { node } = path;
+      if (node.type === "ImportExpression" || (node.type === "MetaProperty" && node.meta.name === "import")) {
+        this.usesImporter = true;
+        this.#replace(node.start!, node.start! + importVariable.length, importVariable);
+      } else if (node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await))
+        this.hasAwait ||= !isInFunction(path);
+    }
   }
 
   get body(): string {
@@ -85,20 +76,19 @@ export class ModuleSyntax {
     this.#edits.push({ start, end, text });
   }
 
-  #readStatement(node: AnyNode): void {
-    const specifier = "source" in node && node.source ? nameOf(node.source as Literal) : undefined;
+  #readStatement(node: Node & Range): void {
+    const specifier = "source" in node && node.source ? stringOf(node.source) : undefined;
     if (specifier !== undefined) this.specifiers.add(specifier);
     if (node.type === "ExportNamedDeclaration") this.#readExports(node, specifier);
     else if (node.type === "ExportDefaultDeclaration") this.#readDefault(node);
     else if (node.type === "ExportAllDeclaration") {
-      if (node.exported) this.exports.set(nameOf(node.exported), { specifier: specifier!, name: "*" });
-      else this.stars.push(specifier!);
+      this.stars.push(specifier!);
       this.#replace(node.start, node.end, ";");
     } else if (node.type === "ImportDeclaration") {
       for (const one of node.specifiers) {
         const name =
           one.type === "ImportSpecifier"
-            ? nameOf(one.imported)
+            ? exportNameOf(one.imported)
             : one.type === "ImportDefaultSpecifier"
               ? "default"
               : "*";
@@ -109,27 +99,37 @@ export class ModuleSyntax {
     } else this.isBarrel = false;
   }
 
-  #readExports({ start, end, declaration, specifiers }: ExportNamedDeclaration, specifier: string | undefined): void {
-    for (const { local, exported } of specifiers)
-      this.exports.set(nameOf(exported), specifier === undefined ? nameOf(local) : { specifier, name: nameOf(local) });
+  #readExports(
+    { start, end, declaration, specifiers }: ExportNamedDeclaration & Range,
+    specifier: string | undefined,
+  ): void {
+    for (const one of specifiers) {
+      const name = one.type === "ExportSpecifier" ? exportNameOf(one.local) : "*";
+      this.exports.set(exportNameOf(one.exported), specifier === undefined ? name : { specifier, name });
+    }
     this.#replace(start, declaration?.start ?? end, ";");
     if (!declaration) return;
     this.isBarrel = false;
     const declared = declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration];
-    for (const name of declared.flatMap(({ id }) => namesIn(id))) this.exports.set(name, name);
+    const targets = declared.flatMap((one) => ("id" in one ? targetsIn(one.id) : []));
+    for (const name of targets.map(exportNameOf)) this.exports.set(name, name);
   }
 
-  #readDefault({ start, end, declaration }: ExportDefaultDeclaration): void {
+  #readDefault({ start, declaration }: ExportDefaultDeclaration & Range): void {
     this.isBarrel = false;
     const isDeclaration = declaration.type === "FunctionDeclaration" || declaration.type === "ClassDeclaration";
     const id = isDeclaration ? declaration.id : undefined;
     this.exports.set("default", id?.name ?? defaultVariable);
-    if (id) this.#replace(start, declaration.start, ";");
-    else if (isDeclaration) {
-      const [keywords] = /^class|^[^(]*/.exec(this.#text.slice(declaration.start, end))!;
-      this.#replace(start, declaration.start + keywords.length, `;${keywords} ${defaultVariable} `);
-    } else this.#replace(start, this.#text.indexOf("default", start) + "default".length, `;let ${defaultVariable}=`);
+    const from = declaration.start!;
+    if (id) this.#replace(start, from, ";");
+    else if (declaration.type === "ClassDeclaration")
+      this.#replace(start, from + "class".length, `;class ${defaultVariable} `);
+    else if (declaration.type === "FunctionDeclaration") {
+      const keywords = `${declaration.async ? "async " : ""}function${declaration.generator ? "*" : ""}`;
+      const parameters = declaration.params[0]?.start ?? declaration.body.start!;
+      this.#replace(start, parameters, `;${keywords} ${defaultVariable}${declaration.params.length > 0 ? "(" : "()"}`);
+    } else this.#replace(start, Number(declaration.extra?.parenStart ?? from), `;let ${defaultVariable}=`);
   }
 }
 
-const nameOf = (node: Identifier | Literal): string => (node.type === "Identifier" ? node.name : String(node.value));
+const exportNameOf = (node: Node): string => stringOf(node) ?? nameOf(node)!;

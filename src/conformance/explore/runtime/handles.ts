@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { cached, closest } from "../../../base/source/index.ts";
 import { type CallSite, packageOf } from "../../interception/index.ts";
+import { isOptionalProperty, parseFile } from "../../javascript/index.ts";
 import { callerFile, callerSite } from "./errors/source-lines.ts";
 import { attempt, currentActivity, type NodeServices, outsideActivity } from "./step/activity.ts";
 import type { Directory } from "./step/steps.ts";
@@ -21,16 +22,17 @@ const userSite = (): CallSite | undefined =>
     return /^(?:node:|$)/.test(file) || packageOf(file) !== undefined ? undefined : callerSite();
   });
 
-/**
- * Whether a file gives a name a default value. With `acceptsTests`, testing it counts too, as in `logger?.info()` and
- * `if (logger)`.
- */
-function isOptional(name: string, { file }: CallSite, acceptsTests: boolean): boolean {
-  const read = attempt(() => outsideActivity(() => readFileSync(file!, "utf8")));
-  if (!read.ok || !/^\w+$/.test(name)) return false;
-  const withDefault = String.raw`[{,]\s*${name}(?:\s*:\s*\w+)?\s*=[^=>]`;
-  const tested = String.raw`\b${name}\s*(?:\?|\|\||&&|[!=]==?\s*(?:undefined|null))|(?:\bif\s*\(!?|typeof )[\w.]*\b${name}\s*[)!=]`;
-  return new RegExp(acceptsTests ? `${withDefault}|${tested}` : withDefault).test(read.value);
+/** The answers of `isOptional`. Each search has its own site objects, so it reads a changed file again. */
+const optionalNames = new WeakMap<CallSite, Map<string, boolean>>();
+
+/** Whether the code at `site` expects that the name may be missing. False if its file cannot be read or parsed. */
+function isOptional(name: string, site: CallSite, acceptsTests: boolean): boolean {
+  const answers = cached(optionalNames, site, () => new Map<string, boolean>());
+  return cached(answers, `${acceptsTests} ${name}`, () => {
+    const { file = "", line = 0 } = site;
+    const parsed = attempt(() => outsideActivity(() => parseFile(readFileSync(file, "utf8"), file)));
+    return parsed.ok && parsed.value !== undefined && isOptionalProperty(parsed.value, name, line, acceptsTests);
+  });
 }
 
 /**

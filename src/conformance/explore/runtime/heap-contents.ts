@@ -1,7 +1,7 @@
 /** Lists what an object holds, including what only the inspector can read: private fields and the variables of closures. */
 import { types } from "node:util";
-import { cached } from "../../../base/source/index.ts";
-import { type Inspector, isNodeScope, variablesIn } from "../../interception/index.ts";
+import { type Inspector, isNodeScope, variablesOf } from "../../interception/index.ts";
+import { factsOf, isNative, sourceOf } from "../../javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";
@@ -17,7 +17,6 @@ export const suspendedLabel = "suspended";
 export const maxHeapObjects = 5000;
 
 const suspended: Contents = [suspendedLabel, []];
-const variableNames = new Map<string, readonly string[]>();
 
 /** Returns a function that reads an object, or returns `undefined` for one that cannot be read, such as an iterator. */
 export function heapReader(
@@ -62,19 +61,18 @@ function contentsOf(
     parts.push(key, ...(get || set ? [get, set] : [value]));
   }
   const mayHavePrivateFields =
-    typeof object === "function" ? /\bstatic\s*#/.test(sourceOf(object) ?? "") : declaresPrivateNames(prototype);
+    typeof object === "function" ? factsOf(object).hasStaticPrivateMembers : declaresPrivateNames(prototype);
   if (mayHavePrivateFields) parts.push(...inspector.privateFieldsOf(object).flat());
   return [internal[0], parts];
 }
 
-const declaresPrivateNames = (prototype: object | null): boolean =>
-  prototype !== null &&
-  (sourceOf(Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value)?.includes("#") ||
-    declaresPrivateNames(Object.getPrototypeOf(prototype)));
-
-function sourceOf(fn: unknown): string | undefined {
-  const text = typeof fn === "function" ? Function.prototype.toString.call(fn) : "";
-  return text.endsWith("{ [native code] }") ? undefined : text;
+function declaresPrivateNames(prototype: object | null): boolean {
+  if (prototype === null) return false;
+  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+  return (
+    (typeof made === "function" && factsOf(made).hasPrivateMembers) ||
+    declaresPrivateNames(Object.getPrototypeOf(prototype))
+  );
 }
 
 /** What an object holds besides its properties. */
@@ -99,20 +97,11 @@ function internalsOf(object: object, inspector: Inspector, order: EntryOrder): C
 }
 
 function closureOf(fn: AnyFunction, inspector: Inspector): Contents | undefined {
+  if (!isNative(fn) && factsOf(fn).variables?.size === 0) return [sourceOf(fn), []];
   const { scopes, bound } = inspector.internalsOf(fn);
   if (bound) return ["bound", [bound.target, bound.self, ...bound.given]];
-  const source = sourceOf(fn);
   // A native function that belongs to one instance resolves a promise, for which a suspended function may be waiting.
-  if (source === undefined) return suspended;
-  const names = cached(variableNames, source, () => [
-    ...new Set(source.match(/(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*/gu)),
-  ]);
+  if (isNative(fn)) return suspended;
   const own = isNodeScope(scopes) ? scopes.slice(0, -1) : scopes;
-  return [source, variablesIn(own, names).flatMap(({ name, value }) => [name, value])];
-}
-
-/** Whether a function is an arrow function that mentions `this`. */
-export function capturesThis(fn: object): boolean {
-  const source = sourceOf(fn) ?? "";
-  return /^(?:async\s*)?(?:\(|[\w$]+\s*=>)/.test(source) && /\bthis\b/.test(source.replace(/\s\/\/ .*/g, ""));
+  return [sourceOf(fn), variablesOf(fn, own).flatMap(({ name, value }) => [name, value])];
 }

@@ -16,6 +16,7 @@ import {
   type Source,
   variablesIn,
 } from "../../interception/index.ts";
+import { factsOf, sourceOf } from "../../javascript/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
 import { platformFilter } from "./platform-code.ts";
@@ -35,7 +36,9 @@ type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
 /** The scopes of distant functions whose variables hold only code. Later searches need not ask the inspector again. */
 const knownInternals = new WeakMap<object, Internals>();
 
-const textOf = (fn: object): string => Function.prototype.toString.call(fn);
+/** Whether a variable is the one that Vitest or jiti calls in place of `import()`. */
+export const isCompiledImport = ({ name }: { readonly name: string }): boolean =>
+  name.endsWith("_dynamic_import__") || name === "jitiImport";
 
 export class OuterScope {
   readonly reachable: Reachable;
@@ -71,7 +74,7 @@ export class OuterScope {
       skips: (value) => limits.skips(value) || isCovered(value),
     });
     const importersIn = ({ variables }: Reachable) =>
-      [...variables.keys()].filter((fn) => /(?:\bimport|_dynamic_import__|\bjitiImport)\(/.test(textOf(fn)));
+      [...variables].flatMap(([fn, used]) => (factsOf(fn).imports.length > 0 || used.some(isCompiledImport) ? fn : []));
     // A captured source is replaced when a function that sees it is entered, so then every such function is needed.
     const hasCaptures = [...reachable.captures, ...reachable.capturingFields].some(
       ({ source }) => source.kind !== "timer",
@@ -147,11 +150,10 @@ function methodFilter(): (value: object) => boolean {
   const methods = new Set<unknown>();
   return (value) => {
     if (typeof value !== "function") return false;
-    const text = textOf(value);
-    if (/^class\b/.test(text) && value.prototype)
+    if (value.prototype && factsOf(value).isClass)
       for (const { value: method, get, set } of Object.values(Object.getOwnPropertyDescriptors(value.prototype)))
         for (const fn of [method, get, set])
-          if (typeof fn === "function" && fn !== value && text.includes(textOf(fn))) methods.add(fn);
+          if (typeof fn === "function" && fn !== value && sourceOf(value).includes(sourceOf(fn))) methods.add(fn);
     return methods.has(value);
   };
 }

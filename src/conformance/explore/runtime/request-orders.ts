@@ -9,7 +9,8 @@
  *     lanes  lane → the number of its sequence of steps; lanes that may share other data have the same number
  */
 import { cached } from "../../../base/source/index.ts";
-import { capturesThis, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
+import { factsOf } from "../../javascript/index.ts";
+import { heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import { type NodeInstance, openLanesOf } from "./node-instance.ts";
 import { laneOf } from "./step/numbered.ts";
 import type { NodeEffect, StepResult } from "./step/steps.ts";
@@ -105,7 +106,7 @@ export class RequestOrders {
  */
 function hasHiddenReceiver(objects: ReadonlySet<unknown>): boolean {
   const textOf = (fn: unknown) => (typeof fn === "function" ? Function.prototype.toString.call(fn) : "");
-  const arrows = [...objects].filter((fn) => typeof fn === "function" && capturesThis(fn));
+  const arrows = [...objects].filter((fn) => typeof fn === "function" && factsOf(fn).capturesThis);
   if (arrows.length === 0) return false;
   const classes = new Set<unknown>();
   for (const object of objects)

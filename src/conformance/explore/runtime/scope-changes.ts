@@ -10,6 +10,7 @@ import {
   type Variable,
   variablesIn,
 } from "../../interception/index.ts";
+import { factsOf } from "../../javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 
 export interface Change {
@@ -34,9 +35,6 @@ const sampleBudget = { initial: 20_000, perCall: 30 };
 const isSame = (before: unknown, now: unknown): boolean =>
   Object.is(before, now) ||
   (typeof before === "function" && (isHook(now as AnyFunction) || isHook(before as AnyFunction)));
-
-const assignment =
-  /(?<![\w$.]|\b(?:const|let|var) )([\w$]+)\s*(?:\+\+|--|(?:[-+*/%&|^]|\*\*|<<|>>>?|&&|\|\||\?\?)?=(?![=>]))|(?:\+\+|--)([\w$]+)/g;
 
 type Snapshots = Iterable<readonly [Snapshot, name: string]>;
 
@@ -109,12 +107,9 @@ export class ScopeChanges {
 
   #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {
     this.#writers ??= new Map(
-      [...this.#reachable.variables].filter(([fn, variables]) => {
-        if (variables.length === 0) return false;
-        const matches = Function.prototype.toString.call(fn).matchAll(assignment);
-        const assigned = new Set(Array.from(matches, ([, before, after]) => before ?? after));
-        return variables.some(({ name }) => assigned.has(name));
-      }),
+      [...this.#reachable.variables].filter(([fn, variables]) =>
+        variables.some(({ name }) => factsOf(fn).variables?.get(name)?.isAssigned ?? true),
+      ),
     );
     return this.#writers;
   }

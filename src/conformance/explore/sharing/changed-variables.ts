@@ -2,8 +2,17 @@
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
 import { type Inspector, isModule, packageOf, type Reachable, type Reference } from "../../interception/index.ts";
+import {
+  factsOf,
+  globalObjectNames,
+  propertyNamed,
+  type Selector,
+  type Use,
+  usesIn,
+  usesResultOf,
+  variableNamed,
+} from "../../javascript/index.ts";
 import { type AnyFunction, type Change, isOwn } from "../runtime/index.ts";
-import { type Matcher, propertyNamed, type Use, usesIn, variableNamed } from "./variable-uses.ts";
 
 export class ChangedVariables {
   /** The user's variables that have changed, and those of them that the code reads. */
@@ -16,6 +25,7 @@ export class ChangedVariables {
   readonly #files = new Map<unknown, string>();
   /** What the roots reach. */
   readonly #reached: Set<unknown>;
+  readonly #functions: readonly AnyFunction[];
 
   /** Only the code that `roots` reach counts. */
   constructor(inspector: Inspector, reachable: Reachable, roots: readonly unknown[], changes: Iterable<Change>) {
@@ -26,6 +36,7 @@ export class ChangedVariables {
       for (const { holder } of references) cached(targets, holder, () => []).push(target);
     this.#reached = new Set(roots.filter((root) => root !== undefined));
     for (const holder of this.#reached) for (const target of targets.get(holder) ?? []) this.#reached.add(target);
+    this.#functions = [...reachable.variables.keys()].filter((fn) => this.#reached.has(fn));
     for (const change of changes) this.#trace(change);
   }
 
@@ -55,7 +66,7 @@ export class ChangedVariables {
         isFound = true;
         const uses = this.#usesOfVariable(variable!);
         if (uses.length > 0) this.written.add(variable!);
-        if (!isCounter && uses.includes("read")) this.read.add(variable!);
+        if (uses.includes("readAll") || (!isCounter && uses.includes("read"))) this.read.add(variable!);
       }
       level = level
         .filter((one) => one.variable === undefined || (ofPackages.includes(one) && !one.isTopLevel))
@@ -74,28 +85,37 @@ export class ChangedVariables {
   }
 
   #usesOfVariable(name: string): readonly Use[] {
-    return this.#uses(name, (fn) => {
-      const variables = this.#reachable.variables.get(fn)!;
-      const namespaces = variables.flatMap((one) => (isModule(one.value) || types.isProxy(one.value) ? one.name : []));
-      const isVisible = variables.some((one) => one.name === name);
-      return this.#packageOf(fn) === undefined
-        ? variableNamed(name, isVisible, [...namespaces, "globalThis", "global"])
-        : () => false;
+    return this.#functions.flatMap((fn) => {
+      const { variables, namesProperty } = factsOf(fn);
+      if (!(variables?.has(name) || namesProperty(name)) || this.#packageOf(fn) !== undefined) return [];
+      const namespaces = this.#reachable.variables.get(fn)!.flatMap((one) => (isNamespace(one.value) ? one.name : []));
+      return this.#usesIn(fn, variableNamed(name, [...namespaces, ...globalObjectNames]));
     });
   }
 
   #isCounter(property: string): boolean {
-    const uses = this.#uses(property, () => propertyNamed(property));
-    return uses.includes("increment") && !uses.includes("read");
+    const uses = this.#functions.flatMap((fn) =>
+      factsOf(fn).namesProperty(property) ? this.#usesIn(fn, propertyNamed(property)) : [],
+    );
+    return uses.includes("increment") && uses.every((use) => use === "increment" || use === "write");
   }
 
-  #uses(word: string, matcherFor: (fn: AnyFunction) => Matcher): readonly Use[] {
-    return [...this.#reachable.variables.keys()].flatMap((fn) => {
-      const text = Function.prototype.toString.call(fn);
-      return this.#reached.has(fn) && text.includes(word) ? usesIn(text, matcherFor(fn)) : [];
-    });
+  #usesIn(fn: AnyFunction, select: Selector): readonly Use[] {
+    const names = new Set([
+      fn.name,
+      ...(this.#reachable.references.get(fn) ?? []).flatMap(({ variable }) => variable ?? []),
+    ]);
+    const isUsedBy = (caller: AnyFunction, name: string) =>
+      (factsOf(caller).variables?.has(name) || factsOf(caller).namesProperty(name)) && usesResultOf(caller, name);
+    return usesIn(fn, select, () =>
+      this.#functions.some((caller) => [...names].some((name) => isUsedBy(caller, name))),
+    );
   }
 }
+
+/** Whether the properties of a value are variables: it is a module, a loader's wrapper of one, or the global object. */
+const isNamespace = (value: unknown): boolean =>
+  isModule(value) || types.isProxy(value) || Object.hasOwn(Object(value), "globalThis");
 
 /** Whether an assignment fills in a value, replaces or drops code, or replaces an object with a copy of it. */
 function isInitialization([before, now]: readonly [unknown, unknown]): boolean {

@@ -4,12 +4,14 @@
  */
 import { isBuiltin } from "node:module";
 import { cached } from "../../../base/source/index.ts";
-import { packageOf, shortPath } from "../../interception/index.ts";
+import { isRequire, packageOf, shortPath } from "../../interception/index.ts";
+import { factsOf } from "../../javascript/index.ts";
 import {
   type AnyFunction,
   type Attempt,
   attempt,
   hookOf,
+  isCompiledImport,
   type OuterScope,
   type Runtime,
   restart,
@@ -25,8 +27,7 @@ export function hookCompiledImports(
   onImport: OnImport,
 ): void {
   for (const fn of importers)
-    for (const { name, value } of reachable.variables.get(fn)!) {
-      if (!/_dynamic_import__$|^jitiImport$/.test(name)) continue;
+    for (const { name, value } of reachable.variables.get(fn)!.filter(isCompiledImport)) {
       const importer = cached(
         compiledImporters,
         value as AnyFunction,
@@ -79,26 +80,24 @@ export async function preloadNativeImports(
   onImport: OnImport,
 ): Promise<void> {
   for (const fn of importers)
-    for (const [, , specifier] of Function.prototype.toString
-      .call(fn)
-      .matchAll(/(?<![\w$.])import\(\s*(["'`])([^"'`$]+)\1/g)) {
+    for (const specifier of factsOf(fn).imports.filter((one) => one !== undefined)) {
       const file = inspector!.fileOf(fn);
-      const url = isBuiltin(specifier!) ? specifier : file && (await resolve(specifier!, shortPath(file)));
+      const url = isBuiltin(specifier) ? specifier : file && (await resolve(specifier, shortPath(file)));
       // If the import fails, the node gets the same error when it reaches that line.
       const exports = url && (await import(url).catch(() => undefined));
-      if (exports && !isBuiltin(specifier!)) onImport(specifier!, exports);
+      if (exports && !isBuiltin(specifier)) onImport(specifier, exports);
     }
 }
 
 /** `require` works in a step, but a file of the user's that it loads there would not be watched for shared state. */
 export function preloadRequiredFiles({ inspector }: Runtime, { reachable }: OuterScope, onImport: OnImport): void {
-  for (const [fn, variables] of reachable.variables) {
-    const require = variables.find(({ name }) => name === "require")?.value;
-    if (typeof require !== "function") continue;
-    for (const [, , specifier] of Function.prototype.toString.call(fn).matchAll(/\brequire\((["'])(\.[^"']+)\1\)/g)) {
-      const loaded =
-        packageOf(inspector!.fileOf(fn) ?? "") === undefined ? attempt(() => require(specifier)) : undefined;
-      if (loaded?.ok) onImport(specifier!, loaded.value);
+  for (const [fn, variables] of reachable.variables)
+    for (const { name, value: require } of variables) {
+      if (!isRequire(require)) continue;
+      for (const specifier of factsOf(fn).variables?.get(name)?.calledWith ?? []) {
+        if (!specifier.startsWith(".") || packageOf(inspector!.fileOf(fn) ?? "") !== undefined) continue;
+        const loaded = attempt(() => require(specifier));
+        if (loaded.ok) onImport(specifier, loaded.value);
+      }
     }
-  }
 }

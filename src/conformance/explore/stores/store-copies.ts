@@ -1,7 +1,8 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import { capturesThis, type EntryOrder } from "../runtime/index.ts";
+import { factsOf, isNative } from "../../javascript/index.ts";
+import type { EntryOrder } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";
 import { uncopyableStore } from "./unexplorable.ts";
 
@@ -37,22 +38,17 @@ function contentsOf(object: object, order: EntryOrder = (entries) => entries): r
 const isConstant = (object: object): boolean =>
   Object.isFrozen(object) && contentsOf(object).length === 0 && !types.isMap(object) && !types.isSet(object);
 
-const sourceOf = (fn: object): string => Function.prototype.toString.call(fn);
-
-/** Whether a class or one of its superclasses uses `#private` members. */
+/** Whether a class or a superclass declares `#private` members. Compiled ones are found as entries of a `WeakMap`. */
 function hasPrivateMembers(prototype: object | null): boolean {
   if (prototype === null) return false;
   const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-  if (typeof made === "function" && /\bthis\??\.#|\b_{1,2}(?:private|classPrivate)[A-Z]/.test(sourceOf(made)))
-    return true;
+  if (typeof made === "function" && factsOf(made).hasPrivateMembers) return true;
   return hasPrivateMembers(Object.getPrototypeOf(prototype));
 }
 
 /** Whether a function has a fixed `this`, so that it would use the original store when it is called on a copy. */
 function isBound(fn: object): boolean {
-  const source = sourceOf(fn);
-  if (source.endsWith("{ [native code] }")) return String(Reflect.get(fn, "name")).startsWith("bound ");
-  return capturesThis(fn);
+  return isNative(fn) ? String(Reflect.get(fn, "name")).startsWith("bound ") : factsOf(fn).capturesThis;
 }
 
 export class StoreCopies {

@@ -1,6 +1,6 @@
 /** Finds the values in some data that could be points in time. */
 import { types } from "node:util";
-import { variablesIn } from "../../interception/index.ts";
+import { variablesOf } from "../../interception/index.ts";
 import { type AnyFunction, encodeData, heapReader, type Runtime } from "../runtime/index.ts";
 
 const maxValues = 200_000;
@@ -39,8 +39,8 @@ export function timesNamedBy(
   depth = 1,
 ): (readonly [name: string, times: readonly number[]])[] {
   if (typeof fn !== "function" || !runtime.inspector) return [];
-  const names = new Set(Function.prototype.toString.call(fn).match(/(?<![\w$.])[A-Za-z_$][\w$]*/g));
-  return variablesIn(runtime.inspector.internalsOf(fn as AnyFunction).scopes, names).flatMap(({ name, value }) => {
+  const { scopes } = runtime.inspector.internalsOf(fn as AnyFunction);
+  return variablesOf(fn as AnyFunction, scopes).flatMap(({ name, value }) => {
     if (typeof value === "function") return depth > 0 ? timesNamedBy(runtime, value, depth - 1) : [];
     return types.isProxy(value) || encodeData(value) === undefined
       ? []
