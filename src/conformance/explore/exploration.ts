@@ -166,17 +166,20 @@ class Exploration {
   }
 
   /** State that the nodes share can hide a failure, invent one, or make a replay differ. */
-  async #checkSharedState(verdict: Verdict): Promise<Verdict> {
+  #checkSharedState(verdict: Verdict): Verdict {
     const { problem } = this.#attempt!;
     const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
     if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
     const { sharedState } = this.#code;
-    const { always, atEnd, as } = this.#input.settings;
+    const { stores, always, atEnd, as } = this.#input.settings;
     sharedState.look("inherited");
     sharedState.look("find");
-    const { read, written, packages } = await sharedState.variables();
-    for (const [name, check] of written.length > 0 ? Object.entries({ always, atEnd, as }) : []) {
-      const variable = check && (await sharedState.variables(check)).read.find((one) => written.includes(one));
+    const { read, written, packages } = sharedState.variables();
+    const hidden = [...written, ...Array.from(sharedState.nodeGlobals, String)];
+    for (const [name, check] of hidden.length > 0
+      ? Object.entries({ ...Object.fromEntries(stores), always, atEnd, as })
+      : []) {
+      const variable = check && sharedState.variables(check).read.find((one) => hidden.includes(one));
       if (variable) return { verdict: "error", message: sharedWithCheck(name, variable), steps: [] };
     }
     const unexpected = packages.filter((name) => !this.#input.settings.share?.includes(name));

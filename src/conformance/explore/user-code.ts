@@ -87,6 +87,7 @@ export class UserCode {
       preloadRequiredFiles(runtime, scope, this.#onImport);
       await preloadNativeImports(runtime, scope, resolve, this.#onImport);
     }
+    for (const { reachable } of runtime.outerScopes) reachable.ignoreNewGlobals();
   }
 
   optionsOf(name: string): Pick<NodeOptions, "main" | "show" | "env" | "createModules" | "loadCode" | "routes"> {
@@ -143,8 +144,9 @@ export class UserCode {
   readonly #onImport = (specifier: string, exports: unknown): void =>
     this.#share(isModule(exports) ? { ...exports } : { [specifier]: exports });
 
-  #share(roots: object, outer: object = {}): void {
-    this.runtime.prepare({ ...outer, ...roots });
+  /** `outer` is given with the nodes themselves, whose scope also watches the global object. */
+  #share(roots: object, outer?: object): void {
+    this.runtime.prepare({ ...outer, ...roots }, { hasAllGlobals: outer !== undefined });
     const scope = this.runtime.outerScopes.at(-1);
     if (scope) this.sharedState.watch(scope, Object.values(roots));
   }
@@ -159,7 +161,11 @@ export class UserCode {
     const { file: baseFile, scenario } = this.#source;
     const { share = [], env } = this.#settings;
     const settings = { tools: await this.#loadTools(), baseFile, hiddenGlobals: scenario?.globals ?? [], share, env };
-    this.modules = new ModuleSystem(this.runtime, { ...settings, onExternal: this.#onImport });
+    this.modules = new ModuleSystem(this.runtime, {
+      ...settings,
+      nodeGlobals: this.sharedState.nodeGlobals,
+      onExternal: this.#onImport,
+    });
     this.classes = new OuterClasses(this.runtime.outerScopes);
     this.#scenario = scenario && new ScenarioCopies(this.runtime, this.modules, scenario, this.#settings);
   }

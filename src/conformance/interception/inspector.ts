@@ -38,6 +38,9 @@ interface Breakpoint {
   readonly handlers: ((entry: Entry) => void)[];
 }
 
+/** The URL of each script by its id, which is the same in all sessions of a thread. */
+const scriptUrls = new Map<string, string>();
+
 const boxName = "lockstep.inspector";
 
 /** A session in this thread, where every request is answered before `post` returns. */
@@ -47,7 +50,6 @@ export class Inspector {
   readonly #box: { value?: unknown } = {};
   readonly #boxId: string;
   readonly #breakpoints = new Map<string, Breakpoint>();
-  readonly #scripts = new Map<string, string>();
   #isDebugging = false;
 
   /** Undefined where there is no inspector, as under Node's permission model. */
@@ -69,7 +71,7 @@ export class Inspector {
     }
     this.#boxId = objectId;
     this.#session.on("Debugger.paused", ({ params }) => this.#paused(params));
-    this.#session.on("Debugger.scriptParsed", ({ params }) => this.#scripts.set(params.scriptId, params.url));
+    this.#session.on("Debugger.scriptParsed", ({ params }) => scriptUrls.set(params.scriptId, params.url));
   }
 
   close(): void {
@@ -99,11 +101,11 @@ export class Inspector {
   /** The path or URL of the script that defines a function. The first call is slow, since it lists all scripts. */
   fileOf(fn: AnyFunction): string | undefined {
     const id = this.locationOf(fn)?.scriptId;
-    if (id !== undefined && !this.#scripts.has(id) && !this.#isDebugging) {
+    if (id !== undefined && !scriptUrls.has(id) && !this.#isDebugging) {
       this.#post("Debugger.enable", {});
       this.#post("Debugger.disable", {});
     }
-    return id && this.#scripts.get(id);
+    return id && scriptUrls.get(id);
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {

@@ -5,10 +5,11 @@
  */
 
 import { cached } from "../../base/source/index.ts";
-import { factsOf, isNative, sourceOf } from "../javascript/index.ts";
+import { factsOf, globalObjectNames, isNative, sourceOf } from "../javascript/index.ts";
 import { effectsOf, ruleHelpers } from "../protocol/definition/index.ts";
 import { isSame, pageOf, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
+import { type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
 import type { Inspector, Internals, Scope } from "./inspector.ts";
 import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
 import { Snapshot } from "./snapshot.ts";
@@ -16,6 +17,9 @@ import { currentSources, type Source } from "./sources.ts";
 
 /** The maximum total number of properties and entries. */
 const maxValues = 200_000;
+
+/** What may be spent on the global variables that no function names, after everything else has been visited. */
+const unnamedGlobalsBudget = { functions: 100, values: 20_000 };
 
 /** The frozen copy of the built-in functions that Node's own modules use, and the variables that lead into a loader. */
 export const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
@@ -62,6 +66,8 @@ export interface Reference {
   readonly variable?: string | undefined;
   /** Whether that variable is declared at the top level of a module. */
   readonly isTopLevel?: boolean;
+  /** Set for a global variable that the holder may use without naming it, as in `globalThis[key]`. */
+  readonly isUnnamed?: boolean;
 }
 
 export interface TraversalLimits {
@@ -71,12 +77,10 @@ export interface TraversalLimits {
   readonly maxFunctions?: number;
   /** Further functions whose captures are wanted. */
   readonly sources?: readonly Source[];
-  /** Whether to follow the targets of proxies, in which loaders wrap modules (default false). */
-  readonly followsProxies?: boolean;
+  /** Whether to include the global variables that no function appears to use. The global object is their holder. */
+  readonly hasAllGlobals?: boolean;
   /** Whether to leave out an object or a function, and what can only be reached through it. */
   readonly skips?: (value: object) => boolean;
-  /** The same for a function, by its scopes. */
-  readonly skipsScopes?: (scopes: readonly Scope[]) => boolean;
 }
 
 export class Reachable {
@@ -96,7 +100,7 @@ export class Reachable {
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
   /** Whether the traversal ended at one of its limits. */
-  isPartial = false;
+  readonly isPartial: boolean;
   readonly #inspector: Inspector;
   readonly #sources = new Map<unknown, Source>();
   /**
@@ -105,8 +109,15 @@ export class Reachable {
    */
   readonly #seen = new Set<unknown>([persistentMap, pageOf, isSame, effectsOf, ...ruleHelpers]);
   readonly #queue: (readonly [value: object, name: string])[] = [];
-  /** For the global object and compiled modules: the properties that the code refers to. Only these are tracked. */
+  /** For compiled modules: the properties that the code refers to. Only these are tracked. */
   readonly #sharedProperties = new Map<object, Set<string>>();
+  /** For each global object, the keys that have been tracked or dismissed. */
+  readonly #globalKeys = new Map<object, Set<GlobalKey>>();
+  /** The functions that name each global variable, which need not exist yet. */
+  readonly #globalUsers = new Map<GlobalKey, object[]>();
+  /** The functions and objects through which code can use any global variable. */
+  readonly #globalHolders = new Set<object>();
+  readonly #ignoredGlobals = new Set<GlobalKey>();
   readonly #limits: TraversalLimits;
   #size = 0;
   /** The reference that is being followed. */
@@ -114,30 +125,97 @@ export class Reachable {
 
   /** `roots` maps names to the values from which to start. */
   constructor(inspector: Inspector, roots: object, limits: TraversalLimits = {}) {
-    const { maxFunctions = 500, skips } = limits;
     this.#limits = limits;
     this.#inspector = inspector;
     this.#from = { holder: roots };
     this.#addRealm(globalThis);
     for (const source of limits.sources ?? []) this.#sources.set(Reflect.get(source.owner, source.key), source);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
-    for (const [value, name] of this.#queue) {
-      if (this.#size >= maxValues || this.variables.size >= maxFunctions) {
-        this.isPartial = true;
-        this.mayImportSources = true;
-        break;
+    this.isPartial = !this.#visitQueue(limits.maxFunctions ?? 500, maxValues);
+    this.mayImportSources ||= this.isPartial;
+    this.#visitUnnamedGlobals();
+    for (const [owner, keys] of this.#sharedProperties)
+      for (const key of keys) this.objects.set(new Snapshot(owner, inspector, [key]), key);
+  }
+
+  /** Whether the code names a global variable other than the platform's, or can use any. */
+  get usesGlobals(): boolean {
+    return this.#globalUsers.size + this.#globalHolders.size > 0;
+  }
+
+  get realms(): readonly object[] {
+    return [...this.#globalKeys.keys()];
+  }
+
+  /** The references through which the code can use a global variable. */
+  referencesToGlobal(key: GlobalKey): readonly Reference[] {
+    const common = { variable: String(key), isTopLevel: true };
+    const named = (this.#globalUsers.get(key) ?? []).map((holder) => ({ ...common, holder }));
+    if (this.#ignoredGlobals.has(key)) return named;
+    const isUnused = named.length + this.#globalHolders.size === 0;
+    const holders = isUnused && this.#limits.hasAllGlobals ? this.realms : [...this.#globalHolders];
+    return [...named, ...holders.map((holder) => ({ ...common, holder, isUnnamed: true }))];
+  }
+
+  /** Adds the global variables that have appeared since the traversal to `objects`, as absent. Returns whether any has. */
+  trackNewGlobals(): boolean {
+    const added = this.#trackGlobals();
+    for (const { properties } of added) properties.clear();
+    return added.length > 0;
+  }
+
+  /** Call it after loading a module: the global variables that it has created then count only where code names them. */
+  ignoreNewGlobals(): void {
+    for (const [realm, known] of this.#globalKeys)
+      for (const key of Reflect.ownKeys(realm)) if (!known.has(key)) this.#ignoredGlobals.add(key);
+  }
+
+  /** Takes a snapshot of each global variable that has none yet and that the code can use. */
+  #trackGlobals(): readonly Snapshot[] {
+    const added: Snapshot[] = [];
+    if (!this.usesGlobals && !this.#limits.hasAllGlobals) return added;
+    for (const [realm, known] of this.#globalKeys)
+      for (const key of Reflect.ownKeys(realm)) {
+        if (known.has(key)) continue;
+        known.add(key);
+        if (isPlatformGlobal(realm, key) || this.referencesToGlobal(key).length === 0) continue;
+        added.push(new Snapshot(realm, this.#inspector, [key]));
+        this.objects.set(added.at(-1)!, `globalThis.${String(key)}`);
       }
-      if (skips?.(value)) continue;
+    return added;
+  }
+
+  /** These may have nothing to do with the code, so their size and the clocks in them are not reported. */
+  #visitUnnamedGlobals(): void {
+    for (const { properties } of this.#trackGlobals())
+      for (const [key, value] of properties)
+        for (const reference of this.referencesToGlobal(key)) {
+          this.#from = reference;
+          if (reference.isUnnamed && !isGlobalObject(value)) this.#add(value, String(key));
+        }
+    const [clocks, holders] = [this.unreplaceable.size, this.#globalHolders.size];
+    this.#visitQueue(this.variables.size + unnamedGlobalsBudget.functions, this.#size + unnamedGlobalsBudget.values);
+    for (const name of [...this.unreplaceable.keys()].slice(clocks)) this.unreplaceable.delete(name);
+    for (const holder of [...this.#globalHolders].slice(holders)) this.#globalHolders.delete(holder);
+  }
+
+  /** Empties the queue, and returns whether all of it was within the limits. */
+  #visitQueue(maxFunctions: number, maxSize: number): boolean {
+    let isComplete = true;
+    for (const [value, name] of this.#queue) {
       this.#from = { holder: value };
-      if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
+      if (this.#size >= maxSize || (typeof value === "function" && this.variables.size >= maxFunctions))
+        isComplete = false;
+      else if (this.#limits.skips?.(value)) continue;
+      else if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
-    for (const [owner, keys] of this.#sharedProperties)
-      for (const key of keys)
-        this.objects.set(new Snapshot(owner, inspector, [key]), "globalThis" in owner ? `globalThis.${key}` : key);
+    this.#queue.length = 0;
+    return isComplete;
   }
 
   #addRealm(realm: typeof globalThis): void {
+    this.#globalKeys.set(realm, new Set());
     const sources = currentSources(realm);
     for (const source of sources) this.#sources.set(Reflect.get(source.owner, source.key), source);
     // Fake timers replace the global `performance`, and leave the real one to modules that have kept it.
@@ -149,45 +227,49 @@ export class Reachable {
 
   #add(value: unknown, name: string): void {
     if (Object(value) !== value || this.#sources.has(value)) return;
+    if (this.#globalKeys.has(value as object)) {
+      this.#globalHolders.add(this.#from.holder);
+      return;
+    }
     cached(this.references, value, () => []).push(this.#from);
     if (this.#seen.has(value)) return;
     this.#seen.add(value);
     if (!builtin("node:util")?.types.isProxy(value)) this.#queue.push([value as object, name]);
-    else if (this.#limits.followsProxies) this.#add(this.#targetOf(value), name);
+    else this.#add(this.#targetOf(value), name);
   }
 
   #targetOf(value: unknown): unknown {
-    const isFollowed = this.#limits.followsProxies && builtin("node:util")?.types.isProxy(value);
-    return isFollowed ? this.#targetOf(this.#inspector.targetOf(value as object)) : value;
+    return builtin("node:util")?.types.isProxy(value)
+      ? this.#targetOf(this.#inspector.targetOf(value as object))
+      : value;
   }
 
   #visitFunction(fn: AnyFunction, name: string): void {
     if (isProgramCall(fn) || isRequire(fn as unknown) || isImmutable(Object(fn.prototype))) return;
     const { scopes, bound, realm = globalThis } = this.#limits.internalsOf?.(fn) ?? this.#inspector.internalsOf(fn);
-    if (this.#limits.skipsScopes?.(scopes)) return;
     if (!this.#seen.has(realm)) this.#addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.#add(part, name);
     for (const argument of bound?.given ?? []) this.#noteUnreplaceable(argument, name);
     if (isNative(fn)) return;
     const facts = factsOf(fn);
-    const text = sourceOf(fn);
-    // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process.
+    // Resetting the state of Node's modules, such as the pool of `Buffer`, would corrupt the whole process. Of Node's
+    // functions, only the functions that they wrap are followed, as for `promisify(save)`.
     const isNodes = isNodeScope(scopes) && this.#inspector.fileOf(fn)?.startsWith("node:");
-    const variables = variablesOf(fn, scopes).filter(({ depth }) => !isNodes || depth < scopes.length - 1);
+    const variables = variablesOf(fn, scopes);
+    if (isNodes) {
+      for (const { value, isTopLevel } of variables)
+        if (!isTopLevel && typeof value === "function") this.#add(value, name);
+      return;
+    }
     this.variables.set(fn, variables);
     for (const variable of variables) {
-      if (platformVariable.test(variable.name)) continue;
+      if (platformVariable.test(variable.name) || variable.value === realm) continue;
       this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
       if (isModule(target)) this.#visitModule(target, facts.namesProperty);
       else this.#follow(variable.value, variable.name, fn, true);
     }
-    for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
-      if (typeof Reflect.get(realm, global!) === "function") continue;
-      this.#from = { holder: fn, variable: global, isTopLevel: true };
-      this.#trackProperty(realm, global!);
-      this.#add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
-    }
+    this.#visitGlobalsOf(fn, variables, realm);
     this.#from = { holder: fn };
     if (facts.hasStaticPrivateMembers) this.#visitPrivateFields(fn, name);
     // `super()` in a subclass of `Date` reads the clock.
@@ -196,6 +278,24 @@ export class Reachable {
       if (this.#sources.has(parent)) this.#follow(parent, "__proto__", child, false);
     }
     this.#keep(fn, name);
+  }
+
+  /** Follows the globals that a function names: directly, or as properties of a variable that holds the global object. */
+  #visitGlobalsOf(fn: AnyFunction, variables: readonly Variable[], realm: object): void {
+    const used = factsOf(fn).variables;
+    if (!used) this.#globalHolders.add(fn);
+    for (const [name, { members, escapes }] of used ?? []) {
+      const variable = variables.find((one) => one.name === name);
+      const isRealm = variable ? variable.value === realm : globalObjectNames.includes(name) && name in realm;
+      if (isRealm && escapes) this.#globalHolders.add(fn);
+      for (const key of isRealm ? members : variable ? [] : [name]) {
+        if (isPlatformGlobal(realm, key)) continue;
+        cached(this.#globalUsers, key, () => []).push(fn);
+        this.#from = { holder: fn, variable: key, isTopLevel: true };
+        const { value, get } = Reflect.getOwnPropertyDescriptor(realm, key) ?? {};
+        this.#follow(value ?? get, key, realm, false);
+      }
+    }
   }
 
   /** Compilers turn imports into properties of the module: only those that the function names are followed. */

@@ -13,10 +13,10 @@ export class Snapshot {
   readonly entries: readonly (readonly [unknown, unknown])[];
   readonly #bytes: Uint8Array | undefined;
   readonly #inspector: Inspector;
-  readonly only: readonly string[] | undefined;
+  readonly only: readonly (string | symbol)[] | undefined;
 
   /** `only` restricts the snapshot to these properties. */
-  constructor(object: object, inspector: Inspector, only?: readonly string[]) {
+  constructor(object: object, inspector: Inspector, only?: readonly (string | symbol)[]) {
     this.object = object;
     this.#inspector = inspector;
     this.only = only;

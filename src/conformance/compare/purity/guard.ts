@@ -57,7 +57,8 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
   observer.hooksImports = true;
   let hiddenState: HiddenState | undefined;
   if (inspector) {
-    const reachable = new Reachable(inspector, { ...protocol.processes, messages: protocol.messages });
+    const roots = { ...protocol.processes, messages: protocol.messages };
+    const reachable = new Reachable(inspector, roots, { hasAllGlobals: inspects });
     const variables = hookCaptured(reachable, observer, inspector);
     if (inspects) {
       hookVariables(variables, inspector);

@@ -80,6 +80,7 @@ export class HiddenState {
     this.#checked = this.#calls.length;
     const changes = [...this.#changedVariables(), ...this.#changedFields()];
     this.#findCells(changes);
+    this.#reachable.trackNewGlobals();
     const latest = [...this.#reachable.objects.keys()].map((first) => [first, first.retake()] as const);
     const objects = latest.flatMap(([first, now]) => (first.equals(now) ? [] : [first]));
     if (changes.length + objects.length === 0) return;
@@ -222,7 +223,7 @@ export class HiddenState {
     const name = this.#reachable.objects.get(first)!;
     return [
       ...keys.map((key) => ({
-        name: `${name}.${String(key)}`,
+        name: first.only ? name : `${name}.${String(key)}`,
         get: () => Reflect.get(object, key),
         set: (value: unknown) => void Reflect.set(object, key, value),
       })),

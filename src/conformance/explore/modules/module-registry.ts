@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
+import type { GlobalKey } from "../../interception/index.ts";
 import {
   atSite,
   attempt,
@@ -26,7 +27,11 @@ export interface RegistryHost {
   readonly graph: ModuleGraph;
   /** The file from which `load` resolves a path if its caller is unknown. */
   readonly baseFile: string;
-  readonly hiddenGlobals: readonly (string | symbol)[];
+  readonly hiddenGlobals: readonly GlobalKey[];
+  /** Collects the global variables of which some instance has its own copy. */
+  readonly nodeGlobals: Set<GlobalKey>;
+  /** The existing global variables that a module should create for itself. */
+  globalsClaimedBy(record: ModuleRecord): readonly GlobalKey[];
   readonly packages: {
     /** The registry that holds a module for all nodes, if its package is shared. */
     registryOf(record: ModuleRecord): ModuleRegistry | undefined;
@@ -70,13 +75,14 @@ export class ModuleRegistry implements NodeModules {
   readonly #copies = new Map<ModuleRecord, ModuleCopy>();
   /** The modules that are being evaluated. */
   readonly #loading = new Set<ModuleRecord>();
-  #globals: NodeGlobals | undefined;
+  readonly #globals: NodeGlobals;
   /** The registry of shared packages, once this one has used it. */
   #shared: ModuleRegistry | undefined;
 
   constructor(host: RegistryHost) {
     this.#host = host;
     this.#graph = host.graph;
+    this.#globals = new NodeGlobals(host.hiddenGlobals, host.nodeGlobals);
   }
 
   get isLoading(): boolean {
@@ -127,7 +133,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   get globals(): readonly unknown[] {
-    return this.#globals?.values ?? [];
+    return this.#globals.values;
   }
 
   readonly allExports = (): readonly unknown[] =>
@@ -145,11 +151,11 @@ export class ModuleRegistry implements NodeModules {
   }
 
   enter(): void {
-    this.#globals?.enter();
+    this.#globals.enter();
   }
 
   leave(): void {
-    this.#globals?.leave();
+    this.#globals.leave();
   }
 
   /** Marks a value through which the node can reach all of its modules, for traversals of its state. */
@@ -190,7 +196,7 @@ export class ModuleRegistry implements NodeModules {
       Object.assign(copy, { status: compiled?.syntax ? "failed" : "new", error });
       throw error;
     };
-    if (compiled?.globalNames) this.#useGlobals(record.package === undefined ? compiled.globalNames : []);
+    for (const key of this.#host.globalsClaimedBy(record)) this.#globals.claim(key);
     copy.status = "evaluating";
     this.#loading.add(record);
     const run = () => (compiled ? this.#runCode(record, compiled, copy) : this.#loadData(record, copy));
@@ -200,14 +206,6 @@ export class ModuleRegistry implements NodeModules {
     else if (result.value) copy.pending = result.value.then(finish, fail);
     else finish();
     return copy.pending;
-  }
-
-  #useGlobals(claimed: readonly string[]): void {
-    if (!this.#globals) {
-      this.#globals = new NodeGlobals(this.#host.hiddenGlobals);
-      this.#globals.enter();
-    }
-    for (const name of claimed) this.#globals.claim(name);
   }
 
   #loadData(record: ModuleRecord, { module }: ModuleCopy): undefined {

@@ -2,12 +2,13 @@
 import { createRequire, isBuiltin } from "node:module";
 import { pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
-import { attempt, hookedAddon, isOwn, type Runtime, restart } from "../runtime/index.ts";
+import { type GlobalKey, isPlatformGlobal } from "../../interception/index.ts";
+import { attempt, hookedAddon, isOwn, type Runtime, restart, userRealm } from "../runtime/index.ts";
 import { ModuleGraph, type ModuleRecord, type ModuleTools } from "./module-graph.ts";
 import { ModuleRegistry, type RegistryHost } from "./module-registry.ts";
 import { SharedPackages } from "./shared-packages.ts";
 
-export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenGlobals"> {
+export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenGlobals" | "nodeGlobals"> {
   readonly tools: ModuleTools;
   /** The options `share` and `env`. */
   readonly share: readonly string[];
@@ -27,6 +28,12 @@ export class ModuleSystem implements RegistryHost {
   readonly baseFile: string;
   readonly #settings: ModuleSettings;
   readonly #external = new Map<ModuleRecord, unknown>();
+  readonly #claims = new Map<ModuleRecord, readonly GlobalKey[]>();
+  /** The existing global variables that are named as packages name theirs: by a registered symbol, or with two underscores. */
+  readonly #registryKeys = Reflect.ownKeys(userRealm()).filter(
+    (key) =>
+      (typeof key === "string" ? key.startsWith("__") : Symbol.keyFor(key)) && !isPlatformGlobal(userRealm(), key),
+  );
   #copies = 0;
   /** When the latest registry began to compile. */
   #compileStart: number | undefined;
@@ -43,6 +50,22 @@ export class ModuleSystem implements RegistryHost {
 
   get hiddenGlobals(): readonly (string | symbol)[] {
     return this.#settings.hiddenGlobals.filter((key) => !this.packages.hasGlobal(key));
+  }
+
+  get nodeGlobals(): Set<GlobalKey> {
+    return this.#settings.nodeGlobals;
+  }
+
+  /**
+   * A file of the user's claims what it visibly assigns. A package claims the registries whose names it contains, such as
+   * `__SENTRY__`, but no ordinary variable, which may be a stand-in from the test.
+   */
+  globalsClaimedBy(record: ModuleRecord): readonly GlobalKey[] {
+    const { text = "", globalNames = [] } = record.compiled ?? {};
+    if (record.package === undefined) return globalNames;
+    return cached(this.#claims, record, () =>
+      this.#registryKeys.filter((key) => text.includes(typeof key === "string" ? key : key.description!)),
+    );
   }
 
   createRegistry(): ModuleRegistry {

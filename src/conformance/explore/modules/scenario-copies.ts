@@ -89,7 +89,7 @@ export class ScenarioCopies {
       if (!this.#checkedNodes.has(name)) outsideActivity(() => this.#compareTimes(name, main));
       process.isSilent = false;
       this.isEvaluating = false;
-      return { main, show: options.shows?.[name], afterStep: outsideActivity(() => this.#watch(options)) };
+      return { main, show: options.shows?.[name], afterStep: outsideActivity(() => this.#watch(options, registry)) };
     };
     try {
       const options = this.#optionsIn(registry);
@@ -158,20 +158,20 @@ export class ScenarioCopies {
   }
 
   /** Returns a function that throws if the node has changed its copy of a variable that a store or a condition reads. */
-  #watch(options: Options): (() => void) | undefined {
+  #watch(options: Options, registry: ModuleRegistry): (() => void) | undefined {
     const { inspector } = this.#runtime;
     this.#budget += watchBudget.perCopy;
     if (!inspector || this.#budget < 0) return undefined;
     const parts = outerPartsOf(options);
     const { sharedScopes } = this.#runtime;
-    const { reachable, changes } = new OuterScope(inspector, parts, (value) =>
-      sharedScopes.some((scope) => scope.reaches(value)),
-    );
-    const hasData = [...reachable.variables.values()].flat().some(({ value }) => typeof value !== "function");
-    const hasGlobals = [...reachable.objects.keys()].some(({ only }) => only);
-    this.#budget = hasData || hasGlobals ? this.#budget - reachable.variables.size : Number.NEGATIVE_INFINITY;
+    const isExcluded = (value: object) => sharedScopes.some((scope) => scope.reaches(value));
+    const { reachable, changes } = new OuterScope(inspector, parts, { isExcluded });
+    this.#budget = changes.canOccur ? this.#budget - reachable.variables.size : Number.NEGATIVE_INFINITY;
     return () => {
+      // The step has ended, so the node's global variables must be put in place again.
+      registry.enter();
       const found = changes.find().filter(({ name }) => !this.#harmless.has(name));
+      registry.leave();
       if (found.length === 0) return;
       for (const [part, root] of Object.entries(parts)) {
         const [variable] = new ChangedVariables(inspector, reachable, [root], found).read;

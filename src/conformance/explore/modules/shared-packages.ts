@@ -226,9 +226,8 @@ export class SharedPackages {
       ...one.globals.values(),
     ];
     const others = [...this.#dependenciesOf(one)].flatMap((other) => (other !== one && other?.scope) || []);
-    one.scope = new OuterScope(this.#runtime.inspector!, roots, (value) =>
-      others.some((other) => other.reaches(value)),
-    );
+    const isExcluded = (value: object) => others.some((other) => other.reaches(value));
+    one.scope = new OuterScope(this.#runtime.inspector!, roots, { isExcluded });
     this.#runtime.addSharedScope(one.scope);
     one.isStateful ||= one.scope.reachable.isPartial;
     this.#dropStateful();

@@ -40,6 +40,13 @@ const knownInternals = new WeakMap<object, Internals>();
 export const isCompiledImport = ({ name }: { readonly name: string }): boolean =>
   name.endsWith("_dynamic_import__") || name === "jitiImport";
 
+export interface ScopeOptions {
+  /** Selects objects that the traversal leaves out. */
+  readonly isExcluded?: (value: object) => boolean;
+  /** Whether to include the global variables that no reachable function appears to use. */
+  readonly hasAllGlobals?: boolean;
+}
+
 export class OuterScope {
   readonly reachable: Reachable;
   readonly changes: ScopeChanges;
@@ -50,22 +57,22 @@ export class OuterScope {
   readonly #inspector: Inspector;
   readonly #hookedVariables = new Set<Capture>();
 
-  /**
-   * Captured sources are recognized by identity, so they are only found while the real globals are in place. The traversal
-   * leaves out what `isExcluded` selects.
-   */
-  constructor(inspector: Inspector, roots: object, isExcluded: (value: object) => boolean = () => false) {
+  /** Captured sources are recognized by identity, so they are only found while the real globals are in place. */
+  constructor(
+    inspector: Inspector,
+    roots: object,
+    { isExcluded = () => false, hasAllGlobals = false }: ScopeOptions = {},
+  ) {
     this.#inspector = inspector;
-    const platform = platformFilter();
+    const isPlatform = platformFilter();
     const internals = new Map<AnyFunction, Internals>();
     const limits = {
-      ...platform,
+      hasAllGlobals,
       skips: (value: object) =>
-        platform.skips(value) || heldValues.has(value) || handleNames.has(value) || isExcluded(value),
+        isPlatform(value) || heldValues.has(value) || handleNames.has(value) || isExcluded(value),
       internalsOf: (fn: AnyFunction) =>
         cached(internals, fn, () => knownInternals.get(fn) ?? inspector.internalsOf(fn)),
       maxFunctions,
-      followsProxies: true,
       sources: [fetchSource],
     };
     const isCovered = methodFilter();

@@ -2,10 +2,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { builtinModules } from "node:module";
-import { isNodeScope } from "../../interception/index.ts";
 import { isParserPool } from "./http/parsers.ts";
-
-type Scopes = readonly { readonly object: object }[];
 
 /** Properties that identify `expect`, `vi` and `jest`, mock functions, a test's context, and Chai's `assert`. */
 const toolMarkers = [
@@ -19,17 +16,14 @@ const toolMarkers = [
 
 const isNodeTestContext = (value: object): boolean => "diagnostic" in value && "runOnly" in value;
 
-export function platformFilter(): { skips(value: object): boolean; skipsScopes(scopes: Scopes): boolean } {
+export function platformFilter(): (value: object) => boolean {
   const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] };
   const loaded = builtinModules.filter((name) => moduleLoadList.includes(`NativeModule ${name}`));
   const modules = new Set<unknown>([process, ...loaded.map((name) => process.getBuiltinModule(name))]);
-  return {
-    skips: (value) =>
-      modules.has(value) ||
-      value instanceof AsyncLocalStorage ||
-      isNodeTestContext(value) ||
-      isParserPool(value) ||
-      toolMarkers.some((marker) => Object.hasOwn(value, marker)),
-    skipsScopes: isNodeScope,
-  };
+  return (value) =>
+    modules.has(value) ||
+    value instanceof AsyncLocalStorage ||
+    isNodeTestContext(value) ||
+    isParserPool(value) ||
+    toolMarkers.some((marker) => Object.hasOwn(value, marker));
 }

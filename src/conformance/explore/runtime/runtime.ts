@@ -20,7 +20,7 @@ import { hookErrorStacks } from "./http/error-stacks.ts";
 import { hookFetch, virtualFetch } from "./http/fetch.ts";
 import { HttpHosts } from "./http/hosts.ts";
 import { hookHttpServers } from "./http/server-hooks.ts";
-import { OuterScope } from "./outer-scope.ts";
+import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { RandomStream } from "./step/random-stream.ts";
@@ -96,7 +96,7 @@ export class Runtime {
    * Hooks the globals that the functions and objects in `roots` use, including those that their modules have captured. A plain
    * object in `roots` stands for its values. One call for all roots is faster than one for each.
    */
-  prepare(roots: Readonly<Record<string, unknown>>): void {
+  prepare(roots: Readonly<Record<string, unknown>>, options?: ScopeOptions): void {
     const fresh = Object.entries(roots)
       .flatMap(([name, root]) => [[name, root] as const, ...(isRecord(root) ? Object.entries(root) : [])])
       .filter((entry): entry is [string, object] => Object(entry[1]) === entry[1])
@@ -110,7 +110,7 @@ export class Runtime {
       this.#realms.add(realm);
       setUserRealm(realm);
     }
-    if (this.inspector && fresh.length > 0) this.#scopes.push(new OuterScope(this.inspector, namesOf(fresh)));
+    if (this.inspector && fresh.length > 0) this.#scopes.push(new OuterScope(this.inspector, namesOf(fresh), options));
     this.#install();
   }
 

@@ -3,6 +3,7 @@ import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
 import {
   type Inspector,
+  isGlobalObject,
   isModule,
   type Reachable,
   type Reference,
@@ -28,6 +29,8 @@ export interface Change {
 
 /** A request to the inspector takes about as long as comparing this many properties. */
 const inspectorCost = 300;
+/** The same for listing the keys of the global object. */
+const globalKeysCost = 100;
 /** What `sample` may spend, in compared properties: at first, and for each further call. */
 const sampleBudget = { initial: 20_000, perCall: 30 };
 
@@ -45,8 +48,8 @@ const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
     ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
   );
 
-/** What earlier searches have left in objects, and in the variables of functions. */
-const leftObjects = new WeakMap<object, Snapshot>();
+/** What earlier searches have left in objects, by the tracked key if there is one, and in the variables of functions. */
+const leftObjects = new WeakMap<object, Map<string | symbol | undefined, Snapshot>>();
 const leftVariables = new WeakMap<object, Map<string, unknown>>();
 
 export class ScopeChanges {
@@ -64,10 +67,17 @@ export class ScopeChanges {
     this.#reachable = reachable;
   }
 
+  /** Whether the code uses anything outside itself that could change. Even a function can have properties. */
+  get canOccur(): boolean {
+    const { usesGlobals, variables } = this.#reachable;
+    return usesGlobals || [...variables.values()].some((used) => used.length > 0);
+  }
+
   /** Looks for changes as often as a budget allows, which catches those that are undone before a search ends. */
   sample(): readonly Change[] {
     this.#budget += sampleBudget.perCall;
     if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
+    this.#trackNewGlobals();
     this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
     const changes = this.#changesOf(this.#findWriters(), this.#dataObjects);
     this.#budget = Math.max(this.#budget, 0) - this.#cost;
@@ -75,6 +85,7 @@ export class ScopeChanges {
   }
 
   find(): readonly Change[] {
+    this.#trackNewGlobals();
     const writers = this.#findWriters();
     const isData = ({ value }: Variable) => typeof value !== "function" && !isModule(value);
     return this.#changesOf([...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData)));
@@ -85,7 +96,8 @@ export class ScopeChanges {
     const changes = this.find();
     const objects = new Set(changes.map(({ object }) => object));
     for (const snapshot of this.#reachable.objects.keys())
-      if (objects.has(snapshot.object)) leftObjects.set(snapshot.object, snapshot.retake());
+      if (objects.has(snapshot.object) && !(snapshot.only && snapshot.isCurrent()))
+        cached(leftObjects, snapshot.object, () => new Map()).set(snapshot.only?.[0], snapshot.retake());
     for (const { name, object, references, assignments } of changes)
       if (!object) cached(leftVariables, references[0]!.holder, () => new Map()).set(name, assignments![0]![1]);
   }
@@ -93,9 +105,9 @@ export class ScopeChanges {
   /** The changes of earlier searches that were still in place at the start. Making them again would change nothing. */
   *inherited(): Generator<Change> {
     for (const [snapshot, name] of this.#reachable.objects) {
-      const { object } = snapshot;
-      if (leftObjects.get(object)?.equals(snapshot))
-        yield { name, object, references: this.#referencesTo(object), assignments: undefined };
+      const { object, only } = snapshot;
+      if (leftObjects.get(object)?.get(only?.[0])?.equals(snapshot))
+        yield { name, object, references: this.#referencesTo(object, only), assignments: undefined };
     }
     for (const [holder, variables] of this.#reachable.variables)
       for (const { name, value, isTopLevel } of variables) {
@@ -103,6 +115,10 @@ export class ScopeChanges {
         if (left?.has(name) && Object.is(left.get(name), value))
           yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: undefined };
       }
+  }
+
+  #trackNewGlobals(): void {
+    if (this.#reachable.trackNewGlobals()) this.#dataObjects = undefined;
   }
 
   #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {
@@ -118,7 +134,7 @@ export class ScopeChanges {
     functions: Iterable<readonly [AnyFunction, readonly Variable[]]>,
     objects: Snapshots = this.#reachable.objects,
   ): readonly Change[] {
-    this.#cost = 0;
+    this.#cost = globalKeysCost;
     const changes = [...this.#changedVariables(functions), ...this.#changedObjects(objects), ...this.#changedFields()];
     this.#inspector.releaseObjects();
     return changes;
@@ -157,7 +173,7 @@ export class ScopeChanges {
       yield {
         name,
         object,
-        references: this.#referencesTo(object).filter(({ variable }) => !only || only.includes(variable!)),
+        references: this.#referencesTo(object, only),
         numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
         assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
       };
@@ -175,7 +191,8 @@ export class ScopeChanges {
     this.#cost += current.size * inspectorCost;
   }
 
-  #referencesTo(object: object): readonly Reference[] {
-    return this.#reachable.references.get(object) ?? [];
+  #referencesTo(object: object, only?: Snapshot["only"]): readonly Reference[] {
+    if (only && isGlobalObject(object)) return this.#reachable.referencesToGlobal(only[0]!);
+    return (this.#reachable.references.get(object) ?? []).filter(({ variable }) => !only || only.includes(variable!));
   }
 }

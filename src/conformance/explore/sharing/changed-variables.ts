@@ -1,7 +1,14 @@
 /** Traces changes outside the nodes back to variables of the user's that some code reads, or else to packages. */
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
-import { type Inspector, isModule, packageOf, type Reachable, type Reference } from "../../interception/index.ts";
+import {
+  type Inspector,
+  isGlobalObject,
+  isModule,
+  packageOf,
+  type Reachable,
+  type Reference,
+} from "../../interception/index.ts";
 import {
   factsOf,
   globalObjectNames,
@@ -13,6 +20,9 @@ import {
   variableNamed,
 } from "../../javascript/index.ts";
 import { type AnyFunction, type Change, isOwn } from "../runtime/index.ts";
+
+/** Stands for a package where the code is Node's or Lockstep's own. Changes of their state are not reported. */
+const platform = "(platform)";
 
 export class ChangedVariables {
   /** The user's variables that have changed, and those of them that the code reads. */
@@ -48,9 +58,17 @@ export class ChangedVariables {
     const ownersOf = (list: readonly Reference[]) => list.filter(({ holder }) => this.#reached.has(holder));
     let level = ownersOf(references);
     let inside =
-      level.length > 0 ? this.#packageOf(typeof object === "function" ? object : object?.constructor) : undefined;
+      level.length > 0 && !isGlobalObject(object)
+        ? this.#packageOf(typeof object === "function" ? object : object?.constructor)
+        : undefined;
+    // An `EventEmitter` or a `URL` in a variable of the user's is the user's state.
+    if (inside === platform) inside = undefined;
     let isFound = false;
     while (level.length > 0) {
+      // A package that merely has the global object does not own a variable that the user's code can use.
+      const isUsers = ({ holder, variable }: Reference) =>
+        variable !== undefined && this.#packageOf(holder) === undefined;
+      if (level.some(isUsers)) level = level.filter((one) => !one.isUnnamed || isUsers(one));
       const variables = level.filter(({ variable }) => variable !== undefined);
       // Code that a package has generated has no file.
       const ofPackages = variables.filter(
@@ -59,12 +77,12 @@ export class ChangedVariables {
       inside ??= this.#packageOf(ofPackages[0]?.holder);
       // A package that fills in a value on first use has no state that the user could move.
       if (!isFound && inside !== undefined && (isLazy || ofPackages.some(({ isTopLevel }) => isTopLevel))) {
-        if (inside !== "lockstep" && !isCounter) this.packages.add(inside);
+        if (inside !== platform && !isCounter) this.packages.add(inside);
         return;
       }
-      for (const { variable } of variables.filter((one) => !ofPackages.includes(one))) {
+      for (const { variable, isUnnamed } of variables.filter((one) => !ofPackages.includes(one))) {
         isFound = true;
-        const uses = this.#usesOfVariable(variable!);
+        const uses = isUnnamed ? ["readAll"] : this.#usesOfVariable(variable!);
         if (uses.length > 0) this.written.add(variable!);
         if (uses.includes("readAll") || (!isCounter && uses.includes("read"))) this.read.add(variable!);
       }
@@ -81,7 +99,7 @@ export class ChangedVariables {
   #packageOf(fn: unknown): string | undefined {
     const file =
       typeof fn === "function" ? cached(this.#files, fn, () => this.#inspector.fileOf(fn as AnyFunction) ?? "") : "";
-    return file && isOwn(file) ? "lockstep" : packageOf(file);
+    return file && (file.startsWith("node:") || isOwn(file)) ? platform : packageOf(file);
   }
 
   #usesOfVariable(name: string): readonly Use[] {
@@ -114,8 +132,7 @@ export class ChangedVariables {
 }
 
 /** Whether the properties of a value are variables: it is a module, a loader's wrapper of one, or the global object. */
-const isNamespace = (value: unknown): boolean =>
-  isModule(value) || types.isProxy(value) || Object.hasOwn(Object(value), "globalThis");
+const isNamespace = (value: unknown): boolean => isModule(value) || types.isProxy(value) || isGlobalObject(value);
 
 /** Whether an assignment fills in a value, replaces or drops code, or replaces an object with a copy of it. */
 function isInitialization([before, now]: readonly [unknown, unknown]): boolean {

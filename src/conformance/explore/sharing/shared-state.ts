@@ -2,7 +2,10 @@
  * Watches the state that nodes share because they did not get it from `load`, such as the variables of a test file. It
  * survives crashes and schedules, so a verdict means nothing if the nodes both write and read it.
  */
+
+import type { GlobalKey } from "../../interception/index.ts";
 import type { Change, OuterScope, Runtime } from "../runtime/index.ts";
+import { ChangedVariables } from "./changed-variables.ts";
 
 export interface SharedVariables {
   /** The user's variables that have changed, and those of them that are read too. */
@@ -16,6 +19,8 @@ export const sharedWithCheck = (check: string, variable: string): string =>
   `\`${check}\` and a node share the variable \`${variable}\`, which has changed. The search runs the nodes many times, so it cannot show that variable to \`${check}\`. Keep it in a store, or return it from the node, and read it from the argument of the condition`;
 
 export class SharedState {
+  /** The global variables of which nodes have their own copies. A condition cannot see those copies. */
+  readonly nodeGlobals = new Set<GlobalKey>();
   readonly #runtime: Runtime;
   /** For each scope: the code whose reads count, and the changes that have been seen, by name. */
   readonly #watched = new Map<
@@ -47,19 +52,14 @@ export class SharedState {
   }
 
   /** The changes that have been seen, as far as they concern the watched code, or else `reader`. */
-  async variables(reader?: object): Promise<SharedVariables> {
-    const changed = [...this.#watched].filter(([, { changes }]) => changes.size > 0);
-    if (changed.length === 0) return { written: [], read: [], packages: [] };
-    const { ChangedVariables } = await import("./changed-variables.ts");
-    const all = changed.map(
-      ([{ reachable }, { roots, changes }]) =>
-        new ChangedVariables(
-          this.#runtime.inspector!,
-          reachable,
-          reader ? [reader] : roots,
-          [...changes.values()].flat(),
-        ),
-    );
+  variables(reader?: object): SharedVariables {
+    const all = [...this.#watched].flatMap(([{ reachable }, { roots, changes }]) => {
+      const found = [...changes.values()].flat();
+      for (const key of reader ? this.nodeGlobals : [])
+        found.push({ name: String(key), references: reachable.referencesToGlobal(key), assignments: undefined });
+      const readers = reader ? [reader] : [...roots, ...reachable.realms];
+      return found.length > 0 ? new ChangedVariables(this.#runtime.inspector!, reachable, readers, found) : [];
+    });
     const union = (key: keyof SharedVariables) => [...new Set(all.flatMap((one) => [...one[key]]))];
     return { written: union("written"), read: union("read"), packages: union("packages") };
   }
