@@ -12,5 +12,7 @@ const kubectl = String.raw`\[pod/[^\]\s]{1,400}\](?: |$)`;
 const timestamp = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)(?: std(?:out|err) F)?(?: |$)`;
 const prefix = new RegExp(`^(?:${compose}|${kubectl})?(?:${timestamp})?\ufeff?`);
 
+export const stripColours = (text: string): string => text.replace(controlSequence, "");
+
 /** The line without ANSI colour codes, and without the prefix of `docker compose logs` or `kubectl logs`. */
-export const stripDecoration = (text: string): string => text.replace(controlSequence, "").replace(prefix, "");
+export const stripDecoration = (text: string): string => stripColours(text).replace(prefix, "");

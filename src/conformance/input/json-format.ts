@@ -30,6 +30,8 @@ export interface JsonFormat<T> {
    * skipped one.
    */
   interpret(record: JsonRecord): Interpretation<T>;
+  /** If present, a line that does not begin with JSON is an entry too, and is not searched for objects. */
+  interpretText?(text: string): T;
   /** Whether text that is not JSON looks like part of a record of this format. */
   resembles(text: string): boolean;
   /** Called for an object in which no record was found. Returns an error if the object must not be skipped. */

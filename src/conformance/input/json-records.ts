@@ -5,7 +5,7 @@
  */
 import type { Json } from "../../base/log/index.ts";
 import { BracketScanner } from "./brackets.ts";
-import { stripDecoration } from "./decoration.ts";
+import { stripColours, stripDecoration } from "./decoration.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
 import { inputLimits, recordTooLong, tooDeep } from "./limits.ts";
@@ -103,7 +103,17 @@ class RecordReader<T> {
   *read(raw: Line): Generator<JsonEntry<T>> {
     const line = { ...raw, text: stripDecoration(raw.text) };
     const { number, text, problem } = line;
-    if (problem !== undefined && (line.illegible || this.#record || this.#array || this.#isSuspect(text))) {
+    if (this.#format.interpretText && this.#isText(line)) {
+      const plain = stripColours(raw.text);
+      this.#ledger.use(number);
+      yield {
+        line: number,
+        text: plain,
+        value: this.#format.interpretText(plain),
+        embedded: false,
+        loggedAt: undefined,
+      };
+    } else if (problem !== undefined && (line.illegible || this.#record || this.#array || this.#isSuspect(text))) {
       yield* this.#abandon();
       if (line.terminated || line.illegible) yield this.#damaged(line, problem);
       else yield this.#notJson(line);
@@ -121,6 +131,13 @@ class RecordReader<T> {
       this.#ledger.reject(this.#lastLine);
       yield { line: this.#lastLine, text: "", problem, truncated: true };
     }
+  }
+
+  /** Whether a line is text for `interpretText`. Many text lines begin with `[`, so only the first may open an array. */
+  #isText({ number, text, illegible }: Line): boolean {
+    const start = text.search(/\S/);
+    if (this.#record || this.#array || illegible || start < 0) return false;
+    return !matchesAt(objectStart, text, start) && !(number === 1 && matchesAt(arrayStart, text, start));
   }
 
   /** Reads the records and array brackets of a line from `start` on. */

@@ -19,6 +19,7 @@ import { fixedLimitText } from "./model/enumerated-limits.ts";
 import { type FittedModel, growthFactor, ModelFitter } from "./model/fitted-model.ts";
 import type { Guessing } from "./model/guesses.ts";
 import { withRetainedMessages } from "./model/lean-model.ts";
+import { actionNamesOf } from "./model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { PathCheck } from "./path-check.ts";
@@ -181,7 +182,8 @@ function searchAndCheck(
   progress.phase = "invariants";
   // No move was committed. If there are several initial states, the initial state is unknown too, unless the log is
   // empty.
-  const start = first ? (attempt.result.last ?? search.onlyStart) : undefined;
+  const onlyStart = search.starts.length === 1 ? search.starts[0] : undefined;
+  const start = first ? (attempt.result.last ?? onlyStart) : undefined;
   if (start) path.start(start.state);
   path.finish();
   return { pass, attempt };
@@ -243,12 +245,19 @@ function checkModelName({ unit }: ConformanceRequest, { header }: Survey): reado
 
 function checkNodeNames(
   { mapping }: ConformanceRequest,
-  { header }: Survey,
+  { header, nodes }: Survey,
   { whole }: FittedModel,
 ): readonly Diagnostic[] {
   const known = whole.processes.flatMap(({ members }) => members);
   const named = header.nodes.map((node) => mapping.nodes?.[node] ?? node);
-  const unexpected = named.filter((node) => !known.includes(node));
+  // A node that is no process can log top-level actions. One that logs the action of a process is probably misspelt.
+  const topLevel = whole.actions.filter(({ process, kind }) => !process && kind === "action").map(({ name }) => name);
+  const isOutside = (node: string) =>
+    topLevel.length > 0 &&
+    [...(nodes.get(node)?.lastOf.keys() ?? [])]
+      .flatMap((logged) => (logged === null ? [] : actionNamesOf(mapping, logged)))
+      .every((name) => topLevel.includes(name) || !whole.actions.some((action) => action.name === name));
+  const unexpected = named.filter((node, at) => !known.includes(node) && !isOutside(header.nodes[at]!));
   const silent = known.filter((node) => !named.includes(node));
   const errorFor = (nodes: readonly string[], prefix: string): readonly Diagnostic[] =>
     nodes.length === 0

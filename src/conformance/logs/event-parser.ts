@@ -14,7 +14,7 @@ import type { HeldEnvelopes } from "./held-events.ts";
 import { type FollowUps, followUpsOf } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import type { MessageViews } from "./message-views.ts";
-import { isIgnored, type Mapping } from "./model/mapping.ts";
+import { actionNamesOf, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
 import { compatibleParameters, type RequestedAction } from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
@@ -46,6 +46,8 @@ export const nodeActionKinds: ReadonlySet<Action["kind"]> = new Set(["action", "
 const hasParameter = (action: Action, name: string): boolean =>
   action.parameters.some(({ local }) => local.name === name);
 
+const scopeName = (kind: ProcessKind | undefined): string => (kind ? `${kind.name} in the model` : "the model");
+
 export class EventParser {
   readonly #model: Model;
   readonly #header: HeaderLine;
@@ -73,12 +75,13 @@ export class EventParser {
 
   /** Whether a node logs every change of every variable that its steps depend on. */
   logsAllVariables(node: string): boolean {
-    return !this.#followUps(this.#kindOf(node), node, {}).hasUnloggedVariables;
+    const kind = this.#processOf(node);
+    return kind !== undefined && !this.#followUps(kind, node, {}).hasUnloggedVariables;
   }
 
   /** Returns the model actions that an event with this name may take. */
   actionsOf(node: string, name: string | null): readonly Action[] {
-    const process = this.#model.processes.find(({ members }) => members.includes(this.member(node)));
+    const process = this.#processOf(node);
     const names = this.#actionNames(name);
     return this.#model.actions.filter(
       (action) => action.process === process && (names?.includes(action.name) ?? nodeActionKinds.has(action.kind)),
@@ -102,17 +105,17 @@ export class EventParser {
   }
 
   #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): ParsedEvent {
-    const kind = this.#kindOf(event.node);
+    const kind = this.#processOf(event.node);
     const { logged } = this.#header;
     const names = this.#actionNames(event.action);
-    const isStep = logged.steps === true && names === undefined;
+    const isStep = kind !== undefined && logged.steps === true && names === undefined;
     const held = isStep ? this.#heldOf(event) : undefined;
     const sequence =
       names?.map((name) => {
         const found = this.#model.actions.filter(
           (action) => action.name === name && (action.process === undefined || action.process === kind),
         );
-        if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${kind.name} in the model`);
+        if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${scopeName(kind)}`);
         return found;
       }) ?? (held || (isStep && !event.msg?.received) ? [] : [this.#candidateActions(kind, event)]);
     // The `args` of a step of code are the fields of its input, which may be more than the action's parameters.
@@ -120,7 +123,7 @@ export class EventParser {
     for (const name of isStep || isRequested ? [] : Object.keys(event.args ?? {}))
       if (sequence.length > 0 && !sequence.some((found) => found.some((action) => hasParameter(action, name))))
         throw new ConversionError(
-          `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
+          `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind?.name ?? scopeName(kind)}`}`,
         );
     const sent = event.msg?.sent ?? (logged.msg && (sequence.length > 0 || isStep) ? [] : undefined);
     return {
@@ -163,16 +166,14 @@ export class EventParser {
   /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */
   #actionNames(logged: EventLine["action"]): readonly string[] | undefined {
     if (logged === null || typeof logged === "object") return logged ?? undefined;
-    const mapped = this.#mapping.events?.[logged] ?? logged;
-    if (isIgnored(mapped)) return [];
-    return typeof mapped === "string" ? [mapped] : mapped;
+    return actionNamesOf(this.#mapping, logged);
   }
 
   /**
    * Returns the candidates for an unnamed event: the node's own actions that accept its arguments and its received
    * message.
    */
-  #candidateActions(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
+  #candidateActions(kind: ProcessKind | undefined, { args = {}, msg }: EventLine): readonly Action[] {
     const own = this.#model.actions.filter((action) => action.process === kind && nodeActionKinds.has(action.kind));
     const names = Object.keys(args);
     const received = msg?.received && this.#views.pattern(msg.received).message;
@@ -218,13 +219,14 @@ export class EventParser {
    * Resolves logged variables. Pass `loggingNode` if that node logs every change, so that unmentioned variables must be
    * unchanged.
    */
-  #variables(kind: ProcessKind, set: Variables, pre: Variables, loggingNode?: string) {
+  #variables(kind: ProcessKind | undefined, set: Variables, pre: Variables, loggingNode?: string) {
     const find = (values: Variables) =>
       Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
         const name = this.#variableName(logged);
         if (name === undefined) return [];
-        const variable = this.#model.variables.find((one) => one.name === name && one.process === kind);
-        if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${kind.name} in the model`);
+        const named = this.#model.variables.filter((one) => one.name === name);
+        const variable = named.find(({ process }) => process === kind) ?? named.find(({ process }) => !process);
+        if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${scopeName(kind)}`);
         return [[variable, json]];
       });
     const parsed = find(set);
@@ -241,15 +243,20 @@ export class EventParser {
     return typeof mapped === "string" ? mapped : undefined;
   }
 
-  #kindOf(node: string): ProcessKind {
+  /** Undefined for a node that is no process of the model, and so can perform only top-level actions. */
+  #processOf(node: string): ProcessKind | undefined {
     const member = this.member(node);
-    const kind = this.#model.processes.find(({ members }) => members.includes(member));
-    if (!kind) throw new ConversionError(`the model has no process \`${member}\``);
+    return this.#model.processes.find(({ members }) => members.includes(member));
+  }
+
+  #kindOf(node: string): ProcessKind {
+    const kind = this.#processOf(node);
+    if (!kind) throw new ConversionError(`the model has no process \`${this.member(node)}\``);
     return kind;
   }
 
   /** Returns the action that an implementation step's input requested, if the model has it. */
-  #asked(kind: ProcessKind, { input, args = {} }: EventLine): RequestedAction | undefined {
+  #asked(kind: ProcessKind | undefined, { input, args = {} }: EventLine): RequestedAction | undefined {
     const action = this.#model.actions.find(
       (one) => one.process === kind && one.kind === "action" && one.name === input,
     );

@@ -3,11 +3,11 @@
  * negligible.
  */
 export function fingerprint(text: string): string {
-  return `${hash(text, 0x9e3779b9)}${hash(text, 0x7f4a7c15)}`;
+  return `${hash(text, 0x9e3779b9).toString(36)}${hash(text, 0x7f4a7c15).toString(36)}`;
 }
 
-/** A 53-bit hash in base 36, computed in two 32-bit halves with MurmurHash3-style mixing. */
-function hash(text: string, seed: number): string {
+/** A 53-bit hash, computed in two 32-bit halves with MurmurHash3-style mixing. */
+export function hash(text: string, seed: number): number {
   let low = 0xdeadbeef ^ seed;
   let high = 0x41c6ce57 ^ seed;
   for (let at = 0; at < text.length; at++) {
@@ -17,5 +17,5 @@ function hash(text: string, seed: number): string {
   }
   low = Math.imul(low ^ (low >>> 16), 2246822507) ^ Math.imul(high ^ (high >>> 13), 3266489909);
   high = Math.imul(high ^ (high >>> 16), 2246822507) ^ Math.imul(low ^ (low >>> 13), 3266489909);
-  return ((high >>> 0) * 0x200000 + ((low >>> 0) & 0x1fffff)).toString(36);
+  return (high >>> 0) * 0x200000 + ((low >>> 0) & 0x1fffff);
 }

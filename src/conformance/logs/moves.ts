@@ -7,9 +7,9 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
+import type { Row } from "../matching/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
-import { nodeActionKinds } from "./event-parser.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
 import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
@@ -69,7 +69,7 @@ export const eventName = (node: string, i: number): string => `${node} ${i}`;
 
 export class Moves {
   readonly context: SearchContext;
-  readonly #machine: Machine;
+  readonly machine: Machine;
   readonly #nodes: readonly string[];
   readonly #nodeOf: ReadonlyMap<string, string>;
   /** Descriptions of the limits that cut off part of the search. */
@@ -90,9 +90,9 @@ export class Moves {
     this.#silentSends = context.matcher.machine.model.actions.some(
       (action) => (actions.includes(action) || faults.has(action.kind)) && messagesOf(action).size > 0,
     );
-    this.#machine = context.matcher.machine;
-    this.#defersLosses = faults.has("loss") && canDeferLosses(this.#machine.model, context.header, actions);
-    this.#resets = new ObservedResets(this.#machine, context.matcher.views);
+    this.machine = context.matcher.machine;
+    this.#defersLosses = faults.has("loss") && canDeferLosses(this.machine.model, context.header, actions);
+    this.#resets = new ObservedResets(this.machine, context.matcher.views);
     this.#nodes = context.header.nodes;
     this.#nodeOf = new Map(this.#nodes.map((node) => [context.matcher.member(node), node]));
   }
@@ -201,8 +201,8 @@ export class Moves {
     const received = (envelope: Envelope) =>
       clock === undefined ||
       (reset.length > 0 && envelope.message.isNotice === true) ||
-      byzantineNodes(this.#machine.model, searchNode.state).has(envelope.from) ||
-      this.#machine.model.attacker?.forgeries.has(envelope.message.id) ||
+      byzantineNodes(this.machine.model, searchNode.state).has(envelope.from) ||
+      this.machine.model.attacker?.forgeries.has(envelope.message.id) ||
       this.context.messages.canReceive(envelope, searchNode.sends, this.#nodeOf, clock);
     const ignoredVariables =
       item.kind === "event"
@@ -240,7 +240,7 @@ export class Moves {
 
   #distinct<T extends { readonly target: State }>(explanations: readonly T[]): readonly T[] {
     if (explanations.length < 2) return explanations;
-    const known = new Map(explanations.map((one) => [this.#machine.key(one.target), one]));
+    const known = new Map(explanations.map((one) => [this.machine.key(one.target), one]));
     return [...known.values()];
   }
 
@@ -258,7 +258,7 @@ export class Moves {
     const own =
       preference === "likeliest"
         ? []
-        : this.#machine.model.variables.filter(({ process }) => process?.members.includes(owner));
+        : this.machine.model.variables.filter(({ process }) => process?.members.includes(owner));
     const isIdle = ({ target }: T) =>
       own.every((variable) => equal(target.get(variable, owner), searchNode.state.get(variable, owner)));
     const isLater = (explanation: T) =>
@@ -291,10 +291,8 @@ export class Moves {
       return leave;
     }
     const self = this.context.matcher.member(this.#nodes[node] ?? "");
-    const actions = this.#machine.model.actions.filter(
-      ({ process, kind }) => process?.members.includes(self) && nodeActionKinds.has(kind),
-    );
-    const steps = actions.flatMap((action) => this.#take(searchNode, action, self));
+    const actions = this.context.matcher.actionsOf(this.#nodes[node] ?? "", null);
+    const steps = actions.flatMap((action) => this.take(searchNode, action, self));
     const inside = steps.map((step) => {
       const move: Move = { kind: "gap", node, item: gap, steps: [step] };
       const after = this.#after(searchNode, move, step.target, gap.from + done, false);
@@ -346,14 +344,14 @@ export class Moves {
     const self =
       node === undefined || this.#silentSends ? undefined : this.context.matcher.member(this.#nodes[node] ?? "");
     const found: SearchNode[] = [];
-    const bodies = this.#machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));
+    const bodies = this.machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));
     for (const action of bodies) {
       if (self !== undefined && action.process && !action.process.members.includes(self)) continue;
       const fault = !actions.includes(action);
       const all =
         action.kind === "loss" && this.#defersLosses
           ? this.#losses(searchNode, action)
-          : this.#take(searchNode, action, self);
+          : this.take(searchNode, action, self);
       const steps = all.filter(
         ({ target, label }) =>
           target !== searchNode.state &&
@@ -398,8 +396,8 @@ export class Moves {
       blockingMessage(this.next(searchNode, node), searchNode.state, this.context.matcher.views),
     );
     const head = found.find((one) => typeof one === "object");
-    if (!head) return found.includes("any") ? this.#take(searchNode, action, undefined) : [];
-    return this.#machine
+    if (!head) return found.includes("any") ? this.take(searchNode, action, undefined) : [];
+    return this.machine
       .take(searchNode.state, { action, envelope: (other) => isSameEnvelope(other, head) })
       .steps.slice(0, 1);
   }
@@ -414,10 +412,16 @@ export class Moves {
     return budget !== undefined && searchNode.faults.get(kind, 0) >= budget;
   }
 
-  #take(searchNode: SearchNode, action: Action, self: string | undefined): readonly Step[] {
+  /** Returns the steps of an action that the log omits. Parameters that are not given range over their domains. */
+  take(
+    { state }: Pick<SearchNode, "state">,
+    action: Action,
+    self: string | undefined,
+    parameters?: Row,
+  ): readonly Step[] {
     const attempt = this.#withinLimit(
       () =>
-        this.#machine.take(searchNode.state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
+        this.machine.take(state, { action, parameters, ...(self === undefined || !action.process ? {} : { self }) }),
       () => ({ steps: [], refusals: [], cut: 0 }),
     );
     checkBounds(attempt.refusals, this.context.genuineErrors, false);

@@ -75,8 +75,7 @@ export interface LogSearch {
 
 /** A search that is ready to run. */
 export interface PreparedSearch {
-  /** The initial search node, or undefined if there are several. */
-  readonly onlyStart: SearchNode | undefined;
+  readonly starts: readonly SearchNode[];
   run(): LogSearch;
   /** Returns the partial result after `run` was cancelled. */
   partial(): LogSearch;
@@ -99,7 +98,7 @@ export function prepareSearch(
   const { mapping, limits } = request;
   const machine =
     from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
-  const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
+  const members = new Map(Object.entries(mapping.nodes ?? {}));
   const values = from?.values ?? new ValueReader(members);
   const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values, assumptions.guessing);
   const copies = countEnvelopes(matcher, survey.duplications);
@@ -126,7 +125,7 @@ export function prepareSearch(
   const engine = new Search(moves, {
     maxSearchNodes: limits.places,
     checkpoint: request.checkpoint,
-    local,
+    local: local ? moves : undefined,
     commit: (places) => {
       onCommit(places, moves);
       committed.push(...places);
@@ -155,7 +154,7 @@ export function prepareSearch(
     );
   const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, committed, local });
   return {
-    onlyStart: starts.length === 1 ? starts[0] : undefined,
+    starts,
     run: () => searchWith(engine.run(starts)),
     partial: () => searchWith(engine.partialResult()),
   };

@@ -116,7 +116,7 @@ function prefix(moves: Moves, local: boolean, stuck: SearchNode): Prefix {
   return { from: stuck, onward, explained: searchNode.explained, reached, blocked: sorted, held };
 }
 
-function explainBlocked(moves: Moves, searchNode: SearchNode, node: string, item: Item): BlockedEvent {
+export function explainBlocked(moves: Moves, searchNode: SearchNode, node: string, item: Item): BlockedEvent {
   if (item.kind === "gap")
     return { node, item, refusals: [], mismatches: [], problem: "no sequence of model steps can fill this gap" };
   const { refusals, mismatches, problem, nearest: others } = moves.match(searchNode, item, true);

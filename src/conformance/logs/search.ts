@@ -15,17 +15,20 @@ import { fingerprint } from "./fingerprint.ts";
 import type { Moves, Preference } from "./moves.ts";
 import { movesTo, type SearchNode } from "./search-node.ts";
 
+/** The successor function: `Moves` for the nodes of a log, and `KeyMoves` for the events of one key. */
+export type SearchSpace = Pick<Moves, "machine" | "limits" | "isAtEnd" | "ready" | "explain" | "hasSilent" | "silent">;
+
 interface SearchSettings {
   /** The maximum number of search nodes to visit. */
   readonly maxSearchNodes: number;
   /** Called at every search node. It may throw to end the search. */
   readonly checkpoint: (() => void) | undefined;
-  /** Whether every action accesses only its own process. */
-  readonly local: boolean;
+  /** Present if every action accesses only its own process. It tells when one node may advance before the others. */
+  readonly local?: Pick<Moves, "next" | "isSettled" | "isOpen"> | undefined;
   /** Receives the committed search nodes, in order. */
   readonly commit: (places: readonly SearchNode[]) => void;
   /** Called at the end of the log. Returns an error message if the final state is not acceptable. */
-  readonly finish: (searchNode: SearchNode) => string | undefined;
+  readonly finish?: (searchNode: SearchNode) => string | undefined;
 }
 
 export interface SearchResult {
@@ -69,7 +72,7 @@ interface Frame {
 }
 
 export class Search {
-  readonly #moves: Moves;
+  readonly #moves: SearchSpace;
   readonly #settings: SearchSettings;
   readonly #visited = new Set<string>();
   /** Whether the search has backtracked since the last commit. Until it does, no search node can be revisited. */
@@ -88,7 +91,7 @@ export class Search {
   #furthest: SearchNode | undefined;
   #last: SearchNode | undefined;
 
-  constructor(moves: Moves, settings: SearchSettings) {
+  constructor(moves: SearchSpace, settings: SearchSettings) {
     this.#moves = moves;
     this.#settings = settings;
   }
@@ -130,7 +133,7 @@ export class Search {
       this.#places += 1;
       if (!this.#furthest || searchNode.explained > this.#furthest.explained) this.#furthest = searchNode;
       const isEnd = this.#moves.isAtEnd(searchNode);
-      if (isEnd) this.#unfinished = this.#settings.finish(searchNode);
+      if (isEnd) this.#unfinished = this.#settings.finish?.(searchNode);
       if (isEnd && this.#unfinished === undefined) this.#last = searchNode;
       if (isForced || this.#last) this.#commit(searchNode);
       if (this.#last) return this.#result("accepted");
@@ -215,13 +218,14 @@ export class Search {
     const preference = preferences[this.#restarts % preferences.length];
     const explain = (node: number) => this.#moves.explain(searchNode, node, preference);
     const all = (nodes: readonly number[]) => nodes.flatMap(explain);
-    if (!this.#settings.local) return { successors: all(ready), node: undefined };
+    const { local } = this.#settings;
+    if (!local) return { successors: all(ready), node: undefined };
     const open: number[] = [];
     for (const node of ready) {
-      const item = this.#moves.next(searchNode, node);
+      const item = local.next(searchNode, node);
       if (!item) continue;
-      const isSettled = this.#moves.isSettled(searchNode, node, item);
-      if (!isSettled && this.#moves.isOpen(item)) {
+      const isSettled = local.isSettled(searchNode, node, item);
+      if (!isSettled && local.isOpen(item)) {
         open.push(node);
         continue;
       }
@@ -236,7 +240,7 @@ export class Search {
   #seen(searchNode: SearchNode): boolean {
     const { state, positions, within, silent, faults, sends, resets } = searchNode;
     const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
-    const hash = fingerprint(text + this.#moves.context.matcher.machine.key(state));
+    const hash = fingerprint(text + this.#moves.machine.key(state));
     if (this.#visited.has(hash)) return true;
     this.#visited.add(hash);
     return false;

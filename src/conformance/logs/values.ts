@@ -52,6 +52,11 @@ export class ValueReader {
     };
   }
 
+  /** Returns the logged value, as JSON, that each member of a symmetric type stands for. */
+  loggedNames(): ReadonlyMap<string, string> {
+    return new Map([...this.members.values()].flatMap((known) => [...known].map(([text, member]) => [member, text])));
+  }
+
   read(type: Type, json: Json): Value {
     return toModelValue(type, json, this.#resolver);
   }

@@ -142,7 +142,9 @@ class Surveyor {
     const message = isEmpty
       ? "the log is empty: it has no header"
       : `the log has no header and no events: ${lines === 1 ? "its only line is" : `all ${lines} lines are`} unrelated output`;
-    const hint = isEmpty ? undefined : 'a log begins with a JSON object that has `"trace":"lockstep/1"`';
+    const hint = isEmpty
+      ? undefined
+      : 'a log begins with a JSON object that has `"trace":"lockstep/1"`; for any other log, pass --map with a mapping that has `read`';
     this.#damage.report("trace-header", undefined, "", message, hint);
   }
 

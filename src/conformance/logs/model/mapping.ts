@@ -12,7 +12,48 @@ export interface Ignored {
   readonly ignore: string;
 }
 
+/** An event that a mapping's `read` finds in a line. */
+export interface LogEvent {
+  /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
+  readonly key?: string | number | bigint;
+  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  readonly time?: number | string | Date;
+  /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
+  readonly version?: number | string | bigint;
+  /** The name of an action of the model. */
+  readonly action: string;
+  /** The action's arguments, by name. An omitted argument may have any value. */
+  readonly args?: Readonly<Record<string, unknown>>;
+  /** The values of variables after the event. */
+  readonly set?: Readonly<Record<string, unknown>>;
+  /** For the action of a process, the process that performed it (default: any). */
+  readonly node?: string;
+  /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
+  readonly id?: string | number | bigint;
+}
+
+/** Says how a log relates to a model. */
 export interface Mapping {
+  /**
+   * Finds the events in a line of a service's own log. `line` is the parsed record if the line is a JSON object, and
+   * otherwise its text. Without `read`, the log must be in Lockstep's log format.
+   */
+  readonly read?: (
+    // biome-ignore lint/suspicious/noExplicitAny: the caller knows the shape of its records, as with `JSON.parse`.
+    line: any,
+    source: { readonly file: string; readonly line: number; readonly text: string },
+  ) => LogEvent | readonly LogEvent[] | undefined | null | false;
+  /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
+  readonly lag?: number;
+  /**
+   * Declares that the log is an excerpt. A key that first appears within this many milliseconds of its start may have
+   * begun earlier. By default, every key must begin in the log.
+   */
+  readonly window?: number;
+  /** The number of lines that crashes may have lost, in all logs together (default 0). */
+  readonly lost?: number;
+  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
+  readonly repeats?: boolean;
   /** Maps each logged action to one model action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
   /** Maps each logged variable to a model variable, or to none. */
@@ -31,7 +72,20 @@ export interface Mapping {
   readonly bounds?: Readonly<Record<string, number>>;
 }
 
-const parts = ["events", "variables", "messages", "nodes", "silent", "silentAtMost", "maxMatchStates", "bounds"];
+/** The parts that apply only together with `read`. */
+const readingParts = ["lag", "window", "lost", "repeats"] as const;
+const parts = [
+  "read",
+  ...readingParts,
+  "events",
+  "variables",
+  "messages",
+  "nodes",
+  "silent",
+  "silentAtMost",
+  "maxMatchStates",
+  "bounds",
+];
 
 /** Validates the export of a loaded module as a mapping for this model. */
 export function readMapping(
@@ -72,13 +126,32 @@ export function readMapping(
     !(Number.isSafeInteger(mapping.maxMatchStates) && mapping.maxMatchStates > 0)
   )
     report("`maxMatchStates` must be a positive integer");
+  const { read, lost = 0, repeats = true } = mapping;
+  if (read !== undefined && typeof read !== "function") report("`read` must be a function from a line to its events");
+  for (const name of readingParts)
+    if (read === undefined && mapping[name] !== undefined) report(`\`${name}\` requires \`read\``);
+  for (const name of ["lag", "window"] as const) {
+    const { [name]: duration = 0 } = mapping;
+    if (typeof duration !== "number" || !(duration >= 0))
+      report(`\`${name}\` must be a number of milliseconds, 0 or more`);
+  }
+  if (!(Number.isSafeInteger(lost) && lost >= 0)) report("`lost` must be a number of lines, 0 or more");
+  if (typeof repeats !== "boolean") report("`repeats` must be true or false");
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
 
 export const isIgnored = (value: unknown): value is Ignored =>
   typeof value === "object" && value !== null && "ignore" in value && typeof value.ignore === "string";
 
-function suggest(name: string, known: Iterable<string>): string | undefined {
+/** Returns the model actions that a logged action stands for, in order. There are none if it is ignored. */
+export function actionNamesOf({ events }: Mapping, logged: string): readonly string[] {
+  const mapped = (events && Object.hasOwn(events, logged) ? events[logged] : undefined) ?? logged;
+  if (isIgnored(mapped)) return [];
+  return typeof mapped === "string" ? [mapped] : mapped;
+}
+
+/** Returns a hint for a name that is not among the known ones. */
+export function suggest(name: string, known: Iterable<string>): string | undefined {
   const candidates = [...known];
   const found = closest(name, candidates);
   if (found !== undefined) return `did you mean \`${found}\`?`;

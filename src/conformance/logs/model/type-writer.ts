@@ -5,9 +5,7 @@
 import type { Model } from "../../../language/ir/index.ts";
 
 export function mappingTypes(model: Model, path: string): string {
-  const variables = model.variables.filter(
-    ({ process, storage, role }) => process && storage !== "ghost" && role === "field",
-  );
+  const variables = model.variables.filter(({ storage, role }) => storage !== "ghost" && role === "field");
   const processes = model.processes.map(({ members: [first = ""], single }) =>
     single ? JSON.stringify(first) : `\`${first.replace(/\d+$/, "")}\${number}\``,
   );
@@ -17,7 +15,7 @@ export function mappingTypes(model: Model, path: string): string {
 
 /** The model's actions, as they are named in a log, such as \`timeout\`, \`on Vote\`. */
 export type Action = ${union(model.actions.filter(({ kind }) => events.has(kind)))};
-/** The variables of the model's processes. */
+/** The model's variables. */
 export type Variable = ${union(variables)};
 /** The model's message types. */
 export type Message = ${union(model.messages)};
@@ -31,8 +29,39 @@ export interface Ignored {
   readonly ignore: string;
 }
 
+/** An event that \`read\` finds in a line. */
+export interface LogEvent {
+  /** The entity that the event is about. Each key has its own instance of the model. */
+  readonly key?: string | number | bigint;
+  /** When the line was written. */
+  readonly time?: number | string | Date;
+  /** The entity's version after the event. */
+  readonly version?: number | string | bigint;
+  readonly action: Action;
+  readonly args?: Readonly<Record<string, unknown>>;
+  /** The values of variables after the event. */
+  readonly set?: Readonly<Partial<Record<Variable, unknown>>>;
+  /** The process that performed the action. */
+  readonly node?: string;
+  /** Identifies the event within its key. */
+  readonly id?: string | number | bigint;
+}
+
 /** Maps the log's names (keys) to the model's names (values). Unmapped names are the same in both. */
 export interface Mapping {
+  /** Finds the events in a JSON record or a text line of a service's own log. */
+  readonly read?: (
+    line: any,
+    source: { readonly file: string; readonly line: number; readonly text: string },
+  ) => LogEvent | readonly LogEvent[] | undefined | null | false;
+  /** How long before its \`time\` an event may have happened, in milliseconds. */
+  readonly lag?: number;
+  /** A key that first appears within this many milliseconds of the log's start may have begun earlier. */
+  readonly window?: number;
+  /** The number of lines that crashes may have lost. */
+  readonly lost?: number;
+  /** Whether a line that is identical to an earlier one may be a copy of it. */
+  readonly repeats?: boolean;
   /** Maps each event to one action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, Action | readonly Action[] | Ignored>>;
   /** Variables in \`set\` and \`pre\`. */

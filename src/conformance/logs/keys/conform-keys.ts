@@ -1,0 +1,198 @@
+/**
+ * Checks the logs that a service already writes. The mapping's `read` turns lines into events, and the events of each
+ * key must be a behaviour of their own instance of the model.
+ */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Cancellable, Cancelled } from "../../../checker/search/index.ts";
+import { InputError } from "../../input/index.ts";
+import { fixedLimitText } from "../model/enumerated-limits.ts";
+import { type FittedModel, ModelFitter } from "../model/fitted-model.ts";
+import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
+import type { ConformanceOutcome, Stop } from "../outcome.ts";
+import type { ConformanceRequest } from "../prepare-search.ts";
+import { Refitter } from "../refitter.ts";
+import { TooFewMembers } from "../values.ts";
+import { asSorted, EventOrder } from "./event-order.ts";
+import type { KeyFailure } from "./key-failure.ts";
+import { emptySurvey, KeyModel, type KeySettings } from "./key-model.ts";
+import type { KeyMove } from "./key-moves.ts";
+import { type Conforming, KeyResults } from "./key-results.ts";
+import { smallestLag } from "./key-search.ts";
+import { remediesOf, verdictOfKey } from "./key-verdict.ts";
+import { type KeyEvent, KeyedLog } from "./keyed-log.ts";
+import type { LogFile } from "./log-lines.ts";
+
+interface KeysRequest extends KeySettings, Pick<ConformanceRequest, "program" | "unit" | "settings" | "cancellable"> {
+  readonly files: readonly LogFile[];
+}
+
+export interface KeyedConformance {
+  readonly fitted: FittedModel;
+  readonly log: KeyedLog;
+  readonly results: KeyResults;
+  /** The original lines of the examples. */
+  readonly texts: ReadonlyMap<KeyEvent, string>;
+  readonly stop: Stop | undefined;
+}
+
+type KeysOutcome =
+  | { readonly kind: "keys"; readonly conformance: KeyedConformance }
+  | Exclude<ConformanceOutcome, { kind: "held" }>;
+
+/** The moves that lead to a failure, without the copies that were passed over. */
+export const movesBefore = ({ search, from }: KeyFailure): readonly KeyMove[] =>
+  search
+    .pathTo(from)
+    .slice(1)
+    .flatMap(({ via }) => (via?.steps.length ? via : []));
+
+export function conformKeys(request: KeysRequest): KeysOutcome {
+  const cancellable: Cancellable = request.cancellable ?? ((work) => work());
+  // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
+  let active = request.checkpoint;
+  const check = new KeysCheck({ ...request, checkpoint: active && (() => active?.()) });
+  let limit: Stop["limit"] | undefined;
+  try {
+    cancellable(() => check.run());
+  } catch (problem) {
+    if (problem instanceof Refused) return { kind: "refused", diagnostics: problem.diagnostics };
+    if (!(problem instanceof Cancelled)) throw problem;
+    limit = problem.limit;
+  }
+  active = undefined;
+  return check.outcome(limit);
+}
+
+class Refused extends Error {
+  readonly diagnostics: readonly Diagnostic[];
+
+  constructor(diagnostics: readonly Diagnostic[]) {
+    super("the logs cannot be checked");
+    this.diagnostics = diagnostics;
+  }
+}
+
+/** The limits of the table of event sequences that are known to conform. */
+const [maxSharedSequences, maxSharedLength] = [20_000, 32];
+
+const isOutgrown = (problem: unknown): problem is OutOfBounds | TooFewMembers =>
+  problem instanceof OutOfBounds || problem instanceof TooFewMembers;
+
+class KeysCheck {
+  readonly #request: KeysRequest;
+  readonly #fitter: ModelFitter;
+  readonly #refitter: Refitter;
+  readonly #shared = new Map<string, Conforming>();
+  #phase: Stop["phase"] = "reading";
+  #model!: KeyModel;
+  #log!: KeyedLog;
+  #results!: KeyResults;
+
+  constructor(request: KeysRequest) {
+    this.#request = request;
+    this.#fitter = new ModelFitter(request.program, request.unit, request.settings, emptySurvey());
+    this.#fitter.startWith(request.mapping);
+    this.#refitter = new Refitter(this.#fitter);
+  }
+
+  run(): void {
+    const { files, mapping, checkpoint } = this.#request;
+    this.#model = this.#build();
+    this.#log = new KeyedLog(this.#model.fitted.whole, mapping);
+    for (const file of files) {
+      const error = this.#log.add(file, checkpoint);
+      if (error) throw new Refused([error]);
+    }
+    this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
+    this.#phase = "search";
+    for (const [key, events] of this.#log.keys) this.#checkKey(key, events);
+    this.#phase = "remedies";
+    for (const group of this.#results.failures) {
+      try {
+        group.remedies = remediesOf(group.example.failure);
+      } catch (problem) {
+        // A remedy may read further than the search did, which does not affect the failure.
+        if (!isOutgrown(problem)) throw problem;
+      }
+    }
+  }
+
+  outcome(limit: Stop["limit"] | undefined): KeysOutcome {
+    const stop = limit && { limit, phase: this.#phase };
+    if (stop?.phase === "reading") return { kind: "stopped", stop, diagnostics: [], isContradictory: false };
+    const [log, results] = [this.#log, this.#results];
+    results.finish();
+    const shown = results.failures.flatMap(({ example: { failure } }) =>
+      [...movesBefore(failure), failure].flatMap(({ event }) => event ?? []),
+    );
+    let texts: ReadonlyMap<KeyEvent, string> = new Map();
+    try {
+      texts = log.textsOf(shown);
+    } catch (problem) {
+      // A log that was rotated in the meantime costs the examples their text, but not the verdict.
+      if (!(problem instanceof InputError)) throw problem;
+    }
+    return { kind: "keys", conformance: { fitted: this.#model.fitted, log, results, texts, stop } };
+  }
+
+  #build(): KeyModel {
+    for (;;) {
+      const { value: fitted, diagnostics } = this.#fitter.build();
+      if (!fitted) throw new Refused(diagnostics);
+      try {
+        return new KeyModel(fitted, this.#request, this.#refitter.genuineErrors);
+      } catch (problem) {
+        if (problem instanceof NoInitialState)
+          throw new Refused([{ rule: "usage", message: `${fitted.whole.name} cannot start: ${problem.message}` }]);
+        if (!(problem instanceof OutOfBounds)) throw problem;
+        this.#refitter.refit(problem);
+      }
+    }
+  }
+
+  /** Larger bounds only add behaviours, so when a key outgrows the model, the earlier keys keep their verdicts. */
+  #checkKey(key: string, events: readonly KeyEvent[]): void {
+    const order = new EventOrder(events);
+    this.#results.repeated += events.length - order.events.length;
+    for (;;) {
+      try {
+        this.#decide(key, order);
+        return;
+      } catch (problem) {
+        if (!isOutgrown(problem)) throw problem;
+        if (problem instanceof TooFewMembers && this.#refitter.isFixed(problem)) {
+          this.#results.add(key, { kind: "undecided", reason: fixedLimitText(problem.type) });
+          return;
+        }
+        this.#refitter.refit(problem);
+        this.#model = this.#build();
+      }
+    }
+  }
+
+  #decide(key: string, order: EventOrder): void {
+    const results = this.#results;
+    const { events } = order;
+    const isShareable = events.length <= maxSharedLength && order.possibleCopies.size === 0 && order.isSortedValid;
+    const sequence = isShareable ? events.map(({ content }) => content).join() : "";
+    let conforming = this.#shared.get(sequence);
+    if (!conforming) {
+      const verdict = verdictOfKey(this.#model, order, this.#log);
+      if (verdict.kind !== "conforms") {
+        results.add(key, verdict);
+        return;
+      }
+      const { search } = verdict;
+      const { reordered } = results;
+      const lag = smallestLag(search, reordered.lag);
+      if (lag > 0) Object.assign(reordered, { keys: reordered.keys + 1, lag: Math.max(reordered.lag, lag) });
+      results.repeated += search.copies;
+      conforming = { actions: search.actions, isUnfinished: this.#model.isUnfinished(search.result.last!.state) };
+      if (isShareable && search.allowance.slack === asSorted && this.#shared.size < maxSharedSequences)
+        this.#shared.set(sequence, conforming);
+    }
+    results.addConforming(key, conforming);
+    for (let index = 1; index < events.length; index++) results.missingVersions += order.missingBefore(index, 0);
+  }
+}

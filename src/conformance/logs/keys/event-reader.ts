@@ -1,0 +1,159 @@
+/** Validates the events that a mapping's `read` returns, and converts them to the compact form in which they are kept. */
+
+import type { EventLine, Json } from "../../../base/log/index.ts";
+import { cached, isRecord } from "../../../base/source/index.ts";
+import type { Action, Model } from "../../../language/ir/index.ts";
+import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
+import { actionNamesOf, type Mapping, suggest } from "../model/mapping.ts";
+
+/** An error in the mapping that shows only when it is applied to a line. */
+export class MappingError extends Error {
+  override readonly name = "MappingError";
+  readonly hint: string | undefined;
+
+  constructor(message: string, hint?: string) {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+/** What an event says about the model: everything except its key and its place in the order. */
+export type EventContent = Pick<EventLine, "args" | "set"> & { readonly action: string; readonly node?: string };
+
+export interface ValidEvent {
+  /** Undefined if the whole log describes one instance of the model. */
+  readonly key: string | undefined;
+  /** The `EventContent` as JSON. Events with equal content match the same steps. */
+  readonly content: string;
+  readonly time: number | undefined;
+  readonly version: number | undefined;
+  readonly id: string | undefined;
+}
+
+const fields = ["key", "time", "version", "action", "args", "set", "node", "id"];
+const renamedHint = "check that the line has the field that `read` takes it from";
+
+export class EventReader {
+  readonly #model: Model;
+  readonly #mapping: Mapping;
+  readonly #actions = new Map<string, readonly Action[]>();
+  readonly #parameters = new Map<string, readonly string[]>();
+  readonly #variables: readonly string[];
+
+  constructor(model: Model, mapping: Mapping) {
+    this.#model = model;
+    this.#mapping = mapping;
+    this.#variables = [...model.variables.map(({ name }) => name), ...Object.keys(mapping.variables ?? {})];
+  }
+
+  /** Returns undefined for an event that the mapping ignores. Throws `MappingError` for an invalid one. */
+  read(event: unknown): ValidEvent | undefined {
+    if (event instanceof Promise) {
+      event.catch(() => {});
+      throw new MappingError("`read` returned a promise", "remove `async`: it must return the event itself");
+    }
+    if (!isRecord(event)) throw invalid("the result of `read`", event, "an event, a list of events or undefined");
+    for (const name in event)
+      if (!fields.includes(name)) throw new MappingError(`an event has no field \`${name}\``, suggest(name, fields));
+    const { action, args, set } = event;
+    if (typeof action !== "string")
+      throw invalid("`action`", action, "the name of an action", "return undefined for a line that is not an event");
+    const actions = cached(this.#actions, action, () => this.#actionsNamed(action));
+    if (actions.length === 0) return undefined;
+    const parameters = cached(this.#parameters, action, () =>
+      actions.flatMap((one) => one.parameters.map(({ local }) => local.name)),
+    );
+    checkNames("args", args, parameters, `\`${action}\` has no parameter`);
+    checkNames("set", set, this.#variables, "the model has no variable");
+    const version = event.version == null ? undefined : versionOf(event.version);
+    const time = event.time == null && (version !== undefined || !("time" in event)) ? undefined : timeOf(event.time);
+    if ("version" in event && version === undefined && time === undefined)
+      throw invalid("`version`", event.version, "an integer", renamedHint);
+    if (time !== undefined && version === undefined && this.#mapping.lag === undefined)
+      throw new MappingError(
+        "this event is ordered by its `time`, but the mapping has no `lag`",
+        "add how many milliseconds an event may happen before the time on its line, such as `lag: 100`, or give each event a `version`",
+      );
+    return {
+      key: "key" in event ? identifierOf("`key`", event.key) : undefined,
+      content: contentOf({ action, args, set, node: this.#nodeOf(event.node, actions) }),
+      time,
+      version,
+      id: event.id == null ? undefined : identifierOf("`id`", event.id),
+    };
+  }
+
+  #actionsNamed(logged: string): readonly Action[] {
+    const { actions, name: model } = this.#model;
+    return actionNamesOf(this.#mapping, logged).flatMap((name) => {
+      const found = actions.filter((action) => action.name === name);
+      if (found.length > 0) return found;
+      const known = new Set(actions.map((action) => action.name));
+      throw new MappingError(`the model \`${model}\` has no action \`${name}\``, suggest(name, known));
+    });
+  }
+
+  /** The node matters only for the action of a process. */
+  #nodeOf(node: unknown, actions: readonly Action[]): string | undefined {
+    if (node == null || !actions.some(({ process }) => process)) return undefined;
+    const name = identifierOf("`node`", node);
+    const members = actions.flatMap(({ process }) => process?.members ?? []);
+    if (members.includes(this.#mapping.nodes?.[name] ?? name)) return name;
+    const hint = "translate it with `nodes` in the mapping, or omit `node` to allow any process";
+    throw invalid("`node`", node, `one of ${[...new Set(members)].join(", ")}`, hint);
+  }
+}
+
+function invalid(subject: string, value: unknown, expected: string, hint?: string): MappingError {
+  const isData = typeof value === "string" || (typeof value === "object" && !(value instanceof Date));
+  const shown = isData ? contentOf(value) : String(value);
+  return new MappingError(`${subject} is ${shown.slice(0, 80)}; expected ${expected}`, hint);
+}
+
+/** An undefined value is an error: it would match anything, so a renamed field would silently weaken the check. */
+function checkNames(field: string, values: unknown, known: readonly string[], problem: string): void {
+  if (values === undefined) return;
+  if (!isRecord(values)) throw invalid(`\`${field}\``, values, "an object with a value for each name");
+  for (const name in values) {
+    if (!known.includes(name)) throw new MappingError(`${problem} \`${name}\``, suggest(name, known));
+    const value = values[name];
+    if (value === undefined || typeof value === "function" || Number.isNaN(value))
+      throw invalid(`\`${field}.${name}\``, value, "a value", renamedHint);
+  }
+}
+
+function contentOf(content: unknown): string {
+  try {
+    return JSON.stringify(content);
+  } catch {
+    throw new MappingError("the event is not plain JSON data", "convert a bigint with `Number` or `String`");
+  }
+}
+
+function identifierOf(subject: string, value: unknown): string {
+  if (typeof value === "string") return value;
+  if (Number.isFinite(value) || typeof value === "bigint" || isBigInteger(value)) return showJson(value);
+  throw invalid(subject, value, "a string or a number", renamedHint);
+}
+
+/** Database drivers return a `bigint` column as a string of digits. */
+function versionOf(value: unknown): number {
+  const isDigits = typeof value === "bigint" || (typeof value === "string" && /^\d+$/.test(value));
+  const version = isDigits ? Number(value) : value;
+  if (!Number.isSafeInteger(version)) throw invalid("`version`", value, "an integer");
+  return version as number;
+}
+
+function timeOf(value: unknown): number {
+  let time = value;
+  if (value instanceof Date || typeof value === "bigint") time = Number(value);
+  else if (typeof value === "string" && /^\d+(\.\d+)?$/.test(value)) time = Number(value);
+  else if (typeof value === "string") time = millisecondsOf(parseTimestamp(value));
+  else if (isBigInteger(value)) time = Number(parseTimestamp(value as Json));
+  if (Number.isFinite(time)) return time as number;
+  throw invalid("`time`", value, "a number, a Date or an ISO 8601 time", value == null ? renamedHint : undefined);
+}
+
+/** Microseconds since 1970 are exact in a number, so a whole number of milliseconds stays whole. */
+const millisecondsOf = (nanoseconds: number | bigint | undefined): number | undefined =>
+  nanoseconds === undefined ? undefined : Number(BigInt(nanoseconds) / 1000n) / 1000;

@@ -1,0 +1,100 @@
+/** Finds the event at which a rejected key fails, and names the cause by which failing keys are grouped. */
+
+import { type Span, spanText } from "../../../base/source/index.ts";
+import { variablesOf } from "../../matching/index.ts";
+import { fixedLimitOf } from "../fixed-limit.ts";
+import { sizedTypesIn } from "../model/enumerated-limits.ts";
+import type { LogSearch } from "../prepare-search.ts";
+import { describeOrRaise } from "../refitter.ts";
+import { type BlockedEvent, explainBlocked } from "../rejection.ts";
+import type { SearchNode } from "../search-node.ts";
+import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
+import { KeySearch } from "./key-search.ts";
+import type { KeyEvent } from "./keyed-log.ts";
+
+export interface Cause {
+  readonly kind: "rejected" | "invariant" | "assertion";
+  /** A description without the values of any one key: "`ship` is not enabled: status = Paid is false". */
+  readonly text: string;
+  readonly span: Span | undefined;
+}
+
+export interface KeyFailure {
+  readonly search: KeySearch;
+  /** The search node after the longest explained prefix. */
+  readonly from: SearchNode;
+  readonly event: KeyEvent;
+  readonly blocked: BlockedEvent;
+  /** Set if the model can take the event, but only by violating a property. */
+  readonly violation: Violation | undefined;
+  readonly cause: Cause;
+  /** The logged value that each member of a symmetric type stands for. */
+  readonly loggedNames: ReadonlyMap<string, string>;
+}
+
+/** Of the deepest dead ends, uses the first, whose order is closest to that of the log. */
+export function failureOf(search: KeySearch): KeyFailure {
+  const { model, order, allowance, result } = search;
+  const from = result.stuck[0]!;
+  const event = order.events[order.next(from.within, allowance.slack)[0]!]!;
+  const candidates = model.itemsOf(event.content).map((item) => {
+    const blocked = explainBlocked(model.moves, from, item.event.node, item);
+    const [explanation] = model.moves.match(from, item, false).explanations;
+    const violation = explanation && model.violationAlong(from.state, explanation.steps);
+    return { blocked, violation, cause: causeOf(item, blocked, violation) };
+  });
+  const chosen = candidates.find(({ cause }) => cause.kind !== "rejected") ?? candidates[0]!;
+  return { search, from, event, ...chosen, loggedNames: model.values.loggedNames() };
+}
+
+function causeOf({ event }: EventItem, blocked: BlockedEvent, violation: Violation | undefined): Cause {
+  const action = `\`${event.action}\``;
+  if (violation) {
+    const { kind, name, span } = violation.property;
+    const problem = violation.failure ? "cannot be evaluated" : "is violated";
+    return { kind: "invariant", text: `${kind} ${name} ${problem} after ${action}`, span };
+  }
+  const { problem, mismatches, refusals, source } = blocked;
+  const rejected = (text: string, span = source): Cause => ({ kind: "rejected", text: `${action} ${text}`, span });
+  if (problem !== undefined) return rejected("has a value that does not fit its type in the model");
+  const names = mismatches[0]?.differences.map(({ name }) => name);
+  if (names) return rejected(`logs another value of ${names.join(", ")} than the model computes`);
+  const refusal = refusals.find(({ failure }) => failure) ?? refusals[0];
+  if (!refusal) return rejected("is not enabled");
+  const { failure, formula, reason, span } = refusal;
+  const code = spanText(span).replace(/\s+/g, " ").slice(0, 200);
+  if (failure?.kind === "assertion") return { kind: "assertion", text: `${action} fails an assertion: ${code}`, span };
+  if (failure) return rejected(`cannot execute ${code}`, span);
+  return rejected(`is not enabled: ${formula ? reason : reason.replace(/-?\b\d+\b/g, "…")}`, span);
+}
+
+/** Whether a number in the state may be the reason, so that another guess for a lost line might have avoided it. */
+export function dependsOnNumbers({ blocked: { refusals, mismatches }, violation }: KeyFailure): boolean {
+  const read = variablesOf([violation?.property.formula, refusals.map(({ formula }) => formula)]);
+  const isNumeric = [...read].some(({ type }) => type.kind === "int" || sizedTypesIn(type).length > 0);
+  return isNumeric || mismatches.length > 0 || refusals.some(({ formula }) => !formula);
+}
+
+const asLogSearch = ({ model: { moves, machine, values }, result }: KeySearch): LogSearch => ({
+  moves,
+  machine,
+  values,
+  result,
+  committed: [],
+  local: false,
+});
+
+/** Describes the limit of the model that caused a failure, if any. Throws `OutOfBounds` if it may still be raised. */
+export function limitBehind({ search, from, blocked, violation }: KeyFailure): string | undefined {
+  const { model, order, allowance } = search;
+  const { fitted, settings, genuineErrors } = model;
+  const failures = [violation, ...blocked.refusals].map((one) => one?.failure);
+  const exhausted = failures.find((one) => one?.rule === "recursion-depth" || one?.rule === "overflow");
+  if (exhausted) return exhausted.message;
+  const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
+  const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, (whole) => {
+    if (order.events.every(({ content }) => model.isDetermined(content))) return asLogSearch(search);
+    return asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
+  });
+  return limit && describeOrRaise(limit, genuineErrors);
+}

@@ -1,0 +1,152 @@
+/**
+ * The model, prepared once for the searches of all keys. The state of one key is small, so the search runs on the full
+ * model, ghosts and assertions included, and evaluates the invariants at every step.
+ */
+
+import type { HeaderLine } from "../../../base/log/index.ts";
+import { cached } from "../../../base/source/index.ts";
+import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
+import type { Property } from "../../../language/ir/index.ts";
+import { Ledger } from "../../input/index.ts";
+import { eachStatement } from "../../matching/index.ts";
+import type { Item } from "../log/items.ts";
+import type { Survey } from "../log/survey.ts";
+import type { FittedModel } from "../model/fitted-model.ts";
+import { actionNamesOf } from "../model/mapping.ts";
+import { NoInitialState } from "../model/out-of-bounds.ts";
+import type { Moves } from "../moves.ts";
+import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
+import type { SearchNode } from "../search-node.ts";
+import type { ValueReader } from "../values.ts";
+import type { EventContent } from "./event-reader.ts";
+
+export type KeySettings = Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint">;
+export type EventItem = Extract<Item, { readonly kind: "event" }>;
+
+/** A property that is false after a step, or whose evaluation fails there. */
+export interface Violation {
+  readonly property: Property;
+  readonly state: State;
+  readonly failure?: Failure;
+}
+
+/** A service's log promises nothing about what it records, and the events of a key belong to no node's sequence. */
+const header: HeaderLine = {
+  trace: "lockstep/1",
+  model: "",
+  constants: {},
+  nodes: [],
+  logged: { variables: [], args: false, msg: false, pre: false, faults: false },
+  order: [],
+};
+
+/** The survey of a log with only that header, for fitting the model and preparing its matcher. */
+export const emptySurvey = (): Survey => ({
+  header,
+  lines: 0,
+  nodes: new Map(),
+  events: 0,
+  operations: 0,
+  actions: new Map(),
+  extents: new Map(),
+  losses: [],
+  duplications: [],
+  faults: new Map(),
+  skipped: new Set(),
+  input: new Ledger().summary(),
+  notes: [],
+});
+
+const maxCachedItems = 1000;
+
+export class KeyModel {
+  readonly fitted: FittedModel;
+  readonly settings: KeySettings;
+  readonly genuineErrors: ReadonlySet<string>;
+  readonly machine: Machine;
+  /** Matches events and finds silent steps. */
+  readonly moves: Moves;
+  readonly values: ValueReader;
+  readonly starts: readonly SearchNode[];
+  readonly #items = new Map<string, readonly EventItem[]>();
+  readonly #searchable: ReturnType<typeof asSearchable>;
+
+  constructor(fitted: FittedModel, settings: KeySettings, genuineErrors: ReadonlySet<string>) {
+    this.fitted = fitted;
+    this.settings = settings;
+    this.genuineErrors = genuineErrors;
+    const request = { ...settings, open: () => [] };
+    const search = prepareSearch(request, emptySurvey(), { ...fitted, lean: fitted.whole }, genuineErrors, {});
+    ({ machine: this.machine, moves: this.moves, values: this.values } = search.partial());
+    this.#searchable = asSearchable(this.machine);
+    this.starts = search.starts
+      .filter(({ state }) => !this.#violationIn(state))
+      .map((start) => ({ ...start, positions: [0], within: [0] }));
+    const violated = this.starts.length === 0 && this.#violationIn(search.starts[0]!.state);
+    if (violated) throw new NoInitialState(undefined, `${violated.property.name} is violated before any event`);
+  }
+
+  /** Returns an event in the matcher's form, once for each process that may have performed it. */
+  itemsOf(content: string): readonly EventItem[] {
+    if (this.#items.size > maxCachedItems) this.#items.clear();
+    return cached(this.#items, content, () => {
+      const { action, args, set, node } = JSON.parse(content) as EventContent;
+      const nodes = node === undefined ? this.#performersOf(action) : [node];
+      return nodes.map((node) => ({ kind: "event", line: 0, event: { node, i: 1, action, args, set } }));
+    });
+  }
+
+  /** Whether the model has no choice in matching an event: it logs every argument, and its actions pick nothing. */
+  isDetermined(content: string): boolean {
+    const { action, args = {} } = JSON.parse(content) as EventContent;
+    const names = actionNamesOf(this.settings.mapping, action);
+    let hasChoice = this.moves.hasSilent;
+    for (const { name, parameters, body } of this.machine.model.actions) {
+      if (!names.includes(name)) continue;
+      hasChoice ||= parameters.some(({ local, domain }) => !(local.name in args) || domain.kind !== "domain");
+      eachStatement(body, ({ kind }) => {
+        hasChoice ||= kind === "pick";
+      });
+    }
+    return !hasChoice;
+  }
+
+  /** Returns the first violation along some steps from `start`. */
+  violationAlong(start: State, steps: readonly Step[]): Violation | undefined {
+    let before = start;
+    for (const { target } of steps) {
+      const violation = this.#violationIn(target, before);
+      if (violation) return violation;
+      before = target;
+    }
+    return undefined;
+  }
+
+  /** Whether the model declares terminal states and this is not one. */
+  isUnfinished(state: State): boolean {
+    const result = this.#searchable.terminal(state);
+    return this.machine.model.terminal.length > 0 && !("value" in result && result.value);
+  }
+
+  #performersOf(logged: string): readonly string[] {
+    const names = actionNamesOf(this.settings.mapping, logged);
+    const members = new Set<string>();
+    for (const { name, process } of this.machine.model.actions)
+      if (process && names.includes(name)) for (const member of process.members) members.add(member);
+    return members.size > 0 ? [...members] : [""];
+  }
+
+  #violationIn(state: State, before?: State): Violation | undefined {
+    const { machine } = this;
+    for (const property of machine.model.properties) {
+      const isStep = property.kind === "step invariant";
+      if (isStep && !before) continue;
+      const result = machine.property(property, state, isStep ? before : undefined);
+      if ("value" in result && result.value) continue;
+      // A step that changes nothing satisfies every step invariant.
+      if (isStep && machine.key(state) === machine.key(before!)) continue;
+      return { property, state, ...("failure" in result && result) };
+    }
+    return undefined;
+  }
+}

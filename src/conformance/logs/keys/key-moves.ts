@@ -1,0 +1,153 @@
+/**
+ * The successor function with which the log search explores the events of one key. The key is the search's only node.
+ * In a search node, `positions` holds the number of events taken, and `within` says which they are (see `Taken`). A
+ * step that violates an invariant is not a successor, since another order of the events may avoid it.
+ */
+
+import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import type { SearchSpace } from "../search.ts";
+import type { Move, SearchNode } from "../search-node.ts";
+import { type EventOrder, withTaken } from "./event-order.ts";
+import type { KeyModel } from "./key-model.ts";
+import type { KeyEvent } from "./keyed-log.ts";
+import { lostSteps } from "./lost-steps.ts";
+
+/** What one search of a key may assume. */
+export interface Allowance {
+  /** How far an event may overtake others (see `EventOrder`). */
+  readonly slack: number;
+  /** The maximum number of steps to try. */
+  readonly maxSteps: number;
+  /** The number of lines that may be missing: in total, and directly before the event with some index. */
+  readonly lost?: { readonly total: number; readonly before: (index: number) => number };
+  /** Whether to ignore the limits on silent steps and faults. A rejection then holds for any number of them. */
+  readonly hasUnlimitedSilence?: boolean;
+}
+
+/** A move that takes an event has that event. It has no steps if the event was passed over as a copy. */
+export interface KeyMove extends Move {
+  readonly event?: KeyEvent;
+}
+
+const onlyNode: readonly number[] = [0];
+/** The entries of `SearchNode.faults` that count lost lines: all of them, and those since the last event. */
+const [lostInTotal, lostInRow] = ["lost", "lost in a row"];
+const eventsForGuesses = 4;
+const maxSilentStates = 200;
+
+export class KeyMoves implements SearchSpace {
+  readonly machine: Machine;
+  readonly limits: Set<string>;
+  readonly hasSilent: boolean;
+  readonly #model: KeyModel;
+  readonly #order: EventOrder;
+  readonly #allowance: Allowance;
+  #steps = 0;
+
+  constructor(model: KeyModel, order: EventOrder, allowance: Allowance) {
+    this.#model = model;
+    this.#order = order;
+    this.#allowance = allowance;
+    this.machine = model.machine;
+    this.limits = model.moves.limits;
+    if (this.limits.size > 0) this.limits.clear();
+    this.hasSilent = model.moves.hasSilent || allowance.lost !== undefined;
+  }
+
+  isAtEnd({ explained }: SearchNode): boolean {
+    return explained === this.#order.events.length;
+  }
+
+  ready(): readonly number[] {
+    return onlyNode;
+  }
+
+  explain(from: SearchNode): readonly SearchNode[] {
+    const model = this.#model;
+    const found: SearchNode[] = [];
+    if (!this.#mayContinue()) return found;
+    for (const index of this.#order.next(from.within, this.#allowance.slack)) {
+      const event = this.#order.events[index]!;
+      if (this.#order.possibleCopies.has(event)) {
+        found.push(afterEvent(from, index, { kind: "event", node: 0, event, steps: [] }, from.state));
+      }
+      for (const item of model.itemsOf(event.content)) {
+        const { explanations, limit } = model.moves.match(from, item, false);
+        if (limit !== undefined) this.limits.add(limit);
+        this.#steps += explanations.length || 1;
+        for (const { steps, target } of explanations)
+          if (!model.violationAlong(from.state, steps))
+            found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target));
+      }
+    }
+    return found;
+  }
+
+  silent(from: SearchNode): readonly SearchNode[] {
+    if (!this.#mayContinue()) return [];
+    const silent = this.#allowance.hasUnlimitedSilence ? this.#silentClosure(from) : this.#model.moves.silent(from);
+    const found = [...silent, ...this.#afterLostLine(from)];
+    this.#steps += found.length;
+    return found.filter((after) => this.#isValid(after));
+  }
+
+  #isValid({ before, via }: SearchNode): boolean {
+    return !this.#model.violationAlong(before!.state, via!.steps);
+  }
+
+  /** Returns every state that silent steps reach from the state after an event, once. */
+  #silentClosure(from: SearchNode): readonly SearchNode[] {
+    if (from.via?.kind === "silent") return [];
+    const reached = new Map([[this.machine.key(from.state), from]]);
+    for (const one of reached.values()) {
+      if (reached.size > maxSilentStates) {
+        this.limits.add(`silent steps reach more than ${maxSilentStates} states`);
+        return [];
+      }
+      for (const after of this.#model.moves.silent(one)) {
+        const key = this.machine.key(after.state);
+        if (!reached.has(key) && this.#isValid(after)) reached.set(key, { ...after, silent: 0, faults: from.faults });
+      }
+    }
+    return [...reached.values()].slice(1);
+  }
+
+  #afterLostLine(from: SearchNode): readonly SearchNode[] {
+    const { lost } = this.#allowance;
+    const index = from.within[0]!;
+    const [total, inRow] = [from.faults.get(lostInTotal, 0), from.faults.get(lostInRow, 0)];
+    if (!lost || total >= lost.total || inRow >= lost.before(index)) return [];
+    const faults = from.faults.set(lostInTotal, total + 1).set(lostInRow, inRow + 1);
+    return lostSteps(this.#model, from.state, this.#order.events.slice(index, index + eventsForGuesses)).map(
+      (step) => ({
+        ...from,
+        state: step.target,
+        faults,
+        depth: from.depth + 1,
+        via: { kind: "gap", node: 0, steps: [step] },
+        before: from,
+      }),
+    );
+  }
+
+  /** Whether the search may try more steps. If not, the limit is recorded, so that the key cannot be rejected. */
+  #mayContinue(): boolean {
+    if (this.#steps < this.#allowance.maxSteps) return true;
+    this.limits.add("the search of one key reached its limit; lower `lag`, log a `version`, or raise --max-states");
+    return false;
+  }
+}
+
+const afterEvent = (from: SearchNode, index: number, via: KeyMove, state: State): SearchNode => ({
+  state,
+  positions: [from.explained + 1],
+  reached: from.reached,
+  within: withTaken(from.within, index),
+  silent: 0,
+  faults: from.faults.delete(lostInRow),
+  sends: from.sends,
+  depth: from.depth + 1,
+  explained: from.explained + 1,
+  via,
+  before: from,
+});

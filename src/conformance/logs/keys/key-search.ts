@@ -1,0 +1,90 @@
+/** Runs the log search on the events of one key, and summarizes the path that it finds. */
+
+import { Search, type SearchResult } from "../search.ts";
+import { movesTo, type SearchNode } from "../search-node.ts";
+import type { EventOrder } from "./event-order.ts";
+import type { KeyModel } from "./key-model.ts";
+import { type Allowance, type KeyMove, KeyMoves } from "./key-moves.ts";
+
+/** The number of moves before a failure that are kept for the report. */
+const maxKeptMoves = 100;
+
+/** One finished search. The figures describe the whole path if the key was accepted, or else its certain part. */
+export class KeySearch {
+  readonly model: KeyModel;
+  readonly order: EventOrder;
+  readonly allowance: Allowance;
+  readonly result: SearchResult;
+  /** The id of the action of each step, except for guessed ones. */
+  readonly actions: number[] = [];
+  /** The names of the actions that were guessed for lost lines. */
+  readonly lost: string[] = [];
+  /** The number of events that were passed over as copies. */
+  copies = 0;
+  /** The greatest difference in rank by which an event overtook another. */
+  overtaking = 0;
+  #highestRank = -Infinity;
+  readonly #recent: SearchNode[] = [];
+
+  constructor(model: KeyModel, order: EventOrder, allowance: Allowance) {
+    this.model = model;
+    this.order = order;
+    this.allowance = allowance;
+    const moves = new KeyMoves(model, order, allowance);
+    this.result = new Search(moves, {
+      maxSearchNodes: Infinity,
+      checkpoint: model.settings.checkpoint,
+      commit: (path) => {
+        for (const searchNode of path) this.#follow(searchNode);
+      },
+    }).run(model.starts);
+  }
+
+  get isAccepted(): boolean {
+    return this.result.verdict === "accepted";
+  }
+
+  /** Searches the same key with other assumptions. */
+  repeat(changes: Partial<Allowance>): KeySearch {
+    return new KeySearch(this.model, this.order, { ...this.allowance, ...changes });
+  }
+
+  /** Returns the end of the path to a dead end. Its first element stands only for a state. */
+  pathTo(last: SearchNode): readonly SearchNode[] {
+    const moves = movesTo(last);
+    const root = moves[0]?.before ?? last;
+    const certain = this.#recent.slice(0, Math.max(0, this.#recent.indexOf(root)));
+    return [...certain, root, ...moves].slice(-maxKeptMoves - 1);
+  }
+
+  #follow(searchNode: SearchNode): void {
+    const recent = this.#recent;
+    if (recent.length === 0) recent.push(searchNode.before!);
+    if (recent.push(searchNode) > 3 * maxKeptMoves) recent.splice(0, maxKeptMoves);
+    const { kind, event, steps }: KeyMove = searchNode.via!;
+    for (const { label } of steps) {
+      if (kind === "gap") this.lost.push(label.action.name);
+      else this.actions.push(label.action.id);
+    }
+    if (!event) return;
+    if (steps.length === 0) this.copies += 1;
+    const rank = this.order.rankOf(event);
+    this.#highestRank = Math.max(this.#highestRank, rank);
+    this.overtaking = Math.max(this.overtaking, this.#highestRank - rank);
+  }
+}
+
+/** Lags are reported to this precision. */
+const lagPrecision = 0.001;
+const maxLagSearches = 20;
+
+/** Returns the smallest lag that is found to explain an accepted key. Lags up to `enough` are not told apart. */
+export function smallestLag(accepted: KeySearch, enough = 0): number {
+  let lag = accepted.overtaking;
+  for (let round = 0; round < maxLagSearches && lag > enough; round++) {
+    const tighter = accepted.repeat({ slack: Math.max(0, lag - lagPrecision) });
+    if (!tighter.isAccepted) break;
+    lag = tighter.overtaking;
+  }
+  return Math.ceil(lag / lagPrecision) / (1 / lagPrecision);
+}

@@ -1,0 +1,187 @@
+/**
+ * Applies a mapping's `read` to log files and groups the events by key. Any later line may belong to any key, so all
+ * events are kept, but without the text of their lines.
+ */
+
+import { cached, type Diagnostic } from "../../../base/source/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import { InputError, Ledger } from "../../input/index.ts";
+import { withCheckpoints } from "../checkpoints.ts";
+import { hash } from "../fingerprint.ts";
+import { spanOfLine } from "../log/log-errors.ts";
+import type { Mapping } from "../model/mapping.ts";
+import { EventReader, MappingError, type ValidEvent } from "./event-reader.ts";
+import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
+
+export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
+  readonly file: LogFile;
+  /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */
+  readonly identity: number | undefined;
+  /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
+  readonly isUnique: boolean;
+}
+
+/** A number of lines with something in common, and the first of them. */
+export interface LineCount {
+  readonly message: string;
+  lines: number;
+  readonly file: string;
+  readonly firstLine: number;
+}
+
+export interface DamagedLine {
+  readonly file: string;
+  readonly line: number;
+  readonly problem: string;
+}
+
+const maxMessages = 1000;
+const maxSharedContents = 200_000;
+
+/** A substring keeps the whole block of the file from which it was cut in memory. A copy does not. */
+const detached = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
+
+export class KeyedLog {
+  /** The events of each key, in the order of the files and their lines. Without keys, the only entry is `""`. */
+  readonly keys = new Map<string, KeyEvent[]>();
+  /** The lines without events, by message. */
+  readonly skipped = new Map<string, LineCount>();
+  /** Undefined if there are no events. */
+  hasKeys: boolean | undefined;
+  lines = 0;
+  /** The number of records and text lines that have events. */
+  used = 0;
+  events = 0;
+  damaged = 0;
+  firstDamaged: DamagedLine | undefined;
+  firstTime = Infinity;
+  lastTime = -Infinity;
+  lowestVersion = Infinity;
+  readonly #mapping: Mapping;
+  readonly #reader: EventReader;
+  readonly #contents = new Map<string, string>();
+  /** The files in which a record spans several lines or shares its line. */
+  readonly #irregular = new Set<LogFile>();
+
+  constructor(model: Model, mapping: Mapping) {
+    this.#mapping = mapping;
+    this.#reader = new EventReader(model, mapping);
+  }
+
+  /** Adds the events of a file. Returns an error if the file cannot be read or the mapping fails on a line. */
+  add(file: LogFile, checkpoint: (() => void) | undefined): Diagnostic | undefined {
+    const { path } = file;
+    const ledger = new Ledger();
+    let [entry, line, text] = [0, 0, ""];
+    try {
+      for (const found of readLogLines({ path, open: withCheckpoints(file.open, checkpoint) }, ledger)) {
+        if (found.line === line || found.line !== ledger.lines) this.#irregular.add(file);
+        ({ line, text } = found);
+        entry += 1;
+        if ("value" in found) this.#addLine(found.value, text, file, line, entry);
+        else if (found.truncated && this.#mapping.window !== undefined) this.#skip("(cut off)", path, line);
+        else {
+          this.damaged += 1;
+          this.firstDamaged ??= { file: path, line, problem: found.problem };
+        }
+      }
+    } catch (problem) {
+      if (problem instanceof InputError) return problem.diagnostic(path);
+      if (!(problem instanceof MappingError)) throw problem;
+      const { message, hint } = problem;
+      return { rule: "mapping", message, span: spanOfLine(path, line, text), ...(hint && { hint }) };
+    }
+    this.lines += ledger.lines;
+    for (const { reason, lines, firstLine } of ledger.summary().reasons)
+      if (lines > 0) this.#skip(`(${reason})`, path, firstLine, lines);
+    return undefined;
+  }
+
+  /** Reads the original lines of some events again. */
+  textsOf(events: readonly KeyEvent[]): ReadonlyMap<KeyEvent, string> {
+    const files = new Map<LogFile, ReadonlyMap<number, string>>();
+    const textsIn = (file: LogFile) =>
+      cached(files, file, () =>
+        textsAt(
+          file,
+          events.filter((one) => one.file === file),
+          !this.#irregular.has(file),
+        ),
+      );
+    return new Map(events.map((event) => [event, textsIn(event.file).get(event.entry) ?? ""]));
+  }
+
+  #addLine(value: LogLine, text: string, file: LogFile, line: number, entry: number): void {
+    let part = 0;
+    for (const given of this.#apply(value, text, file.path, line)) {
+      const event = given ? this.#reader.read(given) : undefined;
+      if (!event) continue;
+      const { time, version, id } = event;
+      const content = this.#shared(event.content);
+      const isUnique = id !== undefined || version !== undefined;
+      const mayRepeat = (isUnique || time !== undefined) && this.#mapping.repeats !== false;
+      const identity = mayRepeat ? hash(id === undefined ? text : id + content, part) : undefined;
+      this.#addEvent(event.key, { content, time, version, file, line, entry, identity, isUnique });
+      part += 1;
+    }
+    if (part > 0) this.used += 1;
+    else this.#skip(messageOf(value), file.path, line);
+  }
+
+  #apply(value: LogLine, text: string, file: string, line: number): readonly unknown[] {
+    try {
+      const result = this.#mapping.read?.(value, { file, line, text });
+      return Array.isArray(result) ? result : [result];
+    } catch (error) {
+      const kind = typeof value === "string" ? "a string, because it is not a JSON object" : "a parsed JSON object";
+      throw new MappingError(
+        `\`read\` failed on this line: ${error instanceof Error ? error.message : String(error)}`,
+        `it received the line as ${kind}; return undefined for a line that is not an event`,
+      );
+    }
+  }
+
+  #addEvent(key: string | undefined, event: KeyEvent): void {
+    this.hasKeys ??= key !== undefined;
+    if (this.hasKeys !== (key !== undefined))
+      throw new MappingError("only some events have a `key`", "give every event a key, or none");
+    const events = this.keys.get(key ?? "");
+    if (events) {
+      checkComparable(events[0]!, event);
+      events.push(event);
+    } else this.keys.set(detached(key ?? ""), [event]);
+    this.events += 1;
+    this.firstTime = Math.min(this.firstTime, event.time ?? Infinity);
+    this.lastTime = Math.max(this.lastTime, event.time ?? -Infinity);
+    this.lowestVersion = Math.min(this.lowestVersion, event.version ?? Infinity);
+  }
+
+  #shared(content: string): string {
+    const known = this.#contents.get(content);
+    if (known === undefined && this.#contents.size < maxSharedContents) this.#contents.set(content, content);
+    return known ?? content;
+  }
+
+  #skip(given: string, file: string, firstLine: number, lines = 1): void {
+    const name = this.skipped.size < maxMessages || this.skipped.has(given) ? given : "(other messages)";
+    const known = this.skipped.get(name);
+    if (known) known.lines += lines;
+    else {
+      const message = detached(name);
+      this.skipped.set(message, { message, lines, file, firstLine });
+    }
+  }
+}
+
+/** Ensures that the events of a key all have a time, or all have only a version, or all come from one file. */
+function checkComparable(first: KeyEvent, event: KeyEvent): void {
+  const order = orderFieldOf(event);
+  if (order === orderFieldOf(first) && (order !== undefined || first.file === event.file)) return;
+  throw new MappingError(
+    `nothing orders this event and the one at ${first.file.path}:${first.line}, which has the same key`,
+    "give every event a `time`, or every event only a `version`; the order of lines applies only within one file",
+  );
+}
+
+const orderFieldOf = ({ time, version }: KeyEvent): "time" | "version" | undefined =>
+  time !== undefined ? "time" : version !== undefined ? "version" : undefined;

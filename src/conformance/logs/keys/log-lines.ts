@@ -1,0 +1,74 @@
+/** Reads the JSON records and text lines of a service's log, and finds their text again for a report. */
+
+import {
+  type ByteSource,
+  isObject,
+  type JsonEntry,
+  type JsonFormat,
+  type JsonObject,
+  Ledger,
+  parseJson,
+  readJson,
+  readLines,
+} from "../../input/index.ts";
+
+export interface LogFile {
+  readonly path: string;
+  readonly open: ByteSource;
+}
+
+export type LogLine = JsonObject | string;
+
+const anyLine: JsonFormat<LogLine> = {
+  interpret: ({ value }) => ({ value: withoutDockerEnvelope(value) }),
+  interpretText: (text) => text,
+  resembles: () => false,
+};
+
+/** Docker's `json-file` driver wraps each line that a program writes. */
+function withoutDockerEnvelope(record: JsonObject): LogLine {
+  const { log, stream } = record;
+  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return record;
+  const parsed = log.startsWith("{") ? parseJson(log) : undefined;
+  return parsed && "value" in parsed && isObject(parsed.value) ? parsed.value : log.trimEnd();
+}
+
+export const readLogLines = ({ open }: LogFile, ledger: Ledger): Iterable<JsonEntry<LogLine>> =>
+  readJson(open, anyLine, ledger);
+
+/** Where an entry is in its file. `entry` counts the results of `readLogLines`, of which a line may have several. */
+export interface Position {
+  readonly line: number;
+  readonly entry: number;
+}
+
+const maxTextLength = 2000;
+
+/** Returns the text at each position, by entry. If `isLinePerEntry`, the file need not be parsed again. */
+export function textsAt(
+  file: LogFile,
+  positions: readonly Position[],
+  isLinePerEntry: boolean,
+): ReadonlyMap<number, string> {
+  const wanted = new Map(positions.map(({ line, entry }) => [isLinePerEntry ? line : entry, entry]));
+  const texts = new Map<number, string>();
+  let number = 0;
+  for (const { text } of isLinePerEntry ? readLines(file.open) : readLogLines(file, new Ledger())) {
+    if (texts.size === wanted.size) break;
+    const entry = wanted.get(++number);
+    if (entry !== undefined) texts.set(entry, text.slice(0, maxTextLength).replace(/\s*\n\s*/g, " "));
+  }
+  return texts;
+}
+
+const messageFields = ["msg", "message", "event", "MESSAGE", "@message", "@mt", "body", "type", "action"];
+const maxMessageLength = 200;
+
+/** Returns the message by which a skipped line is counted. Words with digits, such as ids and times, become `*`. */
+export function messageOf(line: LogLine): string {
+  const field = typeof line === "string" ? undefined : messageFields.find((name) => typeof line[name] === "string");
+  const text = typeof line === "string" ? line : field ? String(line[field]) : `{${Object.keys(line).join(", ")}}`;
+  const message = text.slice(0, maxMessageLength);
+  if (!/\d/.test(message)) return message;
+  return message.replace(/[^\s="'()[\]]+/g, (word) => (/\d/.test(word) ? "*" : word)).replace(/\*(?:\s+\*)+/g, "*");
+}
