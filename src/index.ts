@@ -3,6 +3,7 @@
 export { type AsyncProcessOptions, asyncProcess } from "./api/async-process.ts";
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";
+export { type ConformOptions, type ConformResult, conform, type LogSource } from "./api/conform.ts";
 export {
   type PostgresData,
   postgres,
@@ -32,7 +33,7 @@ export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
 export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/explore/adapter/index.ts";
 export type { ExploreOutcome, SavedFailure } from "./conformance/explore/index.ts";
-export type { ModelEvent } from "./conformance/logs/index.ts";
+export type { LogEvent, Mapping, ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,
   type Call,

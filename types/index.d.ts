@@ -170,6 +170,72 @@ export interface WithChecks {
    */
   readonly checks: readonly CheckItem[];
 }
+/** Options of {@link conform}. */
+export interface ConformOptions extends Pick<ModelOptions, "set"> {
+  /** How the log relates to the model. Unless it has `read`, the log must be in Lockstep's log format. */
+  readonly mapping?: Mapping;
+  /** With `read`, the number of steps to try for one key (default 50,000); otherwise of search nodes (1,000,000). */
+  readonly maxStates?: number;
+  /** Time limit in seconds (default: no limit). Failures that were found before it are kept. */
+  readonly maxTime?: number;
+  /** The maximum number of missing events to guess in one gap (default 8). */
+  readonly gap?: number;
+  /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+/** The result of {@link conform}. Field names match those of `conform --json`. */
+export interface ConformResult {
+  readonly model: string;
+  /**
+   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant or assertion fails. `unknown`:
+   * a limit was reached, or there was nothing to check. `damaged`: a log in Lockstep's format is partly unreadable.
+   */
+  readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
+  readonly events: number;
+  /** Present if the mapping has `read`, and all logs were read. */
+  readonly keys?: KeyTotals;
+  /** The failing keys by cause, largest group first. This and the next three lists are empty without `read`. */
+  readonly failures: readonly KeyFailures[];
+  readonly undecided: readonly {
+    readonly reason: string;
+    readonly keys: readonly string[];
+  }[];
+  /** The keys that the mapping's `window` or `lost` excuses. */
+  readonly unchecked: readonly {
+    readonly reason: string;
+    readonly keys: readonly string[];
+  }[];
+  /** The conforming keys that have not reached a `terminal` state. */
+  readonly unfinished: readonly string[];
+  /** The actions of the model that the log never exercised. */
+  readonly neverTaken: readonly string[];
+  /** Every requested check, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
+  readonly report: string;
+}
+/**
+ * Checks that one or more logs are behaviours of a model. `model` is found as by `check`.
+ *
+ * A log that does not conform resolves normally, so inspect `verdict` or `report`. The promise rejects if the model, the
+ * mapping or the options are invalid, or if a log cannot be opened; the error has a `diagnostics` array.
+ *
+ * @example
+ * const { report } = await conform("order.spec", ["a.log", "b.log"], { mapping });
+ * assert.equal(report, "");
+ */
+export declare function conform(model: string | URL | ModelText, logs: LogSource | readonly LogSource[], options?: ConformOptions): Promise<ConformResult>;
+/**
+ * A log: a path relative to the working directory, a file URL, its text, or its lines as strings or records. `file`
+ * names a log in memory in the report.
+ */
+export type LogSource = string | URL | {
+  readonly file?: string;
+  readonly text: string;
+} | {
+  readonly file?: string;
+  readonly lines: readonly (string | object)[];
+};
 /** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
 export type PostgresData = Record<string, any[]>;
 /**
@@ -681,6 +747,64 @@ export interface SavedFailure {
   /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd")[];
   readonly steps: readonly string[];
+}
+/** An event that a mapping's `read` finds in a line. */
+export interface LogEvent {
+  /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
+  readonly key?: string | number | bigint;
+  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  readonly time?: number | string | Date;
+  /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
+  readonly version?: number | string | bigint;
+  /** The name of an action of the model. */
+  readonly action: string;
+  /** The action's arguments, by name. An omitted argument may have any value. */
+  readonly args?: Readonly<Record<string, unknown>>;
+  /** The values of variables after the event. */
+  readonly set?: Readonly<Record<string, unknown>>;
+  /** For the action of a process, the process that performed it (default: any). */
+  readonly node?: string;
+  /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
+  readonly id?: string | number | bigint;
+}
+/** Says how a log relates to a model. */
+export interface Mapping {
+  /**
+   * Finds the events in a line of a service's own log. `line` is the parsed record if the line is a JSON object, and
+   * otherwise its text. Without `read`, the log must be in Lockstep's log format.
+   */
+  readonly read?: (line: any, source: {
+    readonly file: string;
+    readonly line: number;
+    readonly text: string;
+  }) => LogEvent | readonly LogEvent[] | undefined | null | false;
+  /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
+  readonly lag?: number;
+  /**
+   * Declares that the log is an excerpt. A key that first appears within this many milliseconds of its start may have
+   * begun earlier. By default, every key must begin in the log.
+   */
+  readonly window?: number;
+  /** The number of lines that crashes may have lost, in all logs together (default 0). */
+  readonly lost?: number;
+  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
+  readonly repeats?: boolean;
+  /** Maps each logged action to one model action, to several that happen as one event, or to none. */
+  readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
+  /** Maps each logged variable to a model variable, or to none. */
+  readonly variables?: Readonly<Record<string, string | Ignored>>;
+  readonly messages?: Readonly<Record<string, string>>;
+  readonly nodes?: Readonly<Record<string, string>>;
+  /** Actions that may happen without being logged, each with a reason. */
+  readonly silent?: Readonly<Record<string, string>>;
+  /** The maximum number of silent steps between two events of a node. */
+  readonly silentAtMost?: number;
+  /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
+  readonly maxMatchStates?: number;
+  /**
+   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
+   */
+  readonly bounds?: Readonly<Record<string, number>>;
 }
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
 export interface ModelEvent {
@@ -1419,6 +1543,34 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** The number of keys with each verdict. The last four add up to `total`. */
+interface KeyTotals {
+  readonly total: number;
+  readonly conforming: number;
+  readonly failing: number;
+  /** Keys for which a limit was reached, or that lack lines. They make the check inconclusive. */
+  readonly undecided: number;
+  /** Keys that the mapping's `window` or `lost` excuses. */
+  readonly unchecked: number;
+}
+/** The keys that fail for one cause. */
+interface KeyFailures {
+  readonly kind: "rejected" | "invariant" | "assertion";
+  readonly cause: string;
+  /** The guard, property or statement in the model, as `file:line`. */
+  readonly source?: string;
+  /** Every key that fails for this cause. If the events have no keys, the only key is `""`. */
+  readonly keys: readonly string[];
+  /** For each of `keys`, the line at which it fails, as `file:line`. */
+  readonly lines: readonly string[];
+  /** The key with the fewest events before its failure. The last of `steps` fails. */
+  readonly example: {
+    readonly key: string;
+    readonly steps: readonly ExampleStep[];
+    readonly reasons: readonly string[];
+    readonly hints: readonly string[];
+  };
+}
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
 type ViewOf<Given> = "~data" extends keyof Given ? Given extends ServerStore<infer Data> ? Data : StoreOf<Given> : StoreOf<Given>;
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
@@ -1516,6 +1668,10 @@ interface SourceLine {
   readonly file: string;
   readonly line: number;
 }
+/** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
+interface Ignored {
+  readonly ignore: string;
+}
 interface Typed {
   readonly type: string;
 }
@@ -1586,6 +1742,15 @@ type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
 type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
   readonly after: number | string | readonly [from: number, to: number] | null;
 } : never;
+/** A step of an example. One that the log does not show has no file, line or text. */
+interface ExampleStep {
+  /** The action and its logged arguments: `pay(cents: 4999)`. */
+  readonly action: string;
+  readonly file?: string;
+  readonly line?: number;
+  /** The original line. */
+  readonly text?: string;
+}
 /** An implementation of a process type, which may accept more inputs and have a different state. */
 interface ProcessFor<K extends Kind> {
   recover(disk: any, me: any): unknown;

@@ -30,13 +30,8 @@ export function jobOf(
   caller: Caller,
   { isSearched = false } = {},
 ): Job {
-  const isText = typeof of === "object" && "text" in of;
-  const path = isText ? of.file : pathOfModel(of, caller.file, disk);
-  if (path === undefined) {
-    const message = `cannot find the model \`${of}\` next to the calling file or in ${resolve(".")}`;
-    throw diagnosticsError(caller, [{ rule: "missing-file", message }]);
-  }
-  const found = jobsOf(path, { ...options, isSearched }, isText ? withText(of) : files);
+  const { path, files } = locateModel(of, caller);
+  const found = jobsOf(path, { ...options, isSearched }, files);
   if ("diagnostics" in found) throw diagnosticsError(caller, found.diagnostics);
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;
@@ -45,6 +40,15 @@ export function jobOf(
   throw diagnosticsError(caller, [
     { rule: "usage", message: `\`${path}\` has several models: ${models.join(", ")}`, hint },
   ]);
+}
+
+/** Returns the path of a model, and the files among which it can be read. Throws if there is no such file. */
+export function locateModel(of: string | URL | ModelText, caller: Caller): { path: string; files: Files } {
+  if (typeof of === "object" && "text" in of) return { path: of.file, files: withText(of) };
+  const path = pathOfModel(of, caller.file, disk);
+  if (path !== undefined) return { path, files };
+  const message = `cannot find the model \`${of}\` next to the calling file or in ${resolve(".")}`;
+  throw diagnosticsError(caller, [{ rule: "missing-file", message }]);
 }
 
 /** An error with the text that the command line shows, and `diagnostics` as data. */

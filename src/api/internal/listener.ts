@@ -8,6 +8,7 @@ import type {
   ConformanceReport,
   Exploration,
   HistoryReport,
+  KeysReport,
   SearchesResult,
   SimulatedRuns,
 } from "../../output/report/conformance/index.ts";
@@ -48,6 +49,7 @@ export type CommandEvent =
   | { readonly kind: "runs"; readonly runs: SimulatedRuns }
   | { readonly kind: "exploration"; readonly exploration: Exploration }
   | ({ readonly kind: "log" } & ConformanceReport)
+  | ({ readonly kind: "keys" } & KeysReport)
   | { readonly kind: "history"; readonly explanation: HistoryReport };
 
 export type CommandListener = (event: CommandEvent) => void;

@@ -12,6 +12,8 @@ import {
   extentOf,
   failureTitle,
   firstUndecidedReason,
+  keysVerdict,
+  logsName,
   logVerdict,
   runName,
   simulatedChecks,
@@ -189,10 +191,19 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             ...(source ? [answerLocation({ role: "the model's action", span: source })] : []),
           ]),
         ],
-        next:
-          verdict === "violated" || verdict === "rejected"
-            ? "Fix the code that wrote this log line (see `places`), or the model if the code is right. `report` shows how they differ."
-            : undefined,
+        next: verdict === "violated" || verdict === "rejected" ? fixLoggedCode : undefined,
+      };
+    }
+    case "keys": {
+      const { fitted, log, results } = event.conformance;
+      const name = `${logsName(event.paths)} against ${fitted.whole.name}`;
+      return {
+        results: [{ name, verdict: keysVerdict(event), within: `this log of ${plural(log.events, "event")}` }],
+        places: results.failures.flatMap(({ cause: { span }, example: { failure } }) => [
+          { role: "not explained", file: failure.event.file.path, line: failure.event.line },
+          ...(span ? [answerLocation({ role: "blocking condition", span })] : []),
+        ]),
+        next: results.failures.length > 0 ? fixLoggedCode : undefined,
       };
     }
     case "history": {
@@ -270,3 +281,6 @@ const nothingFound =
 
 const startupAdvice =
   'The failure is at startup. Fix `recover`, or how `step` handles the input { type: "start" } (return undefined to ignore it).';
+
+const fixLoggedCode =
+  "Fix the code that wrote this log line (see `places`), or the model if the code is right. `report` shows how they differ.";

@@ -5,15 +5,21 @@ import * as types from "./value-types.ts";
 
 export const conform = {
   ...group("Input", {
-    map: { flag: "--map <file.ts>", help: "module that maps the log's names to the model's; it is executed" },
+    map: { flag: "--map <file.ts>", help: "module that maps the log's lines or names to the model; it is executed" },
+    mapping: { library: types.record("a mapping, such as `{ read, lag }`") },
     set: { ...shared.set, help: "set a parameter that is missing from the log's header" },
     fault: { ...shared.fault, help: "allow a fault that may have occurred, e.g. restart.total=2" },
   }),
   ...group("Limits", {
-    maxStates: { ...shared.maxStates, help: "maximum number of search nodes (default: 1,000,000)" },
+    maxStates: {
+      ...shared.maxStates,
+      help: "maximum number of search nodes (default: 1,000,000; with `read`, 50,000 per key)",
+    },
+    signal: shared.signal,
     maxTime: { ...shared.maxTime, type: types.positiveSeconds },
     gap: {
       flag: "--gap <n>",
+      library: types.integer(0),
       type: types.integer(0),
       help: "maximum number of missing events in an open-ended gap (default: 8)",
     },

@@ -20,7 +20,7 @@ export {
 } from "./model/enumerated-limits.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
-export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } from "./model/mapping.ts";
+export { type Ignored, isIgnored, type LogEvent, type Mapping, readMapping } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";
 export { isSizedBy, withWidenedTypes } from "./model/widened-types.ts";

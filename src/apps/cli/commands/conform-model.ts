@@ -1,12 +1,11 @@
 /** Loads the model and the mapping that `conform` checks a log against, within the time limit. */
 
+import { type MappedModel, readLogModel } from "../../../api/internal/log-check.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { parseSettings, Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
-import { type ConformanceRequest, readMapping } from "../../../conformance/logs/index.ts";
-import { createLibrary } from "../../../host/files.ts";
+import { readMapping } from "../../../conformance/logs/index.ts";
 import type { Host } from "../../../host/host.ts";
-import { link, lower } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { loadMapping } from "./mapping-file.ts";
@@ -19,7 +18,7 @@ export interface ModelRequest {
   readonly maxTime?: number;
 }
 
-export type LoadedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping"> & {
+type LoadedModel = MappedModel & {
   readonly deprecations: readonly Diagnostic[];
 };
 
@@ -65,18 +64,7 @@ export async function loadModel(
 function readModel(request: ModelRequest, host: Host) {
   const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
   if (!settings) return failed(wrongSettings);
-  if (host.kind(request.model) !== "file")
-    return failed([{ rule: "missing-file", message: `no such file: \`${request.model}\`` }]);
-  const library = createLibrary(host);
-  const { value: program, diagnostics: unlinked } = link(request.model, library);
-  const errors = [...library.diagnostics, ...unlinked];
-  if (!program || errors.length > 0) return failed(errors, exitCodeOfErrors(errors));
-  const models = program.units.filter(({ kind }) => kind === "model");
-  const [unit] = models;
-  if (!unit || models.length > 1) {
-    const message = `\`${request.model}\` has ${unit ? "several models" : "no model"}; checking a log requires exactly one`;
-    return failed([{ rule: "usage", message }]);
-  }
-  const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
-  return model ? { program, unit, settings, model, deprecations: model.deprecations } : failed(diagnostics);
+  const read = readLogModel(request.model, settings, host);
+  if ("model" in read) return { ...read, deprecations: read.model.deprecations };
+  return failed(read.diagnostics, read.isInFile ? exitCodeOfErrors(read.diagnostics) : exitCodes.usage);
 }

@@ -7,6 +7,7 @@ import { pageAlone } from "../../../host/page-files.ts";
 import {
   comparisonData,
   historyData,
+  keysData,
   logData,
   maxMovesShown,
   searchesData,
@@ -45,6 +46,8 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return explorationPage(event.exploration);
     case "log":
       return logData(event);
+    case "keys":
+      return keysData(event);
     case "history":
       return historyData(event.explanation);
     case "conclusion":

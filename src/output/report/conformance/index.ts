@@ -33,8 +33,22 @@ export {
   searchesResult,
   searchesText,
 } from "./compare/searches.ts";
-export { conformanceContent, conformanceText, reasonLines } from "./conform/trace.ts";
-export { logChecks, logVerdict, stoppedOutcome } from "./conform/trace-checks.ts";
+export { keysChecks, keysVerdict } from "./conform/keys-checks.ts";
+export {
+  exampleHints,
+  exampleReasons,
+  exampleSteps,
+  groupTitle,
+  type KeysReport,
+  type KeyTotals,
+  logsName,
+} from "./conform/keys-examples.ts";
+export type { KeyFailures } from "./conform/keys-json.ts";
+export { keysContent } from "./conform/keys-text.ts";
+export { type LogReport, logSummary } from "./conform/log-summary.ts";
+export { loggedNameLines, reasonLines } from "./conform/reasons.ts";
+export { conformanceContent, conformanceText } from "./conform/trace.ts";
+export { logChecks, logVerdict } from "./conform/trace-checks.ts";
 export { conformanceJson } from "./conform/trace-json.ts";
 export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
 export {

@@ -6,5 +6,6 @@
 export { comparisonData, searchesData } from "./divergence.ts";
 export { explorationData } from "./exploration.ts";
 export { historyData } from "./history.ts";
+export { keysData } from "./keys.ts";
 export { logData, maxMovesShown } from "./log.ts";
 export { simulatedData } from "./simulated.ts";

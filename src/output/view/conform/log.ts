@@ -14,6 +14,7 @@ import {
   conformanceContent,
   itemName,
   logChecks,
+  loggedNameLines,
   reasonLines,
 } from "../../report/conformance/index.ts";
 import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
@@ -83,7 +84,7 @@ export function logData(report: ConformanceReport): ResultData {
   };
 }
 
-function checkData(check: Checked): CheckData {
+export function checkData(check: Checked): CheckData {
   const { name, verdict, place } = check;
   const answer = verdict === "undecided" || verdict === "not requested" ? `${verdict}: ${check.reason}` : verdict;
   return { name, tone: verdictTone([check]), answer, ...(place && "source" in place && { place: lineRange(place) }) };
@@ -109,18 +110,19 @@ function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): R
     );
     if (at >= 0) messages[at] = { ...messages[at]!, end, fate: "received" };
   }
-  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, machine));
+  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, conformance.attempt));
   return { ...run, place: remarks[0]?.place, steps, messages: markLate(messages), remarks };
 }
 
-function reasonsAgainst(blocked: BlockedEvent, machine: Machine): readonly RemarkData[] {
+function reasonsAgainst(blocked: BlockedEvent, { machine, values }: Conformance["attempt"]): readonly RemarkData[] {
   const { item, node, source, mismatches } = blocked;
   const reasons = reasonLines({ ...blocked, mismatches: [] }, machine, Number.POSITIVE_INFINITY);
   const differ = mismatches[0]?.differences.map(
     ({ name, when, logged, model }) =>
       `${name}${when === "before" ? ", before" : ""}: ${logged} in the log, ${model} in the model`,
   );
-  const lines = [`line ${item.line}: ${itemName(item, node)}`, ...reasons.map((line) => line.trim())];
+  const names = loggedNameLines([...reasons, ...(differ ?? [])], values.loggedNames());
+  const lines = [`line ${item.line}: ${itemName(item, node)}`, ...[...reasons, ...names].map((line) => line.trim())];
   return [{ label: "fails", lines, place: source && lineRange(source) }, ...labelledLines({ differ })];
 }
 

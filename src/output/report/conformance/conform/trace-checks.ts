@@ -38,10 +38,7 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
     ...fitted.unevaluated.map(
       ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
         ...subject(`${kind} ${name}`, span),
-        verdict: "not requested",
-        reason: isAboutHistory
-          ? "use `check history` to check the operations of a log"
-          : "a single finite run cannot decide it",
+        ...unevaluatedOutcome(isAboutHistory),
       }),
     ),
   ];
@@ -55,6 +52,14 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   return checks;
 }
+
+/** The outcome of a property that `conform` does not evaluate. */
+export const unevaluatedOutcome = (isAboutHistory: boolean): CheckOutcome => ({
+  verdict: "not requested",
+  reason: isAboutHistory
+    ? "use `check history` to check the operations of a log"
+    : "a single finite run cannot decide it",
+});
 
 export const assertionsName = "no failed assertion";
 

@@ -16,7 +16,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     file: path,
     model: fitted.whole.name,
     config: "log",
-    params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)])),
+    params: parametersJson(fitted),
     verdict: logVerdict(report),
     search: verdictOf(conformance),
     ...(conformance.path.broken
@@ -96,7 +96,10 @@ function blockedJson(
   };
 }
 
-const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
+export const parametersJson = (fitted: Conformance["fitted"]): JsonResult["params"] =>
+  Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)]));
+
+export const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
 
 function parameterValue(shown: string): string | number | boolean {
   if (/^-?\d{1,15}$/.test(shown)) return Number(shown);

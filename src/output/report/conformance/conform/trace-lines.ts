@@ -3,21 +3,22 @@
  */
 
 import { spanText } from "../../../../base/source/index.ts";
-import type {
-  Conformance,
-  ConformancePhase,
-  InvariantReport,
-  Item,
-  SearchNode,
-  Stop,
-  TraceMapping,
+import {
+  type Conformance,
+  type ConformancePhase,
+  type InvariantReport,
+  type Item,
+  isIgnored,
+  type Mapping,
+  type SearchNode,
+  type Stop,
 } from "../../../../conformance/logs/index.ts";
 import type { Action } from "../../../../language/ir/index.ts";
 
 export interface ConformanceReport {
   readonly path: string;
   readonly conformance: Conformance;
-  readonly mapping: TraceMapping;
+  readonly mapping: Mapping;
   /** The time limit, in seconds. */
   readonly maxTime?: number | undefined;
 }
@@ -77,8 +78,11 @@ const faultActionKinds = new Set<Action["kind"]>([
 /** Returns a name such as `Server.timeout` or `restart`. */
 const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
 
+/** A model, and how often each of its actions was taken. */
+type Exercised = Pick<Conformance, "fitted"> & { readonly path: Pick<Conformance["path"], "taken"> };
+
 /** How often each action was taken, by name. */
-export function takenByName({ path, fitted }: Conformance): ReadonlyMap<string, number> {
+export function takenByName({ path, fitted }: Exercised): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const action of fitted.whole.actions) {
     const name = actionName(action);
@@ -94,7 +98,7 @@ const maxGuardLength = 40;
  * Lists the process actions that the log never exercises. Actions that share a name are counted separately, and
  * distinguished by their guards.
  */
-export function neverTaken(conformance: Conformance): readonly string[] {
+export function neverTaken(conformance: Exercised): readonly string[] {
   const { path, fitted } = conformance;
   const byName = takenByName(conformance);
   const own = fitted.whole.actions.filter(({ kind }) => !faultActionKinds.has(kind));
@@ -120,4 +124,25 @@ export function unmapped({
   return [...survey.actions]
     .filter(([action]) => !known.has(action) && !mapped.has(action))
     .map(([action, { count, line }]) => ({ action, count, line }));
+}
+
+/** Notes on how the model was enlarged. */
+export function fittingNotes(fitted: Conformance["fitted"]): readonly string[] {
+  const notes: string[] = [];
+  if (fitted.lifted.length > 0)
+    notes.push(
+      `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
+    );
+  if (fitted.widened.length > 0) notes.push(`types widened to fit this log: ${fitted.widened.join(", ")}`);
+  return notes;
+}
+
+/** Notes on what the mapping leaves out of the check. */
+export function mappingNotes(mapping: Mapping): readonly string[] {
+  const notes: string[] = [];
+  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
+    if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
+  for (const [name, reason] of Object.entries(mapping.silent ?? {}))
+    notes.push(`\`${name}\` may happen silently: ${reason}`);
+  return notes;
 }

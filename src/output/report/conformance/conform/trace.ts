@@ -4,13 +4,11 @@
  * changes that would help.
  */
 
-import type { Machine } from "../../../../checker/interpreter/index.ts";
 import { showJson } from "../../../../conformance/input/index.ts";
 import {
   allLoggedVariables,
   type BlockedEvent,
   type Conformance,
-  isIgnored,
   type Prefix,
   type Rejection,
   type Remedy,
@@ -20,10 +18,20 @@ import { verdictMark, verdictTone } from "../../checks/conclusion.ts";
 import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { pad, wrap } from "../../text/width.ts";
+import { wrap } from "../../text/width.ts";
+import { loggedNameLines, reasonLines } from "./reasons.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
-import { type ConformanceReport, itemName, neverTaken, positionName, unmapped, violationText } from "./trace-lines.ts";
+import {
+  type ConformanceReport,
+  fittingNotes,
+  itemName,
+  mappingNotes,
+  neverTaken,
+  positionName,
+  unmapped,
+  violationText,
+} from "./trace-lines.ts";
 import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
 
 export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
@@ -135,7 +143,6 @@ function rejectionLines(
 ): readonly string[] {
   const { conformance } = report;
   const { remedies } = conformance;
-  const { machine } = conformance.attempt;
   const lines: string[] = [];
   const unfinished = unfinishedText(rejection);
   if (unfinished) lines.push("", ...wrap(unfinished, width - 2).map((line) => `  ${line}`));
@@ -146,7 +153,7 @@ function rejectionLines(
       `  ${at === 0 ? "explained" : "another path explains"} ${extentOf(prefix, conformance)}; cannot explain:`,
     );
     const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
-    for (const blocked of shown) lines.push(...blockedLines(report.path, blocked, machine, paint, width));
+    for (const blocked of shown) lines.push(...blockedLines(report.path, blocked, conformance.attempt, paint, width));
     if (at === 0)
       lines.push(
         ...waitingLines(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))),
@@ -169,7 +176,7 @@ function waitingLines({ held }: Prefix): readonly string[] {
 function blockedLines(
   path: string,
   { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
-  machine: Machine,
+  { machine, values }: Conformance["attempt"],
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -178,52 +185,8 @@ function blockedLines(
   const entry = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
   if (entry)
     lines.push(...excerpt(spanOfLine(path, item.line, showJson(entry)), paint, width, paint.faint).slice(0, 1));
-  return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
-}
-
-/** Formats the reasons why no step of the model explains an event. */
-export function reasonLines(
-  { problem, nearest, refusals, mismatches }: Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">,
-  machine: Machine,
-  width: number,
-): readonly string[] {
-  const lines: string[] = [];
-  const addLines = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
-  if (problem !== undefined) addLines(problem);
-  if (nearest) {
-    addLines(`The model has no ${nearest.logged}. Closest matches:`);
-    for (const text of nearest.model) addLines(`  ${text}`);
-  }
-  for (const { label, reason, span, values } of refusals) {
-    const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
-    const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
-    addLines(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
-    for (const { text, value } of values) addLines(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
-  }
-  for (const { differences } of mismatches) {
-    addLines(
-      mismatches.length > 1
-        ? "The model can take a similar step, but the values differ:"
-        : "The model can take this step, but the values differ:",
-    );
-    const widest = Math.max(...differences.map(({ name }) => name.length), 8);
-    for (const { name, when, ...values } of differences) {
-      const [logged, model] = withoutCommonStart(values.logged, values.model);
-      const named = pad(when === "before" ? `${name}, before` : name, widest);
-      const rows = [`  ${named}  log    ${logged}`, `  ${" ".repeat(named.length)}  model  ${model}`];
-      for (const row of rows) lines.push(...wrap(row, width - 4).map((line) => `    ${line}`));
-    }
-  }
-  return lines;
-}
-
-/** Elides the start of two values if it is equal and long, as in two logs that differ only in their last entries. */
-function withoutCommonStart(one: string, other: string): readonly [string, string] {
-  const [minElided, context] = [300, 40];
-  let common = 0;
-  while (common < one.length && one[common] === other[common]) common++;
-  const start = one.lastIndexOf(" ", common - context);
-  return start < minElided ? [one, other] : [`…${one.slice(start)}`, `…${other.slice(start)}`];
+  const reasons = reasonLines({ problem, nearest, refusals, mismatches }, machine, width);
+  return [...lines, ...reasons, ...loggedNameLines(reasons, values.loggedNames())];
 }
 
 /** Notes on the scope of the verdict and the assumptions behind it. */
@@ -234,20 +197,13 @@ function noteLines(report: ConformanceReport): readonly string[] {
   const notes = [...(skipped ? [skipped] : []), ...survey.notes];
   if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
     notes.push(...loggingSuggestions(conformance));
-  if (fitted.lifted.length > 0)
-    notes.push(
-      `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
-    );
-  if (fitted.widened.length > 0) notes.push(`types widened to fit this log: ${fitted.widened.join(", ")}`);
+  notes.push(...fittingNotes(fitted));
   notes.push(...pathNotes(report));
   if (notLocal !== undefined && !survey.header.order.includes("lines"))
     notes.push(`all event orders were searched, because ${notLocal}`);
   const never = neverTaken(conformance);
   if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
-  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
-    if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
-  for (const [name, reason] of Object.entries(mapping.silent ?? {}))
-    notes.push(`\`${name}\` may happen silently: ${reason}`);
+  notes.push(...mappingNotes(mapping));
   const held = (["pause", "partition"] as const).flatMap((kind) => {
     const times = survey.faults.get(kind) ?? 0;
     const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);

@@ -11,7 +11,7 @@ import type { Paint } from "../../text/paint.ts";
 import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence, stepTable } from "../code/divergence.ts";
-import { reasonLines } from "../conform/trace.ts";
+import { reasonLines } from "../conform/reasons.ts";
 import { runName } from "./simulated-sizes.ts";
 
 export function failureLines(

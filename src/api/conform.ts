@@ -1,0 +1,149 @@
+/** The `conform` function: checks logs against a model from programs and tests. */
+
+import { fileURLToPath } from "node:url";
+import { isRecord } from "../base/source/index.ts";
+import { parseSettings, Supervisor, settingTexts } from "../checker/driver/index.ts";
+import { type Mapping, readMapping } from "../conformance/logs/index.ts";
+import type { LogFile } from "../conformance/logs/keys/index.ts";
+import { type KeyFailures, type KeyTotals, type LogReport, logSummary } from "../output/report/conformance/index.ts";
+import {
+  allHold,
+  type CheckItem,
+  checkedDiagnostic,
+  checkItems,
+  diagnosticText,
+  printableLines,
+} from "../output/report/index.ts";
+import { type Caller, callerOf } from "./caller.ts";
+import { libraryEnvironment } from "./environment.ts";
+import type { ModelOptions } from "./internal/jobs.ts";
+import { checkLogs, readLogModel } from "./internal/log-check.ts";
+import { diagnosticsError, files, locateModel, type ModelText, paint, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
+
+/**
+ * A log: a path relative to the working directory, a file URL, its text, or its lines as strings or records. `file`
+ * names a log in memory in the report.
+ */
+export type LogSource =
+  | string
+  | URL
+  | { readonly file?: string; readonly text: string }
+  | { readonly file?: string; readonly lines: readonly (string | object)[] };
+
+/** Options of {@link conform}. */
+export interface ConformOptions extends Pick<ModelOptions, "set"> {
+  /** How the log relates to the model. Unless it has `read`, the log must be in Lockstep's log format. */
+  readonly mapping?: Mapping;
+  /** With `read`, the number of steps to try for one key (default 50,000); otherwise of search nodes (1,000,000). */
+  readonly maxStates?: number;
+  /** Time limit in seconds (default: no limit). Failures that were found before it are kept. */
+  readonly maxTime?: number;
+  /** The maximum number of missing events to guess in one gap (default 8). */
+  readonly gap?: number;
+  /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+
+/** The result of {@link conform}. Field names match those of `conform --json`. */
+export interface ConformResult {
+  readonly model: string;
+  /**
+   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant or assertion fails. `unknown`:
+   * a limit was reached, or there was nothing to check. `damaged`: a log in Lockstep's format is partly unreadable.
+   */
+  readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
+  readonly events: number;
+  /** Present if the mapping has `read`, and all logs were read. */
+  readonly keys?: KeyTotals;
+  /** The failing keys by cause, largest group first. This and the next three lists are empty without `read`. */
+  readonly failures: readonly KeyFailures[];
+  readonly undecided: readonly { readonly reason: string; readonly keys: readonly string[] }[];
+  /** The keys that the mapping's `window` or `lost` excuses. */
+  readonly unchecked: readonly { readonly reason: string; readonly keys: readonly string[] }[];
+  /** The conforming keys that have not reached a `terminal` state. */
+  readonly unfinished: readonly string[];
+  /** The actions of the model that the log never exercised. */
+  readonly neverTaken: readonly string[];
+  /** Every requested check, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** The report as the command line prints it. It is empty if and only if the command line would exit with 0. */
+  readonly report: string;
+}
+
+/**
+ * Checks that one or more logs are behaviours of a model. `model` is found as by `check`.
+ *
+ * A log that does not conform resolves normally, so inspect `verdict` or `report`. The promise rejects if the model, the
+ * mapping or the options are invalid, or if a log cannot be opened; the error has a `diagnostics` array.
+ *
+ * @example
+ * const { report } = await conform("order.spec", ["a.log", "b.log"], { mapping });
+ * assert.equal(report, "");
+ */
+export async function conform(
+  model: string | URL | ModelText,
+  logs: LogSource | readonly LogSource[],
+  options: ConformOptions = {},
+): Promise<ConformResult> {
+  const caller = callerOf(conform);
+  const { signal, set = {}, mapping: given = {}, ...limits } = readOptions("conform", options, caller);
+  signal?.throwIfAborted();
+  const sources = [logs].flat().map((log, at) => sourceOf(log, at, caller));
+  const texts = settingTexts(set);
+  const settings = parseSettings(texts.set, texts.fault);
+  if (!settings.value) throw diagnosticsError(caller, settings.diagnostics);
+  const located = locateModel(model, caller);
+  const read = readLogModel(located.path, settings.value, located.files);
+  if ("diagnostics" in read) throw diagnosticsError(caller, read.diagnostics);
+  const { mapping, diagnostics } = readMapping(given, read.model);
+  if (!mapping) throw diagnosticsError(caller, diagnostics);
+  const watch = new Supervisor(libraryEnvironment(signal), limits);
+  try {
+    const report = await checkLogs({ ...read, mapping }, sources, limits, watch, files);
+    signal?.throwIfAborted();
+    if (report.kind === "refused") throw diagnosticsError(caller, report.diagnostics);
+    return resultOf(report);
+  } finally {
+    watch.end();
+  }
+}
+
+function sourceOf(log: unknown, index: number, caller: Caller): string | LogFile {
+  if (log instanceof URL) return fileURLToPath(log);
+  if (typeof log === "string" && !log.includes("\n")) return log.startsWith("file:") ? fileURLToPath(log) : log;
+  const { file = index === 0 ? "log" : `log ${index + 1}`, text, lines } = isRecord(log) ? log : {};
+  const lineOf = (line: unknown) => `${typeof line === "string" ? line.replace(/\r?\n$/, "") : JSON.stringify(line)}\n`;
+  const content = Array.isArray(lines) ? lines.map(lineOf).join("") : text;
+  if (typeof content !== "string")
+    throw diagnosticsError(caller, [
+      { rule: "usage", message: "a log must be a path, a file URL, `{ text }` or `{ lines }`" },
+    ]);
+  const bytes = new TextEncoder().encode(content);
+  return { path: String(file), open: () => [bytes] };
+}
+
+function resultOf(report: LogReport): ConformResult {
+  const summary = logSummary(report);
+  const checks = [...summary.errors.map((error) => checkedDiagnostic(error, summary.errorCode)), ...summary.checks];
+  const text = () => [
+    ...summary.errors.map((error) => diagnosticText(error, paint, width)),
+    summary.text(paint, width),
+  ];
+  const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
+  const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
+  const { unfinished = [], neverTaken = [] } = json;
+  return {
+    model,
+    verdict,
+    events,
+    ...(keys && { keys }),
+    failures,
+    undecided,
+    unchecked,
+    unfinished,
+    neverTaken,
+    checks: checkItems(checks),
+    report: allHold(checks) ? "" : printableLines(text().join("\n")),
+  };
+}

@@ -1,0 +1,93 @@
+/**
+ * Builds the list of checks for logs that were checked key by key. Each cause of failure is its own check, so that
+ * JUnit and SARIF show every cause once, with its example.
+ */
+import type { FailureGroup, UncheckedReason } from "../../../../conformance/logs/keys/index.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
+import { conclusionOf } from "../../checks/conclusion.ts";
+import { plural } from "../../text/numbers.ts";
+import { createPaint } from "../../text/paint.ts";
+import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
+import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
+
+const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
+
+const uncheckedNames: Readonly<Record<UncheckedReason, string>> = {
+  "began earlier": "keys that began before the log",
+  "cut off": "keys that lack a line at the end of the log",
+  "lost lines": "keys that lost a line",
+};
+
+const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
+
+export function keysChecks(report: KeysReport): readonly Checked[] {
+  const { fitted, results } = report.conformance;
+  const { failures } = results;
+  const gaps = coverageChecks(report);
+  const open = gaps.find((check) => check.verdict === "undecided");
+  const otherwise: CheckOutcome =
+    failures.length > 0
+      ? { verdict: "undecided", reason: "a key is not checked beyond its first failure", cause: "violation" }
+      : open
+        ? { verdict: "undecided", reason: open.reason }
+        : { verdict: "holds" };
+  const checksOf = (name: string, isCause: (group: FailureGroup) => boolean): readonly Checked[] => {
+    const groups = failures.filter(isCause);
+    if (groups.length === 0) return [{ ...subjectOf(report, name), ...otherwise }];
+    return groups.map((group) => ({
+      ...subjectOf(report, groups.length === 1 ? name : `${name}: ${group.cause.text}`),
+      place: { file: group.example.failure.event.file.path, line: group.example.failure.event.line },
+      verdict: "violated",
+      rule: rules[group.cause.kind],
+      reason: groupTitle(report, group),
+      details: () => exampleLines(report, group, createPaint(false), 100).join("\n"),
+    }));
+  };
+  return [
+    ...checksOf(`conforms to ${fitted.whole.name}`, ({ cause }) => cause.kind === "rejected"),
+    ...fitted.whole.properties.flatMap(({ kind, name }) =>
+      checksOf(`${kind} ${name}`, ({ example }) => example.failure.violation?.property.name === name),
+    ),
+    ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
+    ...fitted.unevaluated.map(({ property: { kind, name, span }, isAboutHistory }) => ({
+      ...subjectOf(report, `${kind} ${name}`),
+      place: span,
+      ...unevaluatedOutcome(isAboutHistory),
+    })),
+    ...gaps,
+  ];
+}
+
+/** The parts of the logs that were not checked. Those that the mapping excuses do not affect the exit code. */
+export function coverageChecks(report: KeysReport): readonly (Checked & { readonly reason: string })[] {
+  const { conformance, mapping, maxTime } = report;
+  const { log, results, stop } = conformance;
+  const totals = keyTotals(report);
+  const checks: (Checked & { readonly reason: string })[] = [];
+  const add = (name: string, verdict: "undecided" | "not requested", reason: string) =>
+    checks.push({ ...subjectOf(report, name), verdict, reason });
+  if (stop) checks.push({ ...subjectOf(report, "the rest of the check"), ...stoppedOutcome(stop, maxTime) });
+  if (totals.total === totals.unchecked)
+    add(
+      "the log",
+      "undecided",
+      log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
+    );
+  for (const [reason, keys] of results.undecided) add(someKeys(report, keys), "undecided", reason);
+  if (log.firstDamaged) {
+    const { file, line, problem } = log.firstDamaged;
+    const isDeclared = log.damaged <= (mapping.lost ?? 0);
+    const advice = isDeclared ? "" : `; if a crash caused this, add \`lost: ${log.damaged}\` to the mapping`;
+    const verdict = isDeclared ? "not requested" : "undecided";
+    add(plural(log.damaged, "damaged line"), verdict, `${file}:${line}: ${problem}${advice}`);
+  }
+  for (const [reason, keys] of results.unchecked) add(uncheckedNames[reason], "not requested", someKeys(report, keys));
+  return checks;
+}
+
+/** The one-word verdict used by JSON, MCP and the library. `accepted` means that every check holds. */
+export function keysVerdict(report: KeysReport): "accepted" | "rejected" | "violated" | "unknown" {
+  const { failures } = report.conformance.results;
+  if (failures.length > 0) return failures.some(({ cause }) => cause.kind === "rejected") ? "rejected" : "violated";
+  return conclusionOf(keysChecks(report)).verdict === "holds" ? "accepted" : "unknown";
+}

@@ -1,0 +1,144 @@
+/** Describes keys and groups of failing keys, for all reports of logs that were checked key by key. */
+
+import { showJson } from "../../../../conformance/input/index.ts";
+import type { Mapping } from "../../../../conformance/logs/index.ts";
+import {
+  type EventContent,
+  type FailureGroup,
+  type KeyedConformance,
+  movesBefore,
+} from "../../../../conformance/logs/keys/index.ts";
+import { variablesOf } from "../../../../conformance/matching/index.ts";
+import { formatLocation } from "../../text/diagnostics.ts";
+import { printable } from "../../text/escape.ts";
+import { plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { crop, wrap } from "../../text/width.ts";
+import { loggedNameLines, reasonLines, shownValue } from "./reasons.ts";
+
+export interface KeysReport {
+  readonly paths: readonly string[];
+  readonly conformance: KeyedConformance;
+  readonly mapping: Mapping;
+  /** The time limit, in seconds. */
+  readonly maxTime?: number | undefined;
+}
+
+/** The number of keys with each verdict. The last four add up to `total`. */
+export interface KeyTotals {
+  readonly total: number;
+  readonly conforming: number;
+  readonly failing: number;
+  /** Keys for which a limit was reached, or that lack lines. They make the check inconclusive. */
+  readonly undecided: number;
+  /** Keys that the mapping's `window` or `lost` excuses. */
+  readonly unchecked: number;
+}
+
+export function keyTotals({ conformance: { log, results } }: KeysReport): KeyTotals {
+  const { conforming } = results;
+  const total = log.keys.size;
+  const failing = results.failures.reduce((sum, { keys }) => sum + keys.size, 0);
+  const unchecked = [...results.unchecked.values()].reduce((sum, keys) => sum + keys.length, 0);
+  return { total, conforming, failing, undecided: total - conforming - failing - unchecked, unchecked };
+}
+
+export const logsName = (paths: readonly string[]): string =>
+  paths.length <= 2 ? paths.join(" and ") : `${paths[0]} and ${paths.length - 1} other files`;
+
+const maxKeyLength = 120;
+
+/** Names a list of keys by its length and its first member: `3 keys, such as order-17`. */
+export const someKeys = ({ conformance }: KeysReport, keys: readonly string[]): string =>
+  conformance.log.hasKeys
+    ? `${plural(keys.length, "key")}, ${keys.length > 1 ? "such as " : ""}${crop(keys[0] ?? "", maxKeyLength)}`
+    : "the whole log";
+
+export const groupTitle = ({ conformance }: KeysReport, { keys, cause }: FailureGroup): string =>
+  conformance.log.hasKeys ? `${plural(keys.size, "key")}: ${cause.text}` : cause.text;
+
+/** A step of an example. One that the log does not show has no file, line or text. */
+export interface ExampleStep {
+  /** The action and its logged arguments: `pay(cents: 4999)`. */
+  readonly action: string;
+  readonly file?: string;
+  readonly line?: number;
+  /** The original line. */
+  readonly text?: string;
+}
+
+/** Returns the steps of a group's example in the order in which the model took them, ending with the one that fails. */
+export function exampleSteps(
+  { conformance }: KeysReport,
+  { example: { failure } }: FailureGroup,
+): readonly ExampleStep[] {
+  const stepOf = (event: typeof failure.event): ExampleStep => {
+    const { action, args = {} } = JSON.parse(event.content) as EventContent;
+    const values = Object.entries(args).map(([name, value]) => `${name}: ${showJson(value)}`);
+    const call = values.length === 0 ? action : `${action}(${values.join(", ")})`;
+    return { action: call, file: event.file.path, line: event.line, text: conformance.texts.get(event) ?? "" };
+  };
+  const before = movesBefore(failure).map(({ event, steps }) =>
+    event ? stepOf(event) : { action: steps[0]!.label.action.name },
+  );
+  return [...before, stepOf(failure.event)];
+}
+
+/** Says why the last step of the example fails, with the values involved. The lines are indented by four spaces. */
+export function exampleReasons({ example: { failure } }: FailureGroup, width: number): readonly string[] {
+  const { search, blocked, violation, loggedNames } = failure;
+  const { machine } = search.model;
+  const withNames = (lines: readonly string[]) => [...lines, ...loggedNameLines(lines, loggedNames)];
+  if (!violation) {
+    const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2);
+    return withNames(reasonLines({ ...blocked, refusals, mismatches: blocked.mismatches.slice(0, 1) }, machine, width));
+  }
+  const { property, state } = violation;
+  const values = [...variablesOf(property.formula)].flatMap((variable) =>
+    (variable.process?.members ?? [undefined]).map((owner) => {
+      const [was, is] = [failure.from.state, state].map((one) => shownValue(machine, one.get(variable, owner)));
+      return `${owner ? `${owner}.` : ""}${variable.name} = ${is}${was === is ? "" : ` (was ${was})`}`;
+    }),
+  );
+  const problem = violation.failure ? `cannot be evaluated: ${violation.failure.message}` : "is false after this step";
+  const lines = [
+    `${property.name} ${problem}    ${formatLocation(property.span)}`,
+    `  ${crop(values.join(", "), 400)}`,
+  ];
+  return withNames(lines.flatMap((text) => wrap(text, width - 4).map((line) => `    ${line}`)));
+}
+
+/** Names the changes to the mapping with which the example would not fail. */
+export function exampleHints({ mapping }: KeysReport, { remedies = {}, example }: FailureGroup): readonly string[] {
+  if (remedies.lag !== undefined) return [`With \`lag: ${remedies.lag}\`, these events conform in another order.`];
+  if (example.failure.from.explained === 0 && example.failure.blocked.refusals.length > 0)
+    return [
+      `If this key began before the log, ${mapping.window === undefined ? "set" : "raise"} \`window\` in the mapping.`,
+    ];
+  return remedies.lost === undefined
+    ? []
+    : [`These events would conform if a line for \`${remedies.lost}\` were missing from the log.`];
+}
+
+const maxStepsShown = 5;
+/** An original line is not wrapped, so that it can be copied and searched for. */
+const maxLineLength = 300;
+
+export function exampleLines(report: KeysReport, group: FailureGroup, paint: Paint, width: number): readonly string[] {
+  const { key, failure } = group.example;
+  const all = exampleSteps(report, group);
+  const steps = all.slice(-maxStepsShown);
+  const lines = wrap(groupTitle(report, group), width - 2).map((line) => `  ${paint.bad(line)}`);
+  if (report.conformance.log.hasKeys)
+    lines.push(`  ${group.keys.size > 1 ? "shortest example" : "key"}: ${paint.strong(crop(key, maxKeyLength))}`);
+  const omitted = failure.from.explained + 1 - steps.filter(({ file }) => file !== undefined).length;
+  if (all.length > steps.length) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
+  for (const step of steps) {
+    const { action, file, line, text } = step;
+    const place = file === undefined ? "not logged" : `${printable(file)}:${line}`;
+    lines.push(`  ${step === steps.at(-1) ? paint.bad("✗") : " "} ${crop(action, width - 4)}    ${paint.faint(place)}`);
+    if (text) lines.push(paint.faint(`      ${crop(text, maxLineLength)}`));
+  }
+  const hints = exampleHints(report, group).flatMap((hint) => wrap(hint, width - 4).map((line) => `    ${line}`));
+  return [...lines, ...exampleReasons(group, width), ...hints];
+}

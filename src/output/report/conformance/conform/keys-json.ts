@@ -1,0 +1,86 @@
+/** Formats the result of checking logs key by key as an entry of `results` in the JSON document. */
+
+import type { JsonResult } from "../../verdict/json.ts";
+import { keysVerdict } from "./keys-checks.ts";
+import {
+  type ExampleStep,
+  exampleHints,
+  exampleReasons,
+  exampleSteps,
+  type KeysReport,
+  keyTotals,
+} from "./keys-examples.ts";
+import { skippedMessages } from "./keys-text.ts";
+import { formatLocation, parametersJson } from "./trace-json.ts";
+import { neverTaken, takenByName } from "./trace-lines.ts";
+
+/** The keys that fail for one cause. */
+export interface KeyFailures {
+  readonly kind: "rejected" | "invariant" | "assertion";
+  readonly cause: string;
+  /** The guard, property or statement in the model, as `file:line`. */
+  readonly source?: string;
+  /** Every key that fails for this cause. If the events have no keys, the only key is `""`. */
+  readonly keys: readonly string[];
+  /** For each of `keys`, the line at which it fails, as `file:line`. */
+  readonly lines: readonly string[];
+  /** The key with the fewest events before its failure. The last of `steps` fails. */
+  readonly example: {
+    readonly key: string;
+    readonly steps: readonly ExampleStep[];
+    readonly reasons: readonly string[];
+    readonly hints: readonly string[];
+  };
+}
+
+const byReason = (lists: ReadonlyMap<string, readonly string[]>) =>
+  [...lists].map(([reason, keys]) => ({ reason, keys }));
+
+export function keysJson(report: KeysReport) {
+  const { paths, conformance } = report;
+  const { fitted, log, results, stop } = conformance;
+  const skipped = skippedMessages(report);
+  return {
+    file: paths[0] ?? "",
+    files: paths,
+    model: fitted.whole.name,
+    config: "log",
+    params: parametersJson(fitted),
+    verdict: keysVerdict(report),
+    ...(stop && { stopped: stop }),
+    input: {
+      lines: log.lines,
+      used: log.used,
+      skipped: skipped.reduce((sum, { lines }) => sum + lines, 0),
+      damaged: log.damaged,
+      skippedMessages: skipped,
+    },
+    events: log.events,
+    keys: keyTotals(report),
+    failures: results.failures.map(
+      (group): KeyFailures => ({
+        kind: group.cause.kind,
+        cause: group.cause.text,
+        ...(group.cause.span && { source: formatLocation(group.cause.span) }),
+        keys: [...group.keys.keys()],
+        lines: [...group.keys.values()].map(({ file, line }) => `${file.path}:${line}`),
+        example: {
+          key: group.example.key,
+          steps: exampleSteps(report, group),
+          reasons: exampleReasons(group, Infinity).map((line) => line.trim()),
+          hints: exampleHints(report, group),
+        },
+      }),
+    ),
+    undecided: byReason(results.undecided),
+    unchecked: byReason(results.unchecked),
+    unfinished: results.unfinished,
+    reordered: results.reordered,
+    repeated: results.repeated,
+    missingVersions: results.missingVersions,
+    lifted: fitted.lifted,
+    ...(fitted.widened.length > 0 && { widened: fitted.widened }),
+    taken: Object.fromEntries(takenByName({ fitted, path: results })),
+    neverTaken: neverTaken({ fitted, path: results }),
+  } satisfies JsonResult;
+}

@@ -1,0 +1,138 @@
+/** Formats the result of checking logs key by key as text that fits on a screen, however many keys fail. */
+
+import { verdictMark } from "../../checks/conclusion.ts";
+import { printable } from "../../text/escape.ts";
+import { count, plural } from "../../text/numbers.ts";
+import type { Paint } from "../../text/paint.ts";
+import { crop, wrap } from "../../text/width.ts";
+import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
+import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
+import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
+
+/** Causes get an example until the examples fill this many lines. The next few get two lines each. */
+const maxExampleLines = 36;
+const maxBriefCauses = 3;
+const maxMessagesShown = 6;
+const maxUndecidedShown = 4;
+
+export function keysText(report: KeysReport, paint: Paint, width: number): string {
+  const { verdict, figures, notes, undecided } = keysContent(report);
+  const styled = (texts: readonly string[], style: (text: string) => string) =>
+    texts.flatMap((text) => wrap(text, width - 2).map((line) => style(`  ${line}`)));
+  return [
+    `${verdictMark(keysChecks(report), paint)} ${printable(verdict)}    ${paint.faint(figures.join(", "))}`,
+    ...failureLines(report, paint, width),
+    ...styled(notes, paint.faint),
+    ...styled(undecided, paint.warning),
+  ].join("\n");
+}
+
+function failureLines(report: KeysReport, paint: Paint, width: number): readonly string[] {
+  const { failures } = report.conformance.results;
+  const lines: string[] = [];
+  let shown = 0;
+  for (const group of failures) {
+    const example = exampleLines(report, group, paint, width);
+    if (shown > 0 && lines.length + example.length > maxExampleLines) break;
+    lines.push("", ...example);
+    shown += 1;
+  }
+  if (shown < failures.length) {
+    lines.push("");
+    for (const group of failures.slice(shown, shown + maxBriefCauses)) {
+      const { key, failure } = group.example;
+      lines.push(`  ${paint.bad(crop(groupTitle(report, group), width - 2))}`);
+      lines.push(
+        `    ${crop(key, width - 4)}    ${paint.faint(`${printable(failure.event.file.path)}:${failure.event.line}`)}`,
+      );
+    }
+    lines.push(`  --html and --json have an example of all ${count(failures.length)} causes`);
+  }
+  return lines.length === 0 ? lines : [...lines, ""];
+}
+
+/** The wording of the result without layout, shared by the terminal and the web UI. */
+export function keysContent(report: KeysReport) {
+  const { log } = report.conformance;
+  const gaps = coverageChecks(report);
+  const gapTexts = (wanted: string, label: string) =>
+    gaps.filter(({ verdict }) => verdict === wanted).map(({ name, reason }) => `${label}: ${name}: ${reason}`);
+  const undecided = gapTexts("undecided", "undecided");
+  const more = undecided.splice(maxUndecidedShown).length;
+  return {
+    verdict: verdictText(report),
+    figures: [plural(log.events, "event"), plural(log.lines, "line")],
+    notes: [...gapTexts("not requested", "not checked"), ...inputNotes(report), ...modelNotes(report)],
+    undecided:
+      more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
+  };
+}
+
+function verdictText(report: KeysReport): string {
+  const { log, fitted } = report.conformance;
+  const { name } = fitted.whole;
+  const logs = logsName(report.paths);
+  const { total, conforming, failing, undecided, unchecked } = keyTotals(report);
+  if (total === 0) return `${logs}: no events to check against ${name}`;
+  const isOpen = keysVerdict(report) === "unknown";
+  if (!log.hasKeys)
+    return `${logs}: ${isOpen ? `conformance to ${name} is undecided` : `the events ${failing > 0 ? "do not " : ""}conform to ${name}`}`;
+  const subject = failing || conforming;
+  const keys = subject === total ? plural(total, "key") : `${count(subject)} of ${plural(total, "key")}`;
+  const verb = failing > 0 ? `${subject === 1 ? "does" : "do"} not conform` : subject === 1 ? "conforms" : "conform";
+  return [
+    `${keys} ${verb} to ${name}`,
+    ...(undecided > 0 ? [`${count(undecided)} undecided`] : []),
+    ...(unchecked > 0 ? [`${count(unchecked)} not checked`] : []),
+    ...(isOpen && undecided === 0 ? ["but not every check was decided"] : []),
+  ].join(", ");
+}
+
+/** The skipped lines by message, most frequent first. */
+export const skippedMessages = ({ conformance }: KeysReport) =>
+  [...conformance.log.skipped.values()].sort((one, other) => other.lines - one.lines);
+
+function inputNotes(report: KeysReport): readonly string[] {
+  const { log, results } = report.conformance;
+  const { reordered, repeated, missingVersions, neededLines } = results;
+  const { lag, lost = 0 } = report.mapping;
+  const notes: string[] = [];
+  const skipped = skippedMessages(report);
+  if (skipped.length > 0) {
+    const parts = skipped
+      .slice(0, maxMessagesShown)
+      .map(({ lines, message }) => `${count(lines)} "${crop(message, 48)}"`);
+    if (skipped.length > parts.length) parts.push(`and ${plural(skipped.length - parts.length, "other message")}`);
+    notes.push(
+      `skipped ${plural(
+        skipped.reduce((sum, { lines }) => sum + lines, 0),
+        "line",
+      )}: ${parts.join(", ")}`,
+    );
+  }
+  if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
+  if (missingVersions > 0) notes.push(`not checked: ${plural(missingVersions, "missing version")} of conforming keys`);
+  if (lost > 0 && neededLines > lost)
+    notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
+  if (reordered.keys > 0)
+    notes.push(
+      `${log.hasKeys ? plural(reordered.keys, "key") : "the events"} needed reordering, by up to ${reordered.lag} ms (\`lag\` is ${lag})`,
+    );
+  return notes;
+}
+
+function modelNotes(report: KeysReport): readonly string[] {
+  const { log, results, fitted } = report.conformance;
+  if (log.events === 0) return [];
+  const notes = [...fittingNotes(fitted), ...mappingNotes(report.mapping)];
+  if (results.unfinished.length > 0) notes.push(`not yet in a terminal state: ${someKeys(report, results.unfinished)}`);
+  if (results.failures.length > 0 || results.conforming === 0) return notes;
+  const never = neverTaken({ fitted, path: results });
+  if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
+  const { length } = fitted.whole.properties;
+  if (length > 0) notes.push(`${plural(length, "property holds", "properties hold")} after every checked event`);
+  const names = fitted.unevaluated.map(({ property }) => property.name);
+  if (names.length > 0) notes.push(`not requested, because a log cannot decide them: ${crop(names.join(", "), 200)}`);
+  if (log.hasKeys) notes.push("each key was checked by itself, so properties across keys were not");
+  return notes;
+}

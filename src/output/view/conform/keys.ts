@@ -1,0 +1,81 @@
+/** Converts the result of checking logs key by key to web UI data, with one run for the example of each cause. */
+
+import type { FailureGroup, KeyMove } from "../../../conformance/logs/keys/index.ts";
+import {
+  exampleHints,
+  exampleReasons,
+  exampleSteps,
+  groupTitle,
+  type KeysReport,
+  keysChecks,
+  keysContent,
+  logsName,
+} from "../../report/conformance/index.ts";
+import { verdictTone } from "../../report/index.ts";
+import { emptyResult, emptyStep } from "../run/blank.ts";
+import { labelledLines } from "../run/counterexamples.ts";
+import type { ResultData, RunData, StepData } from "../run/data.ts";
+import { lineRange } from "../run/line-ranges.ts";
+import { liveTrace } from "../run/trace-run.ts";
+import { checkData } from "./log.ts";
+
+const maxOtherKeys = 10;
+
+export function keysData(report: KeysReport): ResultData {
+  const { verdict, figures, notes, undecided } = keysContent(report);
+  const { fitted, results } = report.conformance;
+  const checks = keysChecks(report);
+  return {
+    ...emptyResult,
+    name: logsName(report.paths),
+    path: fitted.whole.path,
+    tone: verdictTone(checks),
+    verdict,
+    figures,
+    notes: [...undecided.map((text) => ({ text, tone: "open" as const })), ...notes.map((text) => ({ text }))],
+    asked: checks.map(checkData),
+    runs: results.failures.map((group) => exampleRun(report, group)),
+  };
+}
+
+function exampleRun(report: KeysReport, group: FailureGroup): RunData {
+  const { key, failure } = group.example;
+  const { search, from, blocked, event } = failure;
+  const { machine } = search.model;
+  const [first, ...rest] = search.pathTo(from);
+  const taken = rest.flatMap(({ via }) => via!.steps.map((step) => ({ step, line: (via as KeyMove).event?.line })));
+  const trace = { model: machine.model, initial: first!.state, steps: taken.map(({ step }) => step) };
+  const { data } = liveTrace(trace, machine, groupTitle(report, group));
+  const logged = exampleSteps(report, group);
+  const place = group.cause.span && lineRange(group.cause.span);
+  const failing: StepData = {
+    ...emptyStep,
+    label: String(event.line),
+    process: search.model.moves.context.matcher.member(blocked.node) || "–",
+    action: logged.at(-1)!.action,
+    fails: true,
+    places: blocked.source ? [lineRange(blocked.source)] : [],
+    state: data.steps.at(-1)!.state,
+  };
+  const others = [...group.keys.keys()].filter((other) => other !== key);
+  const listed = others.length > maxOtherKeys ? [...others.slice(0, maxOtherKeys), "… (--json lists all)"] : others;
+  return {
+    ...data,
+    kind: "finding",
+    tone: "bad",
+    place,
+    extent: `${report.conformance.log.hasKeys ? `key ${key}, ` : ""}steps labelled by log line`,
+    steps: [
+      ...data.steps.map((step, at) => (at === 0 ? step : { ...step, label: String(taken[at - 1]!.line ?? "–") })),
+      failing,
+    ],
+    remarks: [
+      { label: "fails", lines: exampleReasons(group, Infinity).map((line) => line.trim()), place },
+      ...labelledLines({
+        log: logged.flatMap(({ file, line, text }) => (file === undefined ? [] : `${file}:${line}  ${text}`)),
+        hint: exampleHints(report, group),
+        also: listed.length > 0 ? listed.join(", ") : undefined,
+      }),
+    ],
+  };
+}
