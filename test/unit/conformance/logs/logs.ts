@@ -11,7 +11,7 @@ import {
   type ConformanceRequest,
   conform,
   defaultLimits,
-  type TraceMapping,
+  type Mapping,
   verdictOf as verdictOfLog,
 } from "../../../../src/conformance/logs/index.ts";
 import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
@@ -106,7 +106,7 @@ const settingsOf = (text: string): readonly Setting[] => {
 };
 
 export interface CheckOptions {
-  readonly mapping?: TraceMapping;
+  readonly mapping?: Mapping;
   /** Model settings, such as `restart.total = 2`. */
   readonly settings?: string;
   readonly limits?: Partial<ConformanceRequest["limits"]>;
