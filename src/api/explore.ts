@@ -119,6 +119,18 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly env?: { readonly [name: string]: string | undefined };
   /** Packages that are loaded once for all nodes, because they are slow to evaluate or cannot be evaluated twice. */
   readonly share?: readonly string[];
+  /**
+   * Replaces modules that the nodes load. A key is a package, one of Node's modules, or a path. A value is `"noop"` for a
+   * module that does nothing, the path of another module, the exports, or a function that returns them, which is called
+   * like a node's function. `"real"` turns a built-in stand-in off.
+   */
+  readonly standIns?: {
+    readonly [module: string]:
+      | string
+      | ((handles: NodeWorld<Stores, Names>, name: string) => unknown)
+      | object
+      | undefined;
+  };
   /** The time at the start (default: 1 January 2030, or the real time if the initial data holds times near it). */
   readonly now?: Date | number | string;
   /**

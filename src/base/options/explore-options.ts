@@ -63,6 +63,7 @@ export const explore = {
   reduce: { library: types.boolean },
   now: { library: time },
   env: { library: types.record('an object such as `{ REGION: "eu" }`') },
+  standIns: { library: types.record('an object such as `{ nodemailer: "noop" }`') },
   share: { library: { ...types.texts, expected: 'a list of package names, such as `["effect"]`' } },
   model: { library: model },
   as: { library: types.callback },

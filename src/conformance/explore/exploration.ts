@@ -99,11 +99,13 @@ class Exploration {
         ordered,
         ...(now === undefined ? {} : { now }),
       },
-      assumptions: verdict.verdict === "violated" ? [] : (activity?.assumptions(this.#code) ?? []),
+      assumptions:
+        verdict.verdict === "violated" ? [] : [...(activity?.assumptions(this.#code) ?? []), ...this.#code.assumptions],
       warnings: [
         ...(activity?.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive") ?? []),
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
+        ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
         ...[...this.#code.servers.values()].flatMap(({ name, unmergeable }) =>
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
         ),

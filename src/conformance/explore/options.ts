@@ -22,6 +22,7 @@ export interface Settings {
   readonly stores: ReadonlyMap<string, object>;
   readonly nodes: ReadonlyMap<string, (handles: never, name: string) => unknown>;
   readonly shows: ReadonlyMap<string, (result: never) => unknown>;
+  readonly standIns: ReadonlyMap<string, string | object>;
   readonly faults: { readonly crash: number; readonly fail: number; readonly late: number };
   readonly always?: WorldFunction;
   readonly atEnd?: WorldFunction;
@@ -83,6 +84,13 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
     else if (typeof show !== "function") yield mismatch(`shows.${name}`, show, "a function");
   for (const [name, value] of definedEntriesOf(options.env))
     if (typeof value !== "string") yield mismatch(`env.${name}`, value, "a string, or undefined to remove it");
+  for (const [name, standIn] of definedEntriesOf(options.standIns))
+    if (!isObject(standIn) && (typeof standIn !== "string" || standIn === ""))
+      yield mismatch(
+        `standIns.${name}`,
+        standIn,
+        '"noop", the path of a module, or a function that returns the exports',
+      );
   if (model !== undefined && as === undefined)
     yield "`model` needs `as`, a function from the stores and nodes to the model's variables";
   for (const [name] of definedEntriesOf({ as, config, set }))
@@ -111,6 +119,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     option: optionNamer("explore", syntax),
     stores: new Map(entriesOf(options.stores)),
     nodes: new Map(entriesOf(options.nodes)),
+    standIns: new Map(definedEntriesOf(options.standIns)),
     shows: new Map(entriesOf(options.shows)),
     faults: { crash: 0, fail: 0, late: 0, ...Object.fromEntries(definedEntriesOf(options.faults)) },
   } as Settings;

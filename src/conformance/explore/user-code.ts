@@ -58,6 +58,19 @@ export class UserCode {
     return [...this.servers.values()].reduce((sum, { stepCount }) => sum + stepCount, 0);
   }
 
+  /** What a verdict assumes about stand-ins and files. */
+  get assumptions(): readonly string[] {
+    const batches = "file operations that one step starts in bulk complete together, in the order of their calls";
+    return [...(this.modules?.graph.standIns.assumptions ?? []), ...(this.runtime.disk.hasBatches ? [batches] : [])];
+  }
+
+  /** A warning for each key of `standIns` that no import has matched. */
+  get unusedStandIns(): readonly string[] {
+    return [...this.#settings.standIns.keys()]
+      .filter((key) => !this.modules?.graph.standIns.used.has(key))
+      .map((key) => `the stand-in for ${key} was not used, because no module that a node loads imports it`);
+  }
+
   async prepare(): Promise<void> {
     const { stores, always, atEnd, as } = this.#settings;
     const outer = {
@@ -159,13 +172,16 @@ export class UserCode {
   async #loadModuleSystem(): Promise<void> {
     const { ModuleSystem, ScenarioCopies } = await import("./modules/index.ts");
     const { file: baseFile, scenario } = this.#source;
-    const { share = [], env } = this.#settings;
+    const { share = [], env, standIns } = this.#settings;
     const settings = { tools: await this.#loadTools(), baseFile, hiddenGlobals: scenario?.globals ?? [], share, env };
     this.modules = new ModuleSystem(this.runtime, {
       ...settings,
+      standIns,
       nodeGlobals: this.sharedState.nodeGlobals,
       onExternal: this.#onImport,
     });
+    const inline = [...standIns].filter(([, standIn]) => typeof standIn !== "string");
+    if (inline.length > 0) this.#share(Object.fromEntries(inline));
     this.classes = new OuterClasses(this.runtime.outerScopes);
     this.#scenario = scenario && new ScenarioCopies(this.runtime, this.modules, scenario, this.#settings);
   }

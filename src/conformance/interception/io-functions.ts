@@ -3,7 +3,7 @@
  * possible, they are in the layer below Node's public functions, which covers a module that has kept `readFileSync`.
  */
 import { builtin } from "./builtins.ts";
-import { hasFrame } from "./call-site.ts";
+import { fileOf } from "./call-site.ts";
 
 export interface IoFunction {
   readonly owner: object;
@@ -21,8 +21,11 @@ const synchronousLoader =
  * Whether a tool is reading source files, which gives the same result every time: `require`, a source map, or `assert`,
  * which quotes the failed expression. The stack is empty while another one is being formatted.
  */
-export const isSourceRead = (frames: readonly NodeJS.CallSite[]): boolean =>
-  frames.length === 0 || hasFrame(frames, synchronousLoader);
+export function isSourceRead(frames: readonly NodeJS.CallSite[]): boolean {
+  const loader = frames.find((frame) => synchronousLoader.test(fileOf(frame)));
+  // These functions of Node, Jest and jiti run a module's own code.
+  return loader ? !/(?:_compile|_execModule|evalModule)$/.test(loader.getFunctionName() ?? "") : frames.length === 0;
+}
 
 export const isStandardOutput = (descriptor: unknown): descriptor is 1 | 2 => descriptor === 1 || descriptor === 2;
 

@@ -1,4 +1,4 @@
-/** Resolves, compiles and links the modules of one search. All copies of a module share its record. */
+/** Resolves, compiles and links the modules of one search. */
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
@@ -6,8 +6,10 @@ import { fileURLToPath } from "node:url";
 import { cached } from "../../../base/source/index.ts";
 import { packageOf, shortPath } from "../../interception/index.ts";
 import { attempt, isOwn } from "../runtime/index.ts";
-import { CompiledFile, type Factory } from "./compiled-file.ts";
+import { CompiledFile } from "./compiled-file.ts";
+import type { Export, Link, ModuleRecord } from "./module-record.ts";
 import type { Import } from "./module-syntax.ts";
+import { type StandIn, StandIns } from "./stand-ins.ts";
 
 /** What the graph needs from the loader of users' modules. */
 export interface ModuleTools {
@@ -19,37 +21,6 @@ export interface ModuleTools {
   readonly library: object;
 }
 
-export interface ModuleRecord {
-  /** A path, the name of a built-in module, or `lockstep`. */
-  readonly file: string;
-  /** Undefined for the user's own files. */
-  readonly package: string | undefined;
-  /** Node itself loads an `external` module, once for all nodes. */
-  readonly kind: "code" | "json" | "external";
-  /** The modules that it has asked for, by `import` or `require` and their specifier. */
-  readonly resolved: Map<string, ModuleRecord>;
-  compiled?: CompiledFile;
-  link?: Link;
-  exports?: ReadonlyMap<string, Export>;
-}
-
-/** Where an import's value is: in a variable of an ES module, or else under a name in a module's namespace. */
-export interface Export {
-  readonly owner: ModuleRecord;
-  /** The name `*` stands for the namespace itself. */
-  readonly name: string;
-  readonly variable?: number;
-}
-
-export interface Link {
-  /** The modules to evaluate first, in order. */
-  readonly dependencies: readonly ModuleRecord[];
-  readonly copied: readonly Export[];
-  /** The imports whose value may change after the module has started, by local name. */
-  readonly live: readonly (readonly [string, Export])[];
-  readonly factory: Factory;
-}
-
 /** The packages of test runners hold the runner's state, so a copy would not work. */
 const testTools = /^(?:vitest|chai|expect|@(?:vitest|jest)\/.*)$/;
 
@@ -58,6 +29,9 @@ const compiledFiles = new Map<string, { readonly source: string; readonly compil
 
 export class ModuleGraph {
   readonly tools: ModuleTools;
+  readonly standIns: StandIns;
+  /** The packages that the user's own files have imported. */
+  readonly directPackages = new Set<string>();
   readonly #ownPackage: string | undefined;
   readonly #external: readonly string[];
   readonly #beforeCompile: () => void;
@@ -69,7 +43,16 @@ export class ModuleGraph {
   readonly #dependencies = new Map<ModuleRecord, readonly ModuleRecord[]>();
 
   /** `external` names further packages that Node loads. The package that contains `baseFile` counts as the user's. */
-  constructor(tools: ModuleTools, baseFile: string, external: readonly string[], beforeCompile: () => void) {
+  constructor(
+    tools: ModuleTools,
+    baseFile: string,
+    external: readonly string[],
+    standIns: ReadonlyMap<string, StandIn>,
+    beforeCompile: () => void,
+  ) {
+    this.standIns = new StandIns(standIns, (specifier) =>
+      this.#resolveReal(this.recordOf(baseFile), specifier, "import"),
+    );
     this.#ownPackage = packageOf(baseFile);
     this.tools = tools;
     this.#external = external;
@@ -96,15 +79,21 @@ export class ModuleGraph {
   /** Throws an error with Node's `code` if there is no such module. */
   resolve(from: ModuleRecord, specifier: string, how: "import" | "require" = "import"): ModuleRecord {
     return cached(from.resolved, `${how} ${specifier}`, () => {
-      if (specifier === "lockstep") return this.recordOf(specifier);
-      if (isBuiltin(specifier)) return this.recordOf(specifier.replace(/^(?:node:)?/, "node:"));
-      const found = cached(this.#found, `${how} ${path.dirname(from.file)} ${specifier}`, () =>
-        this.#find(from.file, specifier, how),
-      );
-      if (found) return this.recordOf(found);
-      const code = how === "import" ? "ERR_MODULE_NOT_FOUND" : "MODULE_NOT_FOUND";
-      throw Object.assign(new Error(`Cannot find module '${specifier}' from ${shortPath(from.file)}`), { code });
+      const record = this.standIns.resolve(from, specifier, () => this.#resolveReal(from, specifier, how));
+      if (from.package === undefined && record.package !== undefined) this.directPackages.add(record.package);
+      return record;
     });
+  }
+
+  #resolveReal(from: ModuleRecord, specifier: string, how: "import" | "require"): ModuleRecord {
+    if (specifier === "lockstep") return this.recordOf(specifier);
+    if (isBuiltin(specifier)) return this.recordOf(specifier.replace(/^(?:node:)?/, "node:"));
+    const found = cached(this.#found, `${how} ${path.dirname(from.file)} ${specifier}`, () =>
+      this.#find(from.file, specifier, how),
+    );
+    if (found) return this.recordOf(found);
+    const code = how === "import" ? "ERR_MODULE_NOT_FOUND" : "MODULE_NOT_FOUND";
+    throw Object.assign(new Error(`Cannot find module '${specifier}' from ${shortPath(from.file)}`), { code });
   }
 
   /** Returns the empty string if there is no such module. */

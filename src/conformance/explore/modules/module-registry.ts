@@ -1,4 +1,5 @@
 /** One copy of each module that a node's instance has loaded. It evaluates them as Node does. */
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -19,7 +20,8 @@ import {
   userRealm,
 } from "../runtime/index.ts";
 import type { CompiledFile } from "./compiled-file.ts";
-import type { Export, ModuleGraph, ModuleRecord } from "./module-graph.ts";
+import type { ModuleGraph } from "./module-graph.ts";
+import type { Export, ModuleRecord } from "./module-record.ts";
 import { NodeGlobals } from "./node-globals.ts";
 
 /** What the registries of one search have in common. */
@@ -87,6 +89,10 @@ export class ModuleRegistry implements NodeModules {
 
   get isLoading(): boolean {
     return this.#loading.size > 0;
+  }
+
+  isImportedByUser(name: string): boolean {
+    return this.#graph.directPackages.has(name);
   }
 
   /** For a script that is suspended forever in its call of `explore`. */
@@ -209,8 +215,9 @@ export class ModuleRegistry implements NodeModules {
   }
 
   #loadData(record: ModuleRecord, { module }: ModuleCopy): undefined {
-    if (record.kind === "json")
-      module.exports = userRealm().JSON.parse(outside(() => this.#graph.textOf(record)).trimStart());
+    if (record.create) module.exports = record.create((other) => this.exportsOf(other));
+    else if (record.kind === "json")
+      module.exports = userRealm().JSON.parse(readFileSync(record.file, "utf8").trimStart());
     else if (record.file === "lockstep") module.exports = this.library ?? this.#graph.tools.library;
     else module.exports = outside(() => this.#host.externalExportsOf(record));
     if (record.file !== "node:module") return;
@@ -311,7 +318,9 @@ export class ModuleRegistry implements NodeModules {
     if (name === "*") return this.#namespaceOf(owner, honoursMarker);
     if (owner.compiled?.syntax) return Reflect.get(this.#namespaceOf(owner, false), name);
     const exports = Object(copy.module.exports);
-    const hasDefault = exports[Symbol.toStringTag] === "Module" && owner.kind === "external";
+    const hasDefault = owner.create
+      ? exports.__esModule
+      : exports[Symbol.toStringTag] === "Module" && owner.kind === "external";
     return name !== "default" || hasDefault || (honoursMarker && exports.__esModule)
       ? exports[name]
       : copy.module.exports;
@@ -321,6 +330,8 @@ export class ModuleRegistry implements NodeModules {
     const registry = this.#ownerOf(record);
     if (registry !== this) return registry.#namespaceOf(record, honoursMarker);
     const copy = this.#copyOf(record);
+    // The names of a stand-in that does nothing cannot be listed.
+    if (record.create && Object(copy.module.exports).__esModule) return copy.module.exports as object;
     const isModule = record.compiled?.syntax !== undefined;
     const index = Number(honoursMarker && !isModule);
     if (copy.namespaces[index]) return copy.namespaces[index];

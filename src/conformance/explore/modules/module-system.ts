@@ -4,13 +4,16 @@ import { pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
 import { type GlobalKey, isPlatformGlobal } from "../../interception/index.ts";
 import { attempt, hookedAddon, isOwn, type Runtime, restart, userRealm } from "../runtime/index.ts";
-import { ModuleGraph, type ModuleRecord, type ModuleTools } from "./module-graph.ts";
+import { ModuleGraph, type ModuleTools } from "./module-graph.ts";
+import type { ModuleRecord } from "./module-record.ts";
 import { ModuleRegistry, type RegistryHost } from "./module-registry.ts";
 import { SharedPackages } from "./shared-packages.ts";
+import type { StandIn } from "./stand-ins.ts";
 
 export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenGlobals" | "nodeGlobals"> {
   readonly tools: ModuleTools;
-  /** The options `share` and `env`. */
+  /** The options `standIns`, `share` and `env`. */
+  readonly standIns: ReadonlyMap<string, StandIn>;
   readonly share: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>> | undefined;
   /** Called between two attempts with the exports of a package that Node has loaded. */
@@ -42,7 +45,7 @@ export class ModuleSystem implements RegistryHost {
     this.#settings = settings;
     this.baseFile = settings.baseFile;
     this.packages = new SharedPackages(runtime);
-    this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, () => {
+    this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, settings.standIns, () => {
       this.#compileStart ??= runtime.realNow();
       if (runtime.realNow() - this.#compileStart > maxCompileMilliseconds) throw restart();
     });

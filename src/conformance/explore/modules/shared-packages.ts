@@ -20,7 +20,7 @@ import {
   restart,
   userRealm,
 } from "../runtime/index.ts";
-import type { ModuleRecord } from "./module-graph.ts";
+import type { ModuleRecord } from "./module-record.ts";
 import type { ModuleRegistry } from "./module-registry.ts";
 
 class Package {

@@ -97,7 +97,8 @@ export class NodeInstance {
     this.#who = options.who ?? `node ${name}`;
     this.#stream = new RandomStream(JSON.stringify([name, incarnation, seed]));
     this.#code = { main, show };
-    this.process = new NodeProcess(options);
+    const fileUser = incarnation === 0 ? this.#who : `${this.#who} after crash ${incarnation}`;
+    this.process = new NodeProcess(options, options.directory && fileUser);
     this.#lines = options.findsLines ? new StatementLines() : undefined;
     this.#connections =
       options.routes &&
@@ -247,9 +248,10 @@ export class NodeInstance {
   }
 
   async #start(): Promise<void> {
-    const { name, directory, createModules, loadCode } = this.#options;
+    const { name, directory, loadCode } = this.#options;
     this.#status = "running";
-    const handles = handlesOf(this.#services, directory, createModules !== undefined);
+    const handles = handlesOf(this.#services, directory, this.process.canLoad);
+    this.process.mainArguments = [handles, name];
     try {
       const code = loadCode?.(this.process) ?? this.#code;
       this.#code = "main" in code ? code : await code;

@@ -2,6 +2,7 @@
 import { syncBuiltinESMExports } from "node:module";
 import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
+import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
 import { createResourceHook, hookUnannouncedWork } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
@@ -23,6 +24,7 @@ import { hookHttpServers } from "./http/server-hooks.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
+import { DiskSnapshot } from "./step/disk-snapshot.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
 import { type Realm, realmOf, setUserRealm } from "./values/realm.ts";
@@ -60,6 +62,7 @@ export class Runtime {
   readonly yieldToEventLoop = yieldToEventLoop;
   readonly realNow = realNow;
   readonly hosts = new HttpHosts();
+  readonly disk = new DiskSnapshot();
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
@@ -150,6 +153,7 @@ export class Runtime {
     hookSockets(patches);
     hookHttpServers(patches);
     hookHttpClients(patches);
+    hookFiles(patches, this.disk);
     hookRealIo(patches);
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.#addons);

@@ -2,7 +2,7 @@
  * Tests the internals of Node on which the runtime depends, once for each process. If one of them has changed, a search
  * could pass without having run the code, or do real I/O.
  */
-import { statSync } from "node:fs";
+import { rmdirSync } from "node:fs";
 import { NodeError } from "./errors/node-error.ts";
 import { NodeInstance } from "./node-instance.ts";
 import type { Runtime } from "./runtime.ts";
@@ -32,7 +32,8 @@ const probes: readonly Probe[] = [
   },
   {
     feature: "`process.binding` to intercept file access",
-    main: () => statSync("."),
+    // No folder has this name, so the call is harmless if it gets through.
+    main: () => rmdirSync(""),
     // The permission model withholds the binding, and restricts file access itself.
     passes: (_, refusal) => refusal instanceof NodeError || "permission" in process,
   },

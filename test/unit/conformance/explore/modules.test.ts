@@ -239,7 +239,7 @@ describe("a package", () => {
     return { stores, nodes: { a: running(file), b: running(file) }, reduce: true, ...options };
   };
 
-  it("may read its own files later, but no others", async () => {
+  it("may read its own files later, and others", async () => {
     const reading = (path: string) => `const fs = require("fs");
       module.exports = async () => {
         const [name] = await fs.promises.readdir(__dirname);
@@ -247,7 +247,7 @@ describe("a package", () => {
       }`;
     await explore(using(reading('"/" + name'), { atEnd: ({ a }) => a.startsWith("const fs") }));
     await explore(using(reading('"/missing"'), { atEnd: ({ a }) => a === "ENOENT" }));
-    expect((await outcomeOf(using(reading('"/../../a.mjs"'), {}))).message).toContain("uses the file system");
+    await explore(using(reading('"/../../a.mjs"'), { atEnd: ({ a }) => a.startsWith("import f") }));
   });
 
   it("is shared if it has no state, and the result says so", async () => {

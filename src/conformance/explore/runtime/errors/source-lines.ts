@@ -43,6 +43,18 @@ export function timerSite(): CallSite {
   return { ...callerSite(frames), isInPackage: file === undefined || packageOf(file) !== undefined };
 }
 
+/** The packages on the stack above the innermost line of the user's own files, innermost first. */
+export function callingPackages(frames: readonly NodeJS.CallSite[]): readonly string[] {
+  const names = new Set<string>();
+  for (const file of frames.map(fileOf)) {
+    if (/^(?:node:|$)/.test(file) || isOwn(file)) continue;
+    const name = packageOf(file);
+    if (name === undefined) break;
+    names.add(name);
+  }
+  return [...names];
+}
+
 /** The file whose code has called Lockstep. It may be one of Node's, and is empty for a built-in function. */
 export const callerFile = (): string =>
   shortPath(

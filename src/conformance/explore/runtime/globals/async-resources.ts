@@ -6,10 +6,11 @@
 import { type AsyncHook, AsyncResource, createHook } from "node:async_hooks";
 import { callerSite } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
+import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches } from "./patches.ts";
-import { noteImport, refuseIo } from "./real-io.ts";
+import { fileBinding, noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
 
 type Callback = (...given: unknown[]) => void;
@@ -69,6 +70,8 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
     if (activity.tracksImports && !activity.importSite) noteImport(activity);
     if (type !== "PROMISE" && activity.node) guardCallback(resource, activity, activity.node);
   } else if (type === "Timeout" || type === "Immediate") adopt(resource as RealTimer, activity);
+  // Node creates the request before it calls the binding, whose hook makes the operation a task.
+  else if (type === "FSREQCALLBACK" && fileBinding) return;
   else if (type === "RANDOMBYTESREQUEST")
     activity.refuse(
       "nondeterminism",
@@ -90,7 +93,12 @@ function noteNativeWork(activity: Activity, type: string): void {
   const what = nativeResources.find(([pattern]) => pattern.test(type))?.[1];
   if (what) refuseIo(activity, what);
   else if (activity.onNativeWork) activity.onNativeWork();
-  else activity.refuse("io", `starts the asynchronous work \`${type}\``, unknownWorkAdvice);
+  else
+    activity.refuse(
+      "io",
+      `starts the asynchronous work \`${type}\``,
+      `${unknownWorkAdvice} ${standInAdvice(activity)}`,
+    );
 }
 
 /** Refuses the asynchronous functions of the platform that create no async resource. */
@@ -104,7 +112,11 @@ export function hookUnannouncedWork(patches: Patches, realm: Realm): void {
   ];
   for (const [owner, name] of functions)
     patches.hook(owner, name.split(".")[1]!, ({ activity }) => {
-      throw activity.refuse("io", `calls \`${name}\``, "The search cannot control when it ends.");
+      throw activity.refuse(
+        "io",
+        `calls \`${name}\``,
+        `The search cannot control when it ends. ${standInAdvice(activity)}`,
+      );
     });
 }
 

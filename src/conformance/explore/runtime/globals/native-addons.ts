@@ -9,6 +9,7 @@ import { basename } from "node:path";
 import { types } from "node:util";
 import { packageOf } from "../../../interception/index.ts";
 import { type Attempt, attempt, outsideActivity } from "../step/activity.ts";
+import { standInAdvice } from "../step/stand-in-advice.ts";
 import type { AddonResult, AddonThread } from "./addon-thread.ts";
 import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";
 import { settleLater, startTask } from "./thread-pool.ts";
@@ -68,7 +69,7 @@ const substituteFor =
       throw activity.refuse(
         "io",
         `calls the native function \`${task}\``,
-        `The search cannot control its work, because ${reply}.`,
+        `The search cannot control its work, because ${reply}. ${standInAdvice(activity)}`,
       );
     const values = reply.values.map(restored);
     const [value] = values;

@@ -1,6 +1,7 @@
 /** The HTTP servers on which one instance of a node listens, and the targets of the requests that it makes. */
 import type { Server } from "node:net";
-import { currentActivity } from "../step/activity.ts";
+import { callingPackages, currentFrames } from "../errors/source-lines.ts";
+import { currentActivity, outsideActivity } from "../step/activity.ts";
 import type { Network } from "../step/network.ts";
 import type { NodeOptions } from "../step/steps.ts";
 import { defaultTarget, type HttpHosts } from "./hosts.ts";
@@ -10,7 +11,8 @@ import { serveRequest } from "./serve-request.ts";
 
 const targetAdvice =
   "Add a store named `http` whose method `fetch(url, { method, headers, body })` returns `{ status, headers, body }`. " +
-  "To reach a node that listens, use its name as the host.";
+  "To reach a node that listens, use its name as the host. To accept every request, add to the stores:\n\n" +
+  "  http: { fetch: () => ({ status: 200, body: {} }) },";
 
 const portOf = ({ port, protocol }: URL): number => Number(port) || (protocol === "https:" ? 443 : 80);
 
@@ -46,7 +48,9 @@ export class NodeNetwork implements Network {
     const node = targets.find((one) => one.toLowerCase() === url?.hostname && !directory?.memberOf(one, "fetch"));
     if (node !== undefined && (!hasDefault || this.hosts.claims(node))) return node;
     if (hasDefault) return defaultTarget;
-    throw currentActivity()!.refuse("io", what, `No node serves ${url?.host ?? address}. ${targetAdvice}`);
+    const caller = outsideActivity(() => callingPackages(currentFrames())).at(-1);
+    const origin = caller === undefined ? "" : `, which the package ${caller} asks for`;
+    throw currentActivity()!.refuse("io", what, `No node serves ${url?.host ?? address}${origin}. ${targetAdvice}`);
   }
 
   serve(address: string, request: HttpRequest): Promise<HttpReply> {

@@ -186,9 +186,9 @@ export function hookSockets(patches: Patches): void {
   patches.hook(Socket.prototype, "connect", ({ activity, self }, ...given: unknown[]) => {
     const { node } = activity;
     const socket = self as Socket;
-    if (!node?.connections) throw refuseIo(activity, "opens a network connection");
-    const { routes } = node.connections;
     const { localPort, text } = destinationOf(given);
+    if (!node?.connections) throw refuseIo(activity, "opens a network connection", `The address is ${text}.`);
+    const { routes } = node.connections;
     const route = routes.get(localPort!);
     const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
     if (!route)

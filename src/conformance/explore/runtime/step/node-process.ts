@@ -1,6 +1,7 @@
 /** What one instance of a node has as a process of its own: modules, environment variables and async contexts. */
 import type { AsyncLocalStorage } from "node:async_hooks";
 import { heldValues } from "../values/encode.ts";
+import { NodeFiles } from "./node-files.ts";
 
 /** One instance's copies of the modules that it has loaded. */
 export interface NodeModules {
@@ -10,6 +11,8 @@ export interface NodeModules {
   readonly size: number;
   /** Returns the exports of a module, or a promise of them if it has top-level `await`. `from` is the calling file. */
   load(specifier: string, from: string): unknown;
+  /** Whether one of the user's own files imports a package. */
+  isImportedByUser(name: string): boolean;
   /** The prototype of this instance's copy of a class, by the class's key. */
   prototypeOf(key: string): object | undefined;
   /** The names and values of the global variables that the modules have created. */
@@ -38,14 +41,29 @@ export class NodeProcess {
   isSilent = false;
   /** How often the node has changed an environment variable, or read one that it has changed. */
   ownEnvUses = 0;
+  /** The arguments of the node's function, once it has started. */
+  mainArguments: readonly unknown[] = [];
+  /** Names the instance as a reader and writer of files. Undefined if it may not write, as in a cluster, which would lose data. */
+  readonly fileUser: string | undefined;
+  #files: NodeFiles | undefined;
   readonly #options: ProcessOptions;
   #env: object | undefined;
   /** The environment variables that the node has set or deleted. */
   #envChanges: Map<string | symbol, string | undefined> | undefined;
   #storages: Set<Storage> | undefined;
 
-  constructor(options: ProcessOptions) {
+  constructor(options: ProcessOptions, fileUser: string | undefined) {
     this.#options = options;
+    this.fileUser = fileUser;
+  }
+
+  get canLoad(): boolean {
+    return this.#options.createModules !== undefined;
+  }
+
+  requireFiles(): NodeFiles {
+    this.#files ??= new NodeFiles();
+    return this.#files;
   }
 
   /** Must be called in a step. */
@@ -59,7 +77,7 @@ export class NodeProcess {
 
   /** The state that the node can reach other than through its variables. */
   roots(): readonly unknown[] {
-    return [this.#envChanges, ...(this.modules?.globals ?? [])];
+    return [this.#envChanges, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
   }
 
   /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */

@@ -5,7 +5,7 @@ import { execFileSync, spawn } from "node:child_process";
 import crypto, { randomBytes, randomInt, randomUUID } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
-import fs, { readFileSync } from "node:fs";
+import fs from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import net from "node:net";
@@ -219,11 +219,11 @@ describe("real I/O", () => {
   const target = () => path.join(folder, "file");
 
   it.each([
-    ["uses the file system", line(), () => readFileSync(import.meta.filename)],
-    ["uses the file system", line(), () => fs.readFile(import.meta.filename, () => {})],
+    ["uses the file system", line(), () => fs.mkdtempSync(target())],
+    ["uses the file system", line(), () => fs.symlink("other", target(), () => {})],
     ["uses the file system", line(), () => fs.writeFile(target(), "text", () => {})],
     ["uses the file system", line(), () => writeFile(target(), "text")],
-    ["uses the file system", line(), () => fs.existsSync(target())],
+    ["uses the file system", line(), () => fs.mkdirSync(target())],
     ["opens a network connection", line(), () => net.connect(server.address().port, "127.0.0.1")],
     ["listens on a port", line(), () => net.createServer().listen(0, "127.0.0.1")],
     ["looks up a host name", line(), () => lookup("localhost")],

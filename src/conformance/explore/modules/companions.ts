@@ -1,0 +1,124 @@
+/**
+ * The built-in stand-ins, mostly for packages that report on an application. They remove what would leave the process or
+ * patch Node's own modules, and keep what the application can observe, such as the result of `startSpan`.
+ */
+import { EventEmitter } from "node:events";
+import { currentActivity } from "../runtime/index.ts";
+import { noop, noopWith } from "./noop-module.ts";
+
+type Exports = Readonly<Record<string, unknown>>;
+
+interface Companion {
+  readonly specifier: RegExp;
+  /** If set, only the imports of this package are replaced. */
+  readonly importer?: string;
+  /** What a verdict says about it. */
+  readonly assumption?: string;
+  create(loadReal: () => Exports): unknown;
+}
+
+/** Stands in for the stream to the worker thread of a pino transport. */
+class DiscardingStream extends EventEmitter {
+  readonly writable = true;
+
+  constructor() {
+    super();
+    process.nextTick(() => this.emit("ready"));
+  }
+
+  write(): boolean {
+    return true;
+  }
+
+  flush(done?: () => void): void {
+    if (done) process.nextTick(done);
+  }
+
+  end(): void {
+    for (const event of ["finish", "close"]) process.nextTick(() => this.emit(event));
+  }
+
+  flushSync(): void {}
+  ref(): void {}
+  unref(): void {}
+}
+
+/** Stands in for an exporter of spans, metrics or logs. */
+class DiscardingExporter {
+  export(_items: unknown, done: (result: { code: number }) => void): void {
+    done({ code: 0 });
+  }
+
+  async forceFlush(): Promise<void> {}
+  async shutdown(): Promise<void> {}
+}
+
+/** Detectors start processes and ask the metadata services of clouds. Only the one for environment variables stays. */
+function withoutDetectors(real: Exports): Exports {
+  const isKept = (detector: unknown) => detector === real.envDetector || detector === real.envDetectorSync;
+  const limited = (name: string) => (config?: { readonly detectors?: readonly unknown[] }) =>
+    (real[name] as (config: object) => unknown)({ ...config, detectors: config?.detectors?.filter(isKept) });
+  return { ...real, detectResources: limited("detectResources"), detectResourcesSync: limited("detectResourcesSync") };
+}
+
+const requestScopeAdvice =
+  'It needs the server of Next.js. Add to the options:\n\n  standIns: { "next/headers": "./next-request.mjs" },\n\n' +
+  "That file is in docs/code/applications.md.";
+
+/** Outside its server, these functions of Next.js throw, which a route handler would turn into an ordinary status 500. */
+function withRequestScopeAdvice(real: Exports): Exports {
+  const advising = (name: string) => () => {
+    try {
+      return (real[name] as () => unknown)();
+    } catch (error) {
+      if (!String(error).includes("outside a request scope")) throw error;
+      throw currentActivity()!.refuse("usage", `calls \`${name}()\` of the package next`, requestScopeAdvice);
+    }
+  };
+  return { ...real, cookies: advising("cookies"), headers: advising("headers") };
+}
+
+const sentry = "Sentry is not initialized";
+const openTelemetry = "OpenTelemetry exports nothing, and its automatic instrumentation is off";
+
+export const companions: readonly Companion[] = [
+  { specifier: /^next\/headers(?:\.js)?$/, create: (loadReal) => withRequestScopeAdvice(loadReal()) },
+  {
+    specifier: /^thread-stream$/,
+    importer: "pino",
+    assumption: "pino's transports do not run",
+    create: () => DiscardingStream,
+  },
+  {
+    specifier: /^@sentry\/(?:node|node-core|nestjs|nextjs)$/,
+    assumption: sentry,
+    create: (loadReal) => ({
+      ...loadReal(),
+      init() {},
+      initWithoutDefaultIntegrations() {},
+      preloadOpenTelemetry() {},
+    }),
+  },
+  { specifier: /^@sentry\/(?:profiling-node|node\/(?:preload|import|init))$/, assumption: sentry, create: () => noop },
+  {
+    specifier: /^@opentelemetry\/exporter-(?!prometheus)[^/]+$/,
+    assumption: openTelemetry,
+    create: () => noopWith((name) => (String(name).endsWith("Exporter") ? DiscardingExporter : undefined)),
+  },
+  {
+    specifier: /^@opentelemetry\/(?:instrumentation-[^/]+|auto-instrumentations-node(?:\/register)?)$/,
+    assumption: openTelemetry,
+    create: () => noop,
+  },
+  {
+    specifier: /^(?:require|import)-in-the-middle$/,
+    importer: "@opentelemetry/instrumentation",
+    assumption: openTelemetry,
+    create: () => noop,
+  },
+  {
+    specifier: /^@opentelemetry\/resources$/,
+    assumption: openTelemetry,
+    create: (loadReal) => withoutDetectors(loadReal()),
+  },
+];

@@ -1,0 +1,35 @@
+/** What one search knows about a module. All copies of the module share its record. */
+import type { CompiledFile, Factory } from "./compiled-file.ts";
+
+export interface ModuleRecord {
+  /** A path, the name of a built-in module, or `lockstep`. */
+  readonly file: string;
+  /** Undefined for the user's own files. */
+  readonly package: string | undefined;
+  /** Node itself loads an `external` module, once for all nodes. */
+  readonly kind: "code" | "json" | "external" | "stand-in";
+  /** For a stand-in: returns the exports for one instance. `load` evaluates another module in that instance. */
+  readonly create?: (load: (record: ModuleRecord) => unknown) => unknown;
+  /** The modules that it has asked for, by `import` or `require` and their specifier. */
+  readonly resolved: Map<string, ModuleRecord>;
+  compiled?: CompiledFile;
+  link?: Link;
+  exports?: ReadonlyMap<string, Export>;
+}
+
+/** Where an import's value is: in a variable of an ES module, or else under a name in a module's namespace. */
+export interface Export {
+  readonly owner: ModuleRecord;
+  /** The name `*` stands for the namespace itself. */
+  readonly name: string;
+  readonly variable?: number;
+}
+
+export interface Link {
+  /** The modules to evaluate first, in order. */
+  readonly dependencies: readonly ModuleRecord[];
+  readonly copied: readonly Export[];
+  /** The imports whose value may change after the module has started, by local name. */
+  readonly live: readonly (readonly [string, Export])[];
+  readonly factory: Factory;
+}

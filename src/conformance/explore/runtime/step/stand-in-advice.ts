@@ -1,0 +1,30 @@
+/** The end of a refusal: which package is responsible, and the line that replaces it. */
+
+import { callingPackages, currentFrames } from "../errors/source-lines.ts";
+import { type Activity, outsideActivity } from "./activity.ts";
+
+/**
+ * Of the calling packages, the line names the innermost one that the user's own code imports, since the user knows its
+ * interface. If the caller is the user's own code, it names `builtin`, such as `node:child_process`.
+ */
+export function standInAdvice(
+  { node }: Activity,
+  frames: readonly NodeJS.CallSite[] = currentFrames(),
+  builtin?: string,
+): string {
+  const packages = outsideActivity(() => callingPackages(frames));
+  const modules = node?.process.modules;
+  const imported = packages.find((name) => modules?.isImportedByUser(name)) ?? packages[0];
+  const through = imported === packages[0] ? "" : `, through ${packages[0]}`;
+  const origin = imported === undefined ? "" : `The call comes from the package ${imported}${through}. `;
+  if (!node || node.targets.length === 0)
+    return `${origin}Stores and conditions must keep their state in memory: write an object with the methods that the code calls.`;
+  if (!node.process.canLoad) return `${origin}Put it behind a store, and pass the store's handle to the code.`;
+  const name = imported ?? builtin;
+  const entry = name === undefined ? '"./module.js": "./its-stand-in.js"' : `${JSON.stringify(name)}: "noop"`;
+  return (
+    `${origin}To replace ${name ?? "the module that does this"}, ` +
+    `${modules ? "" : "get the code with the node's `load`, and "}add to the options:\n\n  standIns: { ${entry} },\n\n` +
+    "If the code needs its results, give a function that returns its exports (docs/code/applications.md)."
+  );
+}
