@@ -2,7 +2,7 @@
 
 import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, parseSettings, selectJobs, settingTexts } from "../../checker/driver/index.ts";
-import { boundingParameters } from "../../conformance/logs/index.ts";
+import { boundingParameters, FittedMachine } from "../../conformance/logs/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
@@ -51,6 +51,15 @@ export function jobsOf(
   return {
     diagnostics: diagnostics.length > 0 ? diagnostics : [{ rule: "usage", message: `\`${path}\` has no model` }],
   };
+}
+
+/** Returns the job's model in a form that grows to fit the values that code shows. */
+export function fittedMachineOf({ path, model }: Job, wanted: ModelChoice, from: Files): FittedMachine {
+  const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
+  return new FittedMachine(model, unit!, (more) => {
+    const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
+    return "jobs" in found ? found.jobs[0].model : undefined;
+  });
 }
 
 /**

@@ -6,6 +6,7 @@ import { blockedIn, expand } from "./actions/expand.ts";
 import { take } from "./actions/take.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import { itemsOf } from "./expressions/bind.ts";
+import { rangeError } from "./expressions/checked.ts";
 import type { Observer } from "./expressions/observer.ts";
 import { evaluate, holds, type Memo, Scope } from "./expressions/scope.ts";
 import { initialStates } from "./initial.ts";
@@ -88,6 +89,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     assemble: (values, parcels) => new StoredState(universe, values, parcels),
     compare: universe.order.compare,
     isOfType: (type, value) => !findTypeMismatch(type, value, universe.order),
+    rangeError: (type, value, target, span) => rangeError(universe, type, value, target, span),
     evaluate: evaluateIn,
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);

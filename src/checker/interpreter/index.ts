@@ -3,6 +3,7 @@
 /** The immutable collections that values are built from. */
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 export { valuesInAnyState } from "./any-state.ts";
+export { ChoiceSolver, type Solution } from "./choice-solver.ts";
 export { createMachine } from "./create-machine.ts";
 export { readsPast } from "./expressions/memoize.ts";
 export type { Observer } from "./expressions/observer.ts";
@@ -11,7 +12,12 @@ export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";
 export type { Changes } from "./states/changes.ts";
+export { isEvaluatorLimit } from "./states/failure.ts";
 export type * from "./states/steps.ts";
+export { type Constraints, valuesNearZero } from "./symbolic/constraints.ts";
+export type { MadeChoice } from "./symbolic/execution.ts";
+export { newIntegersOf, type ObservedStep, type SolvedChoices } from "./symbolic/observation.ts";
+export { mapTerms, type Term, Unsupported } from "./symbolic/terms.ts";
 export {
   bagValue,
   commonPrefix,

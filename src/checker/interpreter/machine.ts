@@ -2,6 +2,8 @@
  * The interpreter's interface. A `Machine` computes a model's initial states, the steps from a state, and the values of
  * formulas. The search, traces and scenarios use only this interface, and never look inside values.
  */
+
+import type { Span } from "../../base/source/index.ts";
 import type { Expr, Model, Property, StepPattern, Type } from "../../language/ir/index.ts";
 import type { Observer } from "./expressions/observer.ts";
 import type { Changes } from "./states/changes.ts";
@@ -74,6 +76,8 @@ export interface Machine {
   compare(left: Value, right: Value): number;
   /** Whether a value is within the ranges and capacities of its type. */
   isOfType(type: Type, value: Value): boolean;
+  /** Returns the error that storing the value in `target` would give, if any. Unlike `isOfType`, it allows for widening. */
+  rangeError(type: Type, value: Value, target: string, span: Span): Failure | undefined;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;
   /** Evaluates any expression, for explanations. Undefined if the evaluation fails. */

@@ -87,6 +87,8 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
         if (limited) return limited;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
+      const tooLarge = problem instanceof NoInitialState && problem.limit && progress.limitedBy(problem.limit);
+      if (tooLarge) return tooLarge;
       if (problem instanceof NoInitialState)
         return { kind: "refused", diagnostics: [noInitialStateError(survey, fitted, problem, refitter.firstErrors)] };
       if (problem instanceof LogTooWide)
@@ -186,7 +188,8 @@ function searchAndCheck(
   const start = first ? (attempt.result.last ?? onlyStart) : undefined;
   if (start) path.start(start.state);
   path.finish();
-  return { pass, attempt };
+  if (!path.limit || attempt.result.verdict !== "accepted") return { pass, attempt };
+  return { pass, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown", limits: [path.limit] } } };
 }
 
 /** Searches with guessed parameters first. Guesses can only show that the log conforms: see `Guessing`. */

@@ -35,7 +35,7 @@ export function explainEvent(machine: Machine, state: State, modelEvent: ModelEv
     logged: { variables: [], args: false, msg: false, pre: false, faults: false },
     order: [],
   };
-  const matcher = new Matcher(machine, header, {}, new ValueReader(new Map(), true));
+  const matcher = new Matcher(machine, header, {}, new ValueReader(new Map(), "model"));
   const event: EventLine = { ...modelEvent, action: modelEvent.action ?? null, i: 1 };
   const found = matcher.match({ kind: "event", line: 1, event }, state, () => true, true);
   return { ...found, ...selectReasons(found.refusals, found.mismatches) };

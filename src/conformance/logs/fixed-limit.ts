@@ -1,19 +1,20 @@
 /** Decides whether a log failed to match only because of a limit that cannot be widened. That is not a rejection. */
 
 import { declaredSizeOf, type Expr, type Model, type Type } from "../../language/ir/index.ts";
+import type { Doubt, ObservingMachine } from "../matching/index.ts";
 import { outgrownLimit, rebuiltKeyType, valuesIn } from "./model/enumerated-limits.ts";
 import { withWidenedChoices } from "./model/widened-choices.ts";
 import { withWidenedTypes } from "./model/widened-types.ts";
 import type { LogSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
 
-/** Returns the type or domain that stops the log, if any. `searchWith` repeats the search with another model. */
+/** Returns the type, domain or unobserved choice that stops the log, if any. `searchWith` repeats the search with another model. */
 export function fixedLimitOf(
   search: LogSearch,
   { prefixes }: Rejection,
   bounding: ReadonlySet<string>,
   searchWith: (model: Model) => LogSearch,
-): Type | Expr | undefined {
+): Type | Expr | Doubt | undefined {
   const { machine, result } = search;
   const { model } = machine;
   for (const { from, blocked } of prefixes) {
@@ -35,6 +36,9 @@ export function fixedLimitOf(
       if (during) return during;
     }
   }
+  const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
+  const doubt = (machine as ObservingMachine).choices.reconsider(stuck.map(({ state }) => state));
+  if (doubt) return doubt;
   const choices = new Set<Expr>();
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain), bounding);
   const getsFurther = (domains: readonly Expr[]) => {

@@ -67,9 +67,11 @@ function problemOf(machine: Machine, event: HeldEvent, due: readonly Envelope[])
     refusals.push(...attempt.refusals.filter(({ failure }) => failure));
     return attempt;
   };
-  const receive: NonNullable<MatchProblem<Path>["held"]>["receive"] = (state, { action }, wanted) => {
+  const receive: NonNullable<MatchProblem<Path>["held"]>["receive"] = (state, { action }, wanted, observe) => {
     const envelope = (other: Envelope) => isSameEnvelope(other, wanted);
-    return recorded(machine.take(state, { action, self, envelope, forgeries: isForged(wanted) ? [wanted] : [] }));
+    return recorded(
+      machine.take(state, { action, self, envelope, observe, forgeries: isForged(wanted) ? [wanted] : [] }),
+    );
   };
   const isIgnorable = (state: State, envelope: Envelope) =>
     actions.all
@@ -99,7 +101,8 @@ function problemOf(machine: Machine, event: HeldEvent, due: readonly Envelope[])
     maxUnobserved: event.maxUnobserved + envelopes.length,
     accepts: (path) => problem.accepts(path) && handlesDue(path),
     rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),
-    take: (state, { action }, parameters) => recorded(machine.take(state, { action, self, parameters })),
+    take: (state, { action }, parameters, observe) =>
+      recorded(machine.take(state, { action, self, parameters, observe })),
   };
 }
 

@@ -228,8 +228,8 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
   const complete = problemOf(machine, event);
   if (!complete) return { explanations: [] };
   const refused: Refusal[] = [];
-  const take: MatchProblem<Path>["take"] = (state, { action }, parameters) => {
-    const attempt = machine.take(state, { action, self, parameters });
+  const take: MatchProblem<Path>["take"] = (state, { action }, parameters, observe) => {
+    const attempt = machine.take(state, { action, self, parameters, observe });
     refused.push(...attempt.refusals.filter(({ failure }) => failure));
     return attempt;
   };
@@ -259,9 +259,9 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
     outcome = findMatches({
       ...complete,
       isOrdered: false,
-      take: (state, by, parameters) => {
+      take: (state, by, parameters, observe) => {
         refused.push(...outOfRangeParameters(by.action, self, { name: by.action.name, parameters, isInferred: true }));
-        return take(state, by, parameters);
+        return take(state, by, parameters, observe);
       },
     });
   const { found, limit } = outcome;

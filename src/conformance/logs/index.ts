@@ -4,6 +4,7 @@ export type { Advice } from "./advisor.ts";
 export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
+export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { spanOfLine } from "./log/log-errors.ts";
 export { allLoggedVariables } from "./log/logged.ts";

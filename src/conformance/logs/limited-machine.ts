@@ -3,14 +3,9 @@
  * parameter values.
  */
 import { spanText } from "../../base/source/index.ts";
-import {
-  type Attempt,
-  createMachine,
-  type Machine,
-  type Refusal,
-  type StepFilter,
-} from "../../checker/interpreter/index.ts";
-import type { Model } from "../../language/ir/index.ts";
+import { type Attempt, createMachine, type Refusal, type StepFilter } from "../../checker/interpreter/index.ts";
+import { cardinality, type Model } from "../../language/ir/index.ts";
+import { type ObservingMachine, withObservedChoices } from "../matching/index.ts";
 
 const workBetweenCheckpoints = 4096;
 
@@ -18,21 +13,29 @@ const workBetweenCheckpoints = 4096;
 export class TooManyInstances extends Error {}
 
 /** Without bounds, a step is cut only if `fresh` has no value left. Reporting that as a failure makes the type grow. */
-function withExhaustionAsFailure(attempt: Attempt, { action, self }: StepFilter): Attempt {
-  const span = attempt.cuts?.[0]?.formula?.span;
-  if (!span || action.bound) return attempt;
-  const reason = `${spanText(span)} has no value left`;
+function withExhaustionAsFailure(attempt: Attempt, { action, self, observe }: StepFilter): Attempt {
+  const formula = attempt.cuts?.[0]?.formula;
+  if (formula?.kind !== "quantifier" || action.bound) return attempt;
+  const { span } = formula;
+  const exceeded = formula.binders[0]!.local.type;
+  // The solver reports the integer that is needed. If it finds none, no larger type has one.
+  if (exceeded.kind === "int" && observe && observe().extent !== "intermediate") return attempt;
+  const reason = `${spanText(span)} has no value left of its ${cardinality(exceeded)}`;
   const refusal: Refusal = {
     label: { action, self, parameters: [], picks: [], forged: false },
     reason,
     span,
     values: [],
-    failure: { kind: "error", rule: "capacity", message: reason, span, values: [] },
+    failure: { kind: "error", rule: "capacity", message: reason, span, values: [], exceeded },
   };
   return { ...attempt, refusals: [...attempt.refusals, refusal] };
 }
 
-export function limitedMachine(model: Model, checkpoint: (() => void) | undefined, maxInstances = Infinity): Machine {
+export function limitedMachine(
+  model: Model,
+  checkpoint: (() => void) | undefined,
+  maxInstances = Infinity,
+): ObservingMachine {
   let work = 0;
   let instances = 0;
   /** The name of the action that is being tried. */
@@ -47,7 +50,8 @@ export function limitedMachine(model: Model, checkpoint: (() => void) | undefine
     const limit = maxInstances.toLocaleString("en");
     throw new TooManyInstances(`\`${action}\` has over ${limit} combinations of values to try: log its arguments`);
   };
-  const machine = createMachine(model, { evaluated, executed: () => {}, listed });
+  const observer = { evaluated, executed: () => {}, listed };
+  const machine = withObservedChoices(createMachine(model, observer), observer);
   return {
     ...machine,
     take(state, wanted) {

@@ -5,7 +5,7 @@
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
-import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
+import type { Envelope, Machine, Observation, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model } from "../../language/ir/index.ts";
 import { defaultMaxMatchStates, type Row, summaryOf } from "../matching/index.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
@@ -177,6 +177,13 @@ export class Matcher {
     const isForgedMessage = pattern !== undefined && isForged(this.#model, state, pattern);
     const forgery = isForgedMessage && parsed.received ? this.views.envelope(parsed.received) : undefined;
     const isReceived = (envelope: Envelope) => (!pattern || pattern.fits(envelope)) && received(envelope);
+    const isOneAction = parsed.sequence.length === 1 && !parsed.followUps;
+    const observe = (): Observation => ({
+      extent: isOneAction ? "whole" : "intermediate",
+      targets: comparison.targets(parsed.set, parsed.unchanged, state),
+      messages: sent,
+      received: pattern?.fields,
+    });
     const take = (from: State, action: Action, parameters: Row, envelope: CanReceive = isReceived) => {
       const attempt = this.machine.take(from, {
         action,
@@ -186,6 +193,7 @@ export class Matcher {
         sought: pattern && envelope === isReceived ? onlyEnvelopeOf(pattern) : undefined,
         forgeries: forgery ? [forgery] : pattern && !isForgedMessage ? [] : undefined,
         explained,
+        observe,
       });
       // The attacker can forge a message again at any time, so there is no need to leave the real one in flight.
       const real = this.#model.attacker && forgery ? attempt.steps.filter(({ label }) => !label.forged) : [];

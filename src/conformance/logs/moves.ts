@@ -5,7 +5,14 @@
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
-import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
+import {
+  type Envelope,
+  equal,
+  isEvaluatorLimit,
+  type Machine,
+  type State,
+  type Step,
+} from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
 import type { Row } from "../matching/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
@@ -213,6 +220,7 @@ export class Moves {
       (problem) => ({ explanations: [], mismatches: [], refusals: [], problem }),
     );
     checkBounds(matches.refusals, this.context.genuineErrors);
+    this.#recordEvaluatorLimits(matches.refusals);
     if (reset.length === 0) return matches;
     const explanations = matches.explanations.map((one) => ({ ...one, steps: [...reset, ...one.steps] }));
     return { ...matches, explanations };
@@ -428,7 +436,12 @@ export class Moves {
     for (const { failure } of attempt.refusals)
       if (failure?.exceeded && declaredSizeOf(failure.exceeded))
         this.limits.add(`steps that the log omits were tried only within ${limitText(failure.exceeded)}`);
+    this.#recordEvaluatorLimits(attempt.refusals);
     return attempt.steps;
+  }
+
+  #recordEvaluatorLimits(refusals: Matches["refusals"]): void {
+    for (const { failure } of refusals) if (failure && isEvaluatorLimit(failure)) this.limits.add(failure.message);
   }
 
   /**

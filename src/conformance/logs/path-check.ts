@@ -9,12 +9,14 @@ import {
   equal,
   type Failure,
   IncrementalEvaluator,
+  isEvaluatorLimit,
   type Machine,
   type State,
   type Step,
   type Value,
 } from "../../checker/interpreter/index.ts";
 import type { Action, Property, Variable } from "../../language/ir/index.ts";
+import { largePicksOf } from "../matching/index.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { limitedMachine } from "./limited-machine.ts";
@@ -30,7 +32,7 @@ interface InvariantEnd {
   readonly kind: "violated" | "assumption ended" | "given up";
   /** The search node at which this happened, or undefined for the initial state. */
   readonly place: SearchNode | undefined;
-  /** For a violation, the model error raised by evaluating the invariant, if any. */
+  /** The model error raised by evaluating the invariant, if any. For `given up`, it is a limit of the evaluator. */
   readonly failure?: Failure;
   /** For `given up`, the work limit that was exceeded. */
   readonly maxWork?: number;
@@ -82,6 +84,8 @@ export class PathCheck {
   states = 0;
   /** The number of states up to and including that of the first violation. */
   violatedIn: number | undefined;
+  /** The limit of the evaluator at which the replay ended, so that later assertions are unchecked. */
+  limit: string | undefined;
   readonly #fitted: FittedModel;
   readonly #machine: Machine;
   readonly #evaluator: IncrementalEvaluator;
@@ -197,6 +201,7 @@ export class PathCheck {
       envelope: envelope && ((other: Envelope) => isSameEnvelope(other, envelope)),
       sought: envelope,
       forgeries: envelope && [envelope],
+      candidates: largePicksOf(step.label),
     });
     const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
     if (next) {
@@ -206,9 +211,14 @@ export class PathCheck {
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
     assert(failure, "the full model cannot replay a step of the model without ghosts");
     if (isBoundsError(failure, this.#genuineErrors)) throw new OutOfBounds(failure);
+    this.#state = undefined;
+    if (isEvaluatorLimit(failure)) {
+      this.limit = failure.message;
+      for (const one of this.#tracked) one.ending ??= { kind: "given up", place: searchNode, failure };
+      return;
+    }
     this.#failed = { place: searchNode, failure };
     this.violatedIn ??= this.states + 1;
-    this.#state = undefined;
   }
 
   /** Enters the target of a step of the search, with the variables that the search omits taken from `rest`. */
@@ -248,7 +258,7 @@ export class PathCheck {
 
   #evaluateOrGiveUp(one: TrackedInvariant, maxWork: number): void {
     this.#evaluate(one, maxWork);
-    if (!one.isCurrent) one.ending = { kind: "given up", place: this.#searchNode, maxWork };
+    if (!one.isCurrent) one.ending ??= { kind: "given up", place: this.#searchNode, maxWork };
   }
 
   #evaluate(one: TrackedInvariant, maxWork: number): void {
@@ -258,6 +268,14 @@ export class PathCheck {
     const result = maxWork > 0 ? this.#evaluator.evaluate(property, maxWork) : this.#evaluator.cached(property);
     one.work += this.#evaluator.work - began;
     if (!result) return;
+    const failure = "failure" in result ? result.failure : undefined;
+    // A missing key is an error with any bound, as in `forall i in Slot: log[i + 1] = None`.
+    if (failure?.exceeded && failure.rule !== "missing" && isBoundsError(failure, this.#genuineErrors))
+      throw new OutOfBounds(failure);
+    if (failure && isEvaluatorLimit(failure)) {
+      one.ending = { kind: "given up", place: searchNode, failure };
+      return;
+    }
     if ("failure" in result) this.#violate(one, { kind: "violated", place: searchNode, failure: result.failure });
     else if (!result.value && this.#budgets.isExceeded && isAboutFaultsOnly(property))
       one.ending = { kind: "assumption ended", place: searchNode };

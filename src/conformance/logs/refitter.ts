@@ -1,20 +1,21 @@
 /** Decides how to enlarge the model after a search has exceeded it, and when to stop trying. */
 
-import { type Expr, showType, type Type } from "../../language/ir/index.ts";
+import { type Expr, recordSize, showType, type Type } from "../../language/ir/index.ts";
+import type { Doubt } from "../matching/index.ts";
 import { fixedLimitText } from "./model/enumerated-limits.ts";
-import type { ModelFitter } from "./model/fitted-model.ts";
-import { OutOfBounds } from "./model/out-of-bounds.ts";
+import { NewHints, OutOfBounds } from "./model/out-of-bounds.ts";
+import type { RaisedBounds } from "./model/raised-bounds.ts";
 import { TooFewMembers } from "./values.ts";
 
 export class Refitter {
   /** For each source offset in the model, the first error there, before any bound was enlarged. */
   readonly firstErrors = new Map<number, string>();
-  readonly #fitter: ModelFitter;
+  readonly #bounds: RaisedBounds;
   /** For each model error message, how often the bounds were enlarged because of it. */
   readonly #errors = new Map<string, number>();
 
-  constructor(fitter: ModelFitter) {
-    this.#fitter = fitter;
+  constructor({ bounds }: { readonly bounds: RaisedBounds }) {
+    this.#bounds = bounds;
   }
 
   /** The messages of model errors that are not caused by a bound. */
@@ -32,26 +33,36 @@ export class Refitter {
    * again and repeats its search.
    */
   refit(problem: OutOfBounds | TooFewMembers, factor?: number): void {
-    const fitter = this.#fitter;
+    if (problem instanceof NewHints) return;
+    const bounds = this.#bounds;
     const count = this.#errors.get(problem.message) ?? 0;
     if (problem instanceof TooFewMembers) {
-      const grown = count === 0 ? fitter.grow(problem.members, factor) : fitter.grow(undefined);
+      const grown = bounds.grow({ type: problem.type, limit: problem.members }, factor);
       this.#errors.set(problem.message, grown ? count + 1 : 2);
       return;
     }
-    if (fitter.widen(problem)) return;
+    if (bounds.widen(problem)) return;
     const { start } = problem.failure.span;
     if (!this.firstErrors.has(start)) this.firstErrors.set(start, problem.message);
-    const grown = count < 2 && (count === 0 ? fitter.grow(problem.limit, factor) : fitter.grow(undefined));
-    if (!grown && fitter.widen(problem, true)) return;
+    const grown = count < 2 && bounds.grow(count === 0 || problem.needed ? problem : { type: problem.type }, factor);
+    if (!grown && bounds.widen(problem, true)) return;
     this.#errors.set(problem.message, grown ? count + 1 : 3);
   }
 }
 
 /** Describes a limit that `fixedLimitOf` found. Throws `OutOfBounds` if a parameter may still raise it. */
-export function describeOrRaise(limit: Type | Expr, genuineErrors: ReadonlySet<string>): string {
-  if (limit.kind === "domain") {
-    const { span, of: exceeded } = limit;
+export function describeOrRaise(limit: Type | Expr | Doubt, genuineErrors: ReadonlySet<string>): string {
+  if (limit.kind === "unknown") return limit.reason;
+  if (limit.kind === "retry") {
+    const { failure } = limit;
+    if (!failure) throw new NewHints(limit.span);
+    if (!genuineErrors.has(failure.message)) throw new OutOfBounds(failure);
+    return fixedLimitText(failure.exceeded!);
+  }
+  if ((limit.kind === "domain" || limit.kind === "range") && limit.type.kind === "set") {
+    const { span } = limit;
+    const exceeded = limit.kind === "domain" ? limit.of : { ...limit.type.item };
+    if (limit.kind === "range") recordSize(exceeded, { declaration: span, size: span });
     const message = `a choice is outside ${showType(exceeded)}`;
     if (!genuineErrors.has(message))
       throw new OutOfBounds({ kind: "error", rule: "range", message, span, values: [], exceeded }, false);

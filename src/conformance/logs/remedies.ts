@@ -175,8 +175,8 @@ function restartSearch(
     } catch (problem) {
       if (
         problem instanceof TooFewMembers
-          ? fitter.grow(problem.members)
-          : problem instanceof OutOfBounds && (fitter.widen(problem) || fitter.grow(problem.limit))
+          ? fitter.bounds.grow({ type: problem.type, limit: problem.members })
+          : problem instanceof OutOfBounds && (fitter.bounds.widen(problem) || fitter.bounds.grow(problem))
       )
         continue;
       if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)

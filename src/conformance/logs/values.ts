@@ -37,18 +37,18 @@ export class ValueReader {
   readonly members = new Map<string, Map<string, string>>();
   readonly #resolver: NameResolver;
 
-  readonly #isByName: boolean;
+  readonly #source: "log" | "model" | "code";
 
   /**
-   * `nodes` maps the log's node names to model processes. If `isByName` is set, members of symmetric types must use
-   * their model names.
+   * `nodes` maps the log's node names to model processes. In data from the `model`, members of symmetric types have
+   * their model names. Data from `code` may have those names or other values, and may omit fields that are `None`.
    */
-  constructor(nodes: ReadonlyMap<string, string>, isByName = false) {
-    this.#isByName = isByName;
+  constructor(nodes: ReadonlyMap<string, string>, source: "log" | "model" | "code" = "log") {
+    this.#source = source;
     this.#resolver = {
       process: (name) => nodes.get(name) ?? name,
       member: (type, given) => this.#memberOf(type, given as Json),
-      absentIsNone: false,
+      absentIsNone: source === "code",
     };
   }
 
@@ -57,7 +57,7 @@ export class ValueReader {
     return new Map([...this.members.values()].flatMap((known) => [...known].map(([text, member]) => [member, text])));
   }
 
-  read(type: Type, json: Json): Value {
+  read(type: Type, json: unknown): Value {
     return toModelValue(type, json, this.#resolver);
   }
 
@@ -86,9 +86,9 @@ export class ValueReader {
   }
 
   #memberOf(type: SymmetricType, json: Json): string {
-    if (type.ordered || this.#isByName) {
+    if (type.ordered || this.#source === "model") {
       if (typeof json === "string" && type.members.includes(json)) return json;
-      if (!this.#isByName && extendedMembers(type).includes(json as string)) throw new TooFewMembers(type);
+      if (this.#source !== "model" && extendedMembers(type).includes(json as string)) throw new TooFewMembers(type);
       return throwTypeMismatch(json, type.members.join(", "));
     }
     let known = this.members.get(type.name);
@@ -96,10 +96,17 @@ export class ValueReader {
       known = new Map();
       this.members.set(type.name, known);
     }
-    const text = canonical(json);
+    if (json === undefined) return throwTypeMismatch(json, `a value of ${type.name}`);
+    // The key of an object is a string, although the same id is a number elsewhere.
+    const isFromCode = this.#source === "code";
+    const text = canonical(
+      isFromCode && (typeof json !== "object" || json instanceof Date) ? String(json?.valueOf()) : json,
+    );
     let member = known.get(text);
     if (member === undefined) {
-      member = type.members[known.size];
+      const used = new Set(isFromCode ? known.values() : []);
+      const free = isFromCode ? type.members.filter((one) => !used.has(one)) : [type.members[known.size]];
+      member = free.find((one) => one === json) ?? free[0];
       if (member === undefined) throw new TooFewMembers(type);
       known.set(text, member);
     }

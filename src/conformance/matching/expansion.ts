@@ -6,6 +6,7 @@ import {
   type Envelope,
   equal,
   type ImmutableSet,
+  isEvaluatorLimit,
   type State,
   type Step,
 } from "../../checker/interpreter/index.ts";
@@ -14,7 +15,7 @@ import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
-import type { MatchProblem, Path, TargetValue } from "./problem.ts";
+import type { MatchProblem, Observe, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
 import { mayRise } from "./trends.ts";
 import { valueDistance } from "./value-distance.ts";
@@ -52,6 +53,7 @@ export class Expansion<Start extends Path> {
   isCongested = false;
   /** The number of model steps computed so far. */
   stepCount = 0;
+  evaluatorLimit: string | undefined;
   readonly #problem: MatchProblem<Start>;
   readonly #isTolerant: boolean;
   #slots: readonly (readonly [Variable, string | undefined])[] | undefined;
@@ -162,25 +164,29 @@ export class Expansion<Start extends Path> {
   }
 
   #stepsOf(by: NodeAction, match: PartialMatch<Start>): readonly Step[] {
-    const { machine, take, held } = this.#problem;
+    const { machine, take, held, targets, messages } = this.#problem;
+    const observe: Observe = () => ({ extent: "intermediate", targets, messages });
     const { action, self } = by;
     const { state, outbox } = match;
     const attempts: Attempt[] = [];
     for (const one of action.receives ? this.#unreceived(outbox) : [])
       if (one.message.id === action.receives!.message.id && one.to === self)
-        attempts.push(held!.receive(state, by, one));
+        attempts.push(held!.receive(state, by, one, observe));
     if (action.receives && (held || !take))
       for (const one of outbox.pending) {
         if (one.message !== action.receives.message || one.to !== self) continue;
         const envelope = (other: typeof one) => hasSameAddress(one, other) && one.fields.equals(other.fields);
-        attempts.push(machine.take(state, { action, self, envelope, forgeries: [] }));
+        attempts.push(machine.take(state, { action, self, envelope, forgeries: [], observe }));
       }
     else
       for (const parameters of this.#rowsOf(by, match))
-        attempts.push(take ? take(state, by, parameters) : machine.take(state, { action, self, parameters }));
+        attempts.push(
+          take ? take(state, by, parameters, observe) : machine.take(state, { action, self, parameters, observe }),
+        );
     const mayBlockInternal = by.sends.length > 0 && (by.internal.size > 0 || action.receives !== undefined);
     for (const { steps, refusals, cut } of attempts) {
       this.stepCount += steps.length;
+      this.evaluatorLimit ??= refusals.find(({ failure }) => failure && isEvaluatorLimit(failure))?.reason;
       if (mayBlockInternal && cut > 0) this.isCongested = true;
       if (steps.some(({ sent }) => sent.some(({ dropped }) => dropped))) this.isCongested = true;
       if (mayBlockInternal && refusals.some(({ network }) => network)) this.isCongested = true;

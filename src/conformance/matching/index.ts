@@ -2,8 +2,24 @@
 
 export { summaryOf } from "./action-summary.ts";
 export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
+export {
+  ChoiceHints,
+  type Doubt,
+  integerTypesIn,
+  largePicksOf,
+  type ObservingMachine,
+  type OpenModel,
+  withObservedChoices,
+} from "./observed-choices.ts";
 export type { SentMessage } from "./outbox.ts";
 export type { Row } from "./parameters.ts";
-export { defaultMaxMatchStates, type MatchOutcome, type MatchProblem, type Path, type TargetValue } from "./problem.ts";
+export {
+  defaultMaxMatchStates,
+  type MatchOutcome,
+  type MatchProblem,
+  type Observe,
+  type Path,
+  type TargetValue,
+} from "./problem.ts";
 export { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "./reads.ts";
 export { findMatches, findNearMisses } from "./search.ts";

@@ -16,6 +16,7 @@ import {
 } from "../../checker/interpreter/index.ts";
 import { type Action, boundBy, cardinality, type Expr, type Message, partsOf } from "../../language/ir/index.ts";
 import { type CertainSend, summaryOf } from "./action-summary.ts";
+import type { OpenModel } from "./observed-choices.ts";
 import type { SentMessage } from "./outbox.ts";
 import { eachRead } from "./reads.ts";
 import { unchecked } from "./trends.ts";
@@ -148,7 +149,9 @@ class SendSolver {
     if (domain.kind === "domain" && cardinality(domain.of) > maxFiltered) return [row];
     const items = machine.items(domain, state, undefined, row, self);
     if (!items || items.length > maxFiltered) return [row];
-    return items.flatMap((item) => this.#complete(equations, new Map(row).set(local.id, item)));
+    const rows = items.flatMap((item) => this.#complete(equations, new Map(row).set(local.id, item)));
+    // The value may lie beyond an open domain, where only the solver finds it.
+    return rows.length === 0 && (machine.model as OpenModel).choices?.isWidened ? [row] : rows;
   }
 
   /** Returns undefined if the equations are contradictory. */

@@ -1,5 +1,5 @@
 /** The input and the result of the search that matches one step of code with any number of model actions. */
-import type { Attempt, Envelope, State, Step, Value } from "../../checker/interpreter/index.ts";
+import type { Attempt, Envelope, Observation, State, Step, Value } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
@@ -20,6 +20,9 @@ export interface TargetValue {
   readonly owner: string | undefined;
   readonly value: Value;
 }
+
+/** Returns what the code did, from which a machine may take the choices of an action. */
+export type Observe = () => Observation;
 
 export interface MatchProblem<Start extends Path> extends OutboxRules {
   readonly actions: NodeActions;
@@ -51,14 +54,16 @@ export interface MatchProblem<Start extends Path> extends OutboxRules {
   /** The messages that the node holds. Each may be handled once, at any point. `actions` must include the handlers. */
   readonly held?: {
     readonly envelopes: readonly Envelope[];
-    readonly receive: (state: State, handler: NodeAction, envelope: Envelope) => Attempt;
+    readonly receive: (state: State, handler: NodeAction, envelope: Envelope, observe?: Observe) => Attempt;
   };
   /** Replaces the way in which actions are taken. By default, a handler receives only internal messages. */
-  readonly take?: (state: State, action: NodeAction, parameters: Row) => Attempt;
+  readonly take?: (state: State, action: NodeAction, parameters: Row, observe: Observe) => Attempt;
 }
 
 export interface MatchOutcome<Start extends Path> {
   readonly found: readonly Start[];
   /** The limit because of which matches may be missing. */
   readonly limit: "maxStates" | "maxUnobserved" | undefined;
+  /** Describes a limit of the evaluator that an action ran into. Matches may be missing then too. */
+  readonly evaluatorLimit?: string | undefined;
 }

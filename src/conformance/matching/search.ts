@@ -17,7 +17,8 @@ export function findMatches<Start extends Path>(problem: MatchProblem<Start>): M
   const expansion = new Expansion(problem, false);
   const outcome = search(problem, expansion, true);
   const isDecided = outcome.found.length > 0 && !problem.isExhaustive && !outcome.found.some(hasDrop);
-  return expansion.isCongested && !isDecided ? search(problem, expansion, false) : outcome;
+  const { found, limit } = expansion.isCongested && !isDecided ? search(problem, expansion, false) : outcome;
+  return { found, limit, evaluatorLimit: expansion.evaluatorLimit };
 }
 
 const hasDrop = ({ steps }: Path): boolean => steps.some(({ sent }) => sent.some(({ dropped }) => dropped));

@@ -16,7 +16,7 @@ export function someCompletes(
   self: string | undefined,
   { evaluator, view, memo }: Scope,
 ): boolean {
-  const trying = { ...evaluator, isTrial: true };
+  const trying = { ...evaluator, isTrial: true, candidates: undefined };
   let found = false;
   for (const action of actions) {
     for (const actor of actors(action)) {

@@ -21,7 +21,7 @@ import { checkCommutes } from "./commute.ts";
 /** Runs statements. `scope.view` must be `branch`, so that expressions see earlier assignments. */
 export function execute(statements: readonly Stmt[], scope: Scope, branch: Branch): Flow {
   for (const statement of statements) {
-    const flow = executeOne(statement, scope, branch);
+    const flow = scope.evaluator.symbolic?.execute(statement, scope, branch) ?? executeOne(statement, scope, branch);
     if (flow !== "next") return flow;
   }
   return "next";
@@ -106,7 +106,7 @@ function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch:
     return "next";
   };
   const proof = proofOfLoop(statement, scope.universe.model);
-  if (proof !== "text" && rows.length > 1 && branch.choices.fresh) {
+  if (proof !== "text" && rows.length > 1 && branch.choices.fresh && !scope.evaluator.symbolic) {
     const { span } = statement;
     const locals = outerLocalsSetBy(statement.body);
     checkCommutes({ rows, run, proof, locals, what: describeLoop(statement), span }, scope, branch);

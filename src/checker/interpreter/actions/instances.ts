@@ -15,7 +15,7 @@ import { byzantineMembers, deliverable, distinct, forgersOf, networkOf, position
 import type { Envelope, Failure, Named, StepFilter } from "../states/steps.ts";
 import { membersOf, type Universe } from "../states/universe.ts";
 import { combinations } from "../values/domains.ts";
-import type { Value } from "../values/values.ts";
+import { equal, type Value } from "../values/values.ts";
 
 export interface Instance {
   readonly action: Action;
@@ -89,16 +89,18 @@ function rowsOf(action: Action, scope: Scope, known: InstanceFilter["parameters"
   const { parameters } = action;
   if (!known || known.size === 0) return assignments(parameters, undefined, scope);
   let rows: readonly (readonly Value[])[] = [[]];
-  for (const { local, domain } of parameters) {
+  for (const binder of parameters) {
+    const { local, domain } = binder;
     const value = known.get(local.name);
     rows = rows.flatMap((row) => {
       bind(parameters.slice(0, row.length), row, scope);
+      const candidates = scope.evaluator.candidates?.(binder, scope);
       if (value === undefined) {
-        const items = itemsOf(domain, scope);
+        const items = candidates ?? itemsOf(domain, scope);
         scope.evaluator.observer?.listed?.(items.length);
         return items.map((item) => [...row, item]);
       }
-      return contains(domain, value, scope) ? [[...row, value]] : [];
+      return contains(domain, value, scope) || candidates?.some((one) => equal(one, value)) ? [[...row, value]] : [];
     });
   }
   return rows;

@@ -38,7 +38,7 @@ export function runRound(action: Action, scope: Scope, branch: Branch): Flow {
     return "next";
   };
   const proof = proofOfRound(action, universe.model);
-  if (proof !== "text" && rows.length > 1 && branch.choices.fresh) {
+  if (proof !== "text" && rows.length > 1 && branch.choices.fresh && !scope.evaluator.symbolic) {
     checkCommutes({ rows, run, proof, what: "the round", span: action.span }, scope, branch);
   }
   return run(rows, branch, scope);

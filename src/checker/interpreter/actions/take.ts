@@ -2,11 +2,13 @@
  * Computes the steps that match a partial description: an action, and optionally the process, parameters and envelope.
  * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
-import { type Action, conjunctsOf } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
+import { itemsOf } from "../expressions/bind.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
-import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
+import { contains } from "../expressions/membership.ts";
+import { type Evaluator, evaluateNumber, holds, type Memo, Scope } from "../expressions/scope.ts";
 import type { StoredState } from "../states/state.ts";
-import type { Attempt, Obstacle, Refusal, Step, StepFilter } from "../states/steps.ts";
+import type { Attempt, ChoiceDomain, Obstacle, Refusal, Step, StepFilter } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf, stepOf } from "./expand.ts";
 import { actors, eachInstance } from "./instances.ts";
@@ -22,8 +24,12 @@ export function take(
   const steps: Step[] = [];
   const refusals: Refusal[] = [];
   const cuts: Obstacle[] = [];
+  const { candidates } = wanted;
+  const choosing: Evaluator = candidates
+    ? { ...evaluator, candidates: (binder, scope) => candidates(binder, choiceDomain(binder.domain, scope)) }
+    : evaluator;
   for (const self of actorsOf(wanted.action, wanted.self)) {
-    const scope = new Scope(evaluator, state, { self, locals, memo });
+    const scope = new Scope(choosing, state, { self, locals, memo });
     const refuse = (refusal: Omit<Refusal, "label">, instance: Parameters<typeof labelOf>[0]) =>
       refusals.push({ label: labelOf(instance), ...refusal });
     eachInstance(
@@ -63,6 +69,15 @@ export function take(
   }
   return { steps, refusals, cut: cuts.length, cuts };
 }
+
+const choiceDomain = (domain: Expr, scope: Scope): ChoiceDomain => ({
+  has: (value) => contains(domain, value, scope),
+  hasBeyond: (value, isOpen) =>
+    domain.kind !== "range" ||
+    ((isOpen("low") || evaluateNumber(domain.low, scope) <= (value as number)) &&
+      (isOpen("high") || (value as number) <= evaluateNumber(domain.high, scope))),
+  items: () => itemsOf(domain, scope),
+});
 
 /** The first false conjunct of a `bound` that is known to be false. The last one need not be evaluated. */
 const falseConjunct = ({ bound }: Action, scope: Scope) =>

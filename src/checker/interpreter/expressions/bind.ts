@@ -27,7 +27,9 @@ import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
 export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
   if (domain.kind === "domain") return scope.universe.domain(domain.of, domain.span).items;
   if (domain.kind === "range") return integersOf(domain, scope);
-  return scope.universe.order.items(evaluate(domain, scope));
+  const collection = evaluate(domain, scope);
+  scope.evaluator.symbolic?.items(collection);
+  return scope.universe.order.items(collection);
 }
 
 type RangeExpr = Extract<Expr, { kind: "range" }>;
@@ -64,7 +66,8 @@ export function someAssignment(
 ): boolean {
   const binder = binders[from];
   if (!binder) return (!where || holds(where, scope)) && visit();
-  if (binder.domain.kind === "range") {
+  const candidates = scope.evaluator.candidates?.(binder, scope);
+  if (!candidates && binder.domain.kind === "range") {
     // Iterate without building a list, because each of many nested binders would hold megabytes.
     const { low, count } = extentOf(binder.domain, scope);
     for (let offset = 0; offset < count; offset++) {
@@ -73,7 +76,7 @@ export function someAssignment(
     }
     return false;
   }
-  for (const item of itemsOf(binder.domain, scope)) {
+  for (const item of candidates ?? itemsOf(binder.domain, scope)) {
     scope.locals.set(binder.local.id, item);
     if (someAssignment(binders, where, scope, visit, from + 1)) return true;
   }
@@ -102,7 +105,7 @@ export function bind(binders: readonly Binder[], row: readonly Value[], scope: S
 
 export function quantify(expr: Extract<Expr, { kind: "quantifier" }>, scope: Scope): boolean {
   const { binders, body } = expr;
-  const witnesses = sentWitnesses(expr, scope);
+  const witnesses = !scope.evaluator.symbolic && sentWitnesses(expr, scope);
   if (witnesses)
     return witnesses.some((value) => {
       bind(binders, [value], scope);

@@ -1,6 +1,10 @@
 /** Checks that a stored value fits its type. If it does not, the model error names the target of the assignment. */
-import type { Expr } from "../../../language/ir/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import type { Expr, Type } from "../../../language/ir/index.ts";
 import { ModelFailure } from "../states/failure.ts";
+import type { Failure } from "../states/steps.ts";
+import type { Universe } from "../states/universe.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
@@ -19,17 +23,21 @@ export function storedValue(value: Expr, target: string, scope: Scope): Value {
 }
 
 export function requireFit(value: Value, expr: Expr, target: string, scope: Scope): void {
-  const { order, model } = scope.universe;
-  const found = findTypeMismatch(model.widening?.storedType(expr.type) ?? expr.type, value, order);
-  if (!found) return;
-  const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
+  if (scope.evaluator.symbolic) return;
   const operand = expr.kind === "checked" ? expr.operand : expr;
-  throw new ModelFailure({
-    kind: "error",
-    rule: found.rule,
-    message: message.replace(/\s*\n\s*/g, " "),
-    span: operand.span,
-    values: contributingValues(operand, scope),
-    exceeded: found.type,
-  });
+  const failure = rangeError(scope.universe, expr.type, value, target, operand.span);
+  if (failure) throw new ModelFailure({ ...failure, values: contributingValues(operand, scope) });
+}
+
+export function rangeError(
+  { order, model }: Universe,
+  type: Type,
+  value: Value,
+  target: string,
+  span: Span,
+): Failure | undefined {
+  const found = findTypeMismatch(model.widening?.storedType(type) ?? type, value, order);
+  if (!found) return undefined;
+  const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`.replace(/\s*\n\s*/g, " ");
+  return { kind: "error", rule: found.rule, message, span, values: [], exceeded: found.type };
 }

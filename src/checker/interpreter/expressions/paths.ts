@@ -33,8 +33,9 @@ export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: S
   return value.arguments.get(position)!;
 }
 
-/** Evaluates `collection[index]`. `expr` is that expression, for error messages. */
-export function at(collection: Value, index: Value, expr: Extract<Expr, { kind: "index" }>, scope: Scope): Value {
+/** Evaluates `collection[key]`. `expr` is that expression, for error messages. */
+export function at(collection: Value, key: Value, expr: Extract<Expr, { kind: "index" }>, scope: Scope): Value {
+  const index = scope.evaluator.symbolic?.key(collection, key) ?? key;
   if (collection instanceof MapOrBag && collection.kind === "bag") return collection.entries.get(index, 0);
   return item(collection, expr.collection, index, expr.span, () => contributingValues(expr, scope), scope);
 }
@@ -68,7 +69,10 @@ function item(
 ): Value {
   const { text } = scope.universe.order;
   if (collection instanceof MapOrBag) {
-    const value = collection.entries.get(index) ?? newEntry(origin, index, scope);
+    const value =
+      collection.entries.get(index) ??
+      scope.evaluator.symbolic?.entry(collection, index) ??
+      newEntry(origin, index, scope);
     if (value !== undefined) return value;
     const message = `${spanText(span)} does not exist: ${text(index)} is not a key of the map`;
     const exceeded =
@@ -100,7 +104,8 @@ export function change(value: Value, origin: Origin, path: readonly PathStep[], 
     if (List.isList(value)) return value.set(Number(step.name), changed);
     return (value as ImmutableMap<string, Value>).set(step.name, changed);
   }
-  const index = evaluate(step.index, scope);
+  const key = evaluate(step.index, scope);
+  const index = scope.evaluator.symbolic?.key(value, key) ?? key;
   const shown = () => [{ text: spanText(step.index.span), value: index }];
   const inner = item(value, origin, index, step.span, shown, scope);
   const changed = rest.length === 0 ? part : change(inner, within, rest, part, scope);

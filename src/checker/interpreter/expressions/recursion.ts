@@ -18,7 +18,8 @@ export function recurse(expr: Extract<Expr, { kind: "recurse" }>, scope: Scope):
       expr.span,
       parameters.map(({ name: text, type }, at) => ({ text, value: values[at]!, type })),
     );
-  if (depth > maxRecursionDepth) tooDeep(`more than ${maxRecursionDepth} calls deep`);
+  if (depth > maxRecursionDepth && !scope.universe.model.allowsDeepRecursion)
+    tooDeep(`more than ${maxRecursionDepth} calls deep`);
   const locals = new Map(parameters.map(({ id }, at) => [id, values[at]!])).set(depthId, depth);
   try {
     return evaluate(body, new Scope(scope.evaluator, scope.view, { ...scope, locals }));

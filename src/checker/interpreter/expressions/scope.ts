@@ -5,10 +5,10 @@
  * A scope also carries the evaluator, because evaluation is recursive, and `enabled` even runs actions. Each kind of
  * expression evaluates its operands with the `evaluate` of this file, which avoids import cycles.
  */
-import type { Define, Expr, Message } from "../../../language/ir/index.ts";
-import type { View } from "../states/state.ts";
+import type { Binder, Define, Expr, Message, Stmt } from "../../../language/ir/index.ts";
+import type { Branch, Flow, View } from "../states/state.ts";
 import type { Universe } from "../states/universe.ts";
-import type { Value } from "../values/values.ts";
+import type { MapOrBag, Value } from "../values/values.ts";
 import type { Observer } from "./observer.ts";
 
 /**
@@ -24,6 +24,22 @@ export interface Evaluator {
   readonly isTrial: boolean;
   /** Whether a failure is being explained. Nested failures are not explained, which prevents infinite recursion. */
   readonly isExplaining: boolean;
+  /** Returns the values that replace the domain of a binder, if any do. */
+  readonly candidates?: ((binder: Binder, scope: Scope) => readonly Value[] | undefined) | undefined;
+  /** Present if values may contain unknowns. Stored values are not checked then, nor is the order of loops. */
+  readonly symbolic?: SymbolicHooks;
+}
+
+/** The places outside `compute` in which symbolic execution differs. It is implemented in `symbolic/execution.ts`. */
+export interface SymbolicHooks {
+  /** Returns undefined if the statement is to be executed as usual. */
+  execute(statement: Stmt, scope: Scope, branch: Branch): Flow | undefined;
+  /** Called before a collection is iterated. Throws if the order of its items is unknown. */
+  items(collection: Value): void;
+  /** Returns the key or position under which the collection holds the item for `key`. */
+  key(collection: Value, key: Value): Value;
+  /** Returns the value for a symbolic key that the map does not have. */
+  entry(map: MapOrBag, key: Value): Value | undefined;
 }
 
 /** Memoized values of defines in one state, keyed by `self` and the arguments. */

@@ -39,3 +39,9 @@ export function attempt<T>(compute: () => T): { readonly value: T } | { readonly
 
 /** A value that is shown with a failure. */
 export type ShownValue = { readonly text: string; readonly value: Value; readonly type?: Type };
+
+/** Whether the evaluator gave up on an expression that may well have a value. */
+export const isEvaluatorLimit = ({ rule, message, exceeded }: Failure): boolean =>
+  rule === "recursion-depth" ||
+  (!exceeded &&
+    ((rule === "capacity" && / too many /.test(message)) || (rule === "range" && /^integer overflow/.test(message))));

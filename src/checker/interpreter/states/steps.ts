@@ -4,7 +4,7 @@
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
-import type { Action, Expr, Message, Network, Type, Variable } from "../../../language/ir/index.ts";
+import type { Action, Binder, Expr, Message, Network, Type, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 
 /** An in-flight message. `fields` are in declaration order. */
@@ -113,6 +113,40 @@ export interface Expansion {
   readonly deadlocked: boolean;
 }
 
+/** A global variable, or the variable of one process. */
+export interface Slot {
+  readonly variable: Variable;
+  readonly owner: string | undefined;
+}
+
+/** What running code was seen to do in a step. */
+export interface Observation {
+  /**
+   * How the model's step relates to what was observed:
+   * - `whole`: it reaches every target, and sends only observed messages;
+   * - `part`: it gives each variable its target or leaves it unchanged;
+   * - `intermediate`: later steps may overwrite what it does, so the observed values are only suggestions.
+   */
+  readonly extent: "whole" | "part" | "intermediate";
+  readonly targets: readonly (Slot & { readonly value: Value })[];
+  /** For `part`: a target that the step must reach. */
+  readonly reached?: Slot;
+  /** The sent messages, if they are known. An undefined field matches any value. */
+  readonly messages?:
+    | readonly { readonly message: Message; readonly to: string; readonly fields: readonly (Value | undefined)[] }[]
+    | undefined;
+  /** The fields of the received message. */
+  readonly received?: readonly (Value | undefined)[] | undefined;
+}
+
+/** The domain of a choice in the current state. */
+export interface ChoiceDomain {
+  has(value: Value): boolean;
+  /** Like `has`, but ignores the given ends of a range, and accepts any value of a type. */
+  hasBeyond(value: Value, isOpen: (end: "low" | "high") => boolean): boolean;
+  items(): readonly Value[];
+}
+
 /** A partial description of a step. */
 export interface StepFilter {
   readonly action: Action;
@@ -130,6 +164,10 @@ export interface StepFilter {
   readonly forgeries?: readonly Envelope[] | undefined;
   /** Whether refusals should include the values involved. */
   readonly explained?: boolean;
+  /** Returns the values to try for a parameter or a `pick`, or undefined for its whole domain. */
+  readonly candidates?: ((binder: Binder, domain: ChoiceDomain) => readonly Value[] | undefined) | undefined;
+  /** Returns what the step has to explain. A machine may use that to omit other steps; the plain one does not. */
+  readonly observe?: (() => Observation) | undefined;
 }
 
 /** The matching steps, and the reasons why other matching instances have no step. */

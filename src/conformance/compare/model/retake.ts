@@ -10,10 +10,12 @@ import {
   type State,
   type Step,
 } from "../../../checker/interpreter/index.ts";
+import { largePicksOf } from "../../matching/index.ts";
 import { widenedEnvelope } from "./widened-values.ts";
 
 /** Attempts the action instance that `label` names. The result has a step for each outcome of its `pick`s. */
-export function retake(machine: Machine, state: State, { action, self, parameters, envelope }: Label): Attempt {
+export function retake(machine: Machine, state: State, label: Label): Attempt {
+  const { action, self, parameters, envelope } = label;
   const wanted = envelope && widenedEnvelope(machine.model, envelope);
   return machine.take(state, {
     action: machine.model.actions.find(({ id }) => id === action.id)!,
@@ -21,6 +23,7 @@ export function retake(machine: Machine, state: State, { action, self, parameter
     parameters: new Map(parameters.map(({ name, value }) => [name, value])),
     envelope: wanted && ((other) => isSameEnvelope(other, wanted, envelope)),
     forgeries: wanted && [wanted],
+    candidates: largePicksOf(label),
   });
 }
 

@@ -11,6 +11,7 @@ import {
   type State,
   some,
 } from "../../../checker/interpreter/index.ts";
+import type { Observe } from "../../matching/index.ts";
 import type { Explained } from "./adversary.ts";
 import type { AttemptCauses, Bound } from "./bound.ts";
 import type { InFlightMessages } from "./in-flight-messages.ts";
@@ -27,12 +28,15 @@ export class Synchrony {
   }
 
   /** Returns every possible outcome of the next round, or none after the last round. */
-  outcomes(states: readonly State[]): { readonly outcomes: readonly Explained[]; readonly cuts: readonly Bound[] } {
+  outcomes(
+    states: readonly State[],
+    observe?: Observe,
+  ): { readonly outcomes: readonly Explained[]; readonly cuts: readonly Bound[] } {
     const outcomes: Explained[] = [];
     const cuts: Bound[] = [];
     for (const action of this.#machine.model.actions.filter(({ kind }) => kind === "round"))
       for (const state of states) {
-        const attempt = this.#machine.take(state, { action });
+        const attempt = this.#machine.take(state, { action, observe });
         cuts.push(...this.#causes.ofAttempt(attempt, action));
         outcomes.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
       }

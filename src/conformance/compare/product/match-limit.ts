@@ -8,3 +8,9 @@ export class MatchLimitReached extends UndecidedError {
     );
   }
 }
+
+export class EvaluatorLimitReached extends UndecidedError {
+  constructor(node: string, reason: string) {
+    super(`the model actions that may match a step of ${node} cannot be evaluated: ${reason}`);
+  }
+}

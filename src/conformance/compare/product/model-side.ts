@@ -4,10 +4,17 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import { type Attempt, type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
+import {
+  type Attempt,
+  type Envelope,
+  equal,
+  isEvaluatorLimit,
+  type Machine,
+  type State,
+} from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import { mismatchedParameters } from "../../logs/index.ts";
-import { defaultMaxMatchStates } from "../../matching/index.ts";
+import { defaultMaxMatchStates, type Observe, withObservedChoices } from "../../matching/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
 import { CutCauses } from "../bounds/cut-causes.ts";
 import { comparedFields } from "../code/compared-fields.ts";
@@ -20,6 +27,7 @@ import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";
 import { ObservableProjection } from "../model/observable-projection.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { Synchrony } from "../model/synchrony.ts";
+import { EvaluatorLimitReached } from "./match-limit.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
 /**
@@ -96,7 +104,8 @@ export class ModelSide {
   readonly larger: ModelSideOptions["larger"];
 
   /** `nodes` are the implemented nodes. */
-  constructor(machine: Machine, nodes: readonly Actor[], options: ModelSideOptions = {}) {
+  constructor(plain: Machine, nodes: readonly Actor[], options: ModelSideOptions = {}) {
+    const machine = withObservedChoices(plain);
     const { isOneEnough = false, isCaching = true, maxMatchStates = defaultMaxMatchStates } = options;
     this.machine = machine;
     this.isCaching = isCaching;
@@ -390,14 +399,16 @@ export class ModelSide {
 
   #codeStep(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): CodeStep {
     const received = envelopeOf(opening);
-    const starts = (): readonly Explained[] => {
+    const starts = (observe: Observe): readonly Explained[] => {
       const idle = states.map((state): Explained => ({ state, steps: [], origin: state }));
       if (opening === "restart") return idle.flatMap((one) => this.#adversary.applyFault(one, actor, "restart"));
       if (!received) return idle;
       const handled = states.flatMap((origin) =>
-        this.openings(origin, actor, opening).flatMap(({ steps }) =>
-          steps.map((step): Explained => ({ state: step.target, steps: [step], origin })),
-        ),
+        this.openings(origin, actor, opening, false, observe).flatMap(({ steps, refusals }) => {
+          const limit = refusals.find(({ failure }) => failure && isEvaluatorLimit(failure));
+          if (limit) throw new EvaluatorLimitReached(actor.name, limit.reason);
+          return steps.map((step): Explained => ({ state: step.target, steps: [step], origin }));
+        }),
       );
       // A message that stays in its network may have been delivered without any effect.
       return this.leavesNetworkUnchanged(states[0]!, received) ? [...idle, ...handled] : handled;
@@ -405,7 +416,7 @@ export class ModelSide {
     return { states, actor, received, held: heldOf(opening)?.map(({ envelope }) => envelope), starts, effects };
   }
 
-  openings(state: State, actor: Actor, opening: Opening, explained = false): readonly Attempt[] {
+  openings(state: State, actor: Actor, opening: Opening, explained = false, observe?: Observe): readonly Attempt[] {
     if (opening === undefined) return [];
     if (opening === "restart")
       return actor.parts.flatMap(({ name, kind }) =>
@@ -421,7 +432,7 @@ export class ModelSide {
       .flatMap(({ name, kind }) =>
         this.actionsOf(kind, "handler")
           .filter(({ receives }) => receives?.message.name === opening.envelope.message.name)
-          .map((action) => this.machine.take(state, { action, self: name, envelope, forgeries, explained })),
+          .map((action) => this.machine.take(state, { action, self: name, envelope, forgeries, explained, observe })),
       );
   }
 

@@ -3,6 +3,7 @@
  * previous round, and the model runs the same round as a single step. A node may crash in the middle of its part.
  */
 import type { Envelope, State, Step } from "../../../checker/interpreter/index.ts";
+import { comparedFields } from "../code/compared-fields.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import type { Explained } from "../model/adversary.ts";
 import { enumeratedLimitOf } from "./enumerated-cut.ts";
@@ -92,8 +93,14 @@ function* matchRound(
   const withLargerBounds = (side: ModelSide | undefined): Unfollowed => {
     if (!side) return "divergence";
     const states = pair.states.map((state) => side.adopted(state, model.machine));
-    const { outcomes } = side.synchrony.outcomes(states);
     const adopted = shares.map((one) => ({ ...one, effects: side.adoptedEffects(one.node, one.effects) }));
+    const targets = adopted.flatMap(({ node, effects: { after } }) =>
+      comparedFields(side.machine.model, node).flatMap((field, at) =>
+        after.shown[at] === undefined ? [] : [{ ...field, value: after.shown[at] }],
+      ),
+    );
+    const messages = adopted.flatMap(({ effects }) => effects.sent.map((one) => ({ ...one, fields: [...one.fields] })));
+    const { outcomes } = side.synchrony.outcomes(states, () => ({ extent: "intermediate", targets, messages }));
     const further = follow(side, states[0]!, outcomes, adopted);
     if (further.found.length > 0 || further.unsent)
       return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);

@@ -11,6 +11,7 @@ import {
   type MatchOutcome,
   type MatchProblem,
   NodeActions,
+  type Observe,
   type SentMessage,
   summaryOf,
   type TargetValue,
@@ -20,7 +21,7 @@ import type { StepEffects } from "../code/node.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
 import type { InFlightMessages } from "../model/in-flight-messages.ts";
 import type { SharedVariables } from "../model/shared-variables.ts";
-import { MatchLimitReached } from "./match-limit.ts";
+import { EvaluatorLimitReached, MatchLimitReached } from "./match-limit.ts";
 
 /** A step of a node's code, to be matched from any of `states`. */
 export interface CodeStep {
@@ -30,7 +31,7 @@ export interface CodeStep {
   /** If the node holds messages: those that the model may handle at any point of the step. */
   readonly held: readonly Envelope[] | undefined;
   /** Returns the ways in which the model can begin the step. */
-  readonly starts: () => readonly Explained[];
+  readonly starts: (observe: Observe) => readonly Explained[];
   readonly effects: StepEffects;
   /** If a crash interrupts the step: the effects of the complete step, whose other messages the model may also send. */
   readonly whole?: StepEffects;
@@ -87,7 +88,10 @@ export class StepMatcher {
     if (this.#overflows(step, messages)) return [];
     const problem = this.#problemOf(step, targets as readonly TargetValue[], messages, accepts);
     const named = step.whole ? [] : step.effects.steps.flatMap(({ action }) => action ?? []);
-    const { found, limit } = named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
+    const { found, limit, evaluatorLimit } = named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
+    if (evaluatorLimit && found.length === 0) throw new EvaluatorLimitReached(step.actor.name, evaluatorLimit);
+    if (evaluatorLimit && problem.isExhaustive)
+      this.limitReached ??= new EvaluatorLimitReached(step.actor.name, evaluatorLimit);
     if (!limit) return found;
     const reached = new MatchLimitReached(step.actor.name, this.#settings.maxStates);
     if (found.length === 0) throw reached;
@@ -118,7 +122,7 @@ export class StepMatcher {
       ),
       ...(held && { held: { envelopes: held, receive: this.#receive } }),
       before: states,
-      starts: starts(),
+      starts: starts(() => ({ extent: "intermediate", targets, messages })),
       targets,
       messages,
       allowsOthers: false,
@@ -133,10 +137,21 @@ export class StepMatcher {
     };
   }
 
-  readonly #receive: NonNullable<MatchProblem<Explained>["held"]>["receive"] = (state, { action, self }, wanted) => {
+  readonly #receive: NonNullable<MatchProblem<Explained>["held"]>["receive"] = (
+    state,
+    { action, self },
+    wanted,
+    observe,
+  ) => {
     const { textOf, isForged } = this.#inFlight;
     const envelope = (other: Envelope) => textOf(other) === textOf(wanted);
-    return this.#machine.take(state, { action, self, envelope, forgeries: isForged(state, wanted) ? [wanted] : [] });
+    return this.#machine.take(state, {
+      action,
+      self,
+      envelope,
+      observe,
+      forgeries: isForged(state, wanted) ? [wanted] : [],
+    });
   };
 
   /** An entry is undefined if the code has no valid value for a variable. */

@@ -4,61 +4,84 @@
  * runs that are model checked, so these parameters grow to fit it. All other parameters belong to the system and appear
  * in the log's header.
  */
-import { type Declaration, type Name, namesIn, nodesIn, type Unit } from "../../../language/syntax/index.ts";
+import {
+  type Binder,
+  type Declaration,
+  type Name,
+  namesIn,
+  nodesIn,
+  type Unit,
+} from "../../../language/syntax/index.ts";
 
-type CodeDeclaration = Extract<Declaration, { readonly kind: "handler" | "action" | "task" | "procedure" | "define" }>;
+export interface FittedParameters {
+  /** The parameters that are raised to fit observed values. */
+  readonly raised: ReadonlySet<string>;
+  /** Those, and the parameters that may be either a bound or a rule. A value beyond one of the latter is inconclusive. */
+  readonly limiting: ReadonlySet<string>;
+}
 
-export function boundingParameters(unit: Unit): ReadonlySet<string> {
+/**
+ * Extends `boundingParameters` by those that end the range of an action's parameter, or of a `pick` with a condition.
+ * `MaxId` in `pick id in 1..MaxId where id notin used` is raised if it also sizes a type. `Limit` in
+ * `withdraw(cents in 1..Limit)` may be a rule if it does not.
+ */
+export function fittedParameters(unit: Unit): FittedParameters {
+  const nodes = unit.declarations.flatMap(nodesIn);
+  const ends = nodes.flatMap((node) => {
+    const isChoice = node.kind === "action" || (node.kind === "pick" && node.where !== undefined);
+    return ((isChoice && (node.binders as readonly Binder[] | undefined)) || []).flatMap(({ domain }) =>
+      domain?.kind === "binary" && domain.operator === ".." && domain.right.kind === "name" ? [domain.right] : [],
+    );
+  });
+  const sizes = nodes.filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
+  return {
+    raised: boundingParameters(unit, new Set(ends.filter(({ name }) => sizes.includes(name)))),
+    limiting: boundingParameters(unit, new Set(ends)),
+  };
+}
+
+/** `ignored` has syntax nodes that do not count as behaviour. */
+export function boundingParameters(unit: Unit, ignored: ReadonlySet<unknown> = new Set()): ReadonlySet<string> {
   const parameters = unit.declarations.flatMap((node) => (node.kind === "param" ? [node] : []));
   const bounding = new Set(parameters.map(({ name }) => name.text));
   const lengths = lengthsOfTimers(unit.declarations);
   for (const name of bounding)
     if (
       lengths.some((type) => namesIn(type).includes(name)) ||
-      unit.declarations.some((node) => affectsBehaviour(node, name))
+      unit.declarations.some((node) => mentions(behaviourOf(node), name, ignored))
     )
       bounding.delete(name);
   // A parameter from which a system parameter is computed is a system parameter too.
   for (let before = -1; before !== bounding.size; ) {
     before = bounding.size;
     for (const { name, value } of parameters)
-      if (!bounding.has(name.text)) for (const other of bounding) if (mentions(value, other)) bounding.delete(other);
+      if (!bounding.has(name.text))
+        for (const other of bounding) if (mentions(value, other, ignored)) bounding.delete(other);
   }
   return bounding;
 }
 
-/** Whether the behaviour defined by this declaration depends on the parameter. */
-function affectsBehaviour(node: Declaration, name: string): boolean {
+/** The parts of a declaration that define behaviour. */
+function behaviourOf(node: Declaration): unknown {
   switch (node.kind) {
     case "process":
-      return mentions(node.range, name) || node.body.some((part) => affectsBehaviour(part, name));
+      return [node.range, node.body.map(behaviourOf)];
     case "field":
-      return node.storage !== "ghost" && mentions(node.initial, name);
+      return node.storage !== "ghost" && node.initial;
     case "initially":
-      return mentions(node.condition, name);
+      return node.condition;
     case "handler":
+      return [node.event, node.guard, node.body];
     case "action":
+      return [node.binders, node.guard, node.body];
     case "task":
+      return node.steps;
     case "procedure":
+      return node.body;
     case "define":
-      return affectsCode(node, name);
+      return node.value;
     default:
-      return false;
-  }
-}
-
-function affectsCode(node: CodeDeclaration, name: string): boolean {
-  switch (node.kind) {
-    case "handler":
-      return mentions([node.event, node.guard, node.body], name);
-    case "action":
-      return mentions([node.binders, node.guard, node.body], name);
-    case "task":
-      return mentions(node.steps, name);
-    case "procedure":
-      return mentions(node.body, name);
-    case "define":
-      return mentions(node.value, name);
+      return undefined;
   }
 }
 
@@ -74,12 +97,12 @@ function lengthsOfTimers(declarations: readonly Declaration[]): readonly unknown
 }
 
 /** Whether an expression mentions the name. Occurrences in types do not count. */
-function mentions(part: unknown, name: string): boolean {
-  if (Array.isArray(part)) return part.some((item) => mentions(item, name));
-  if (typeof part !== "object" || part === null || "text" in part) return false;
+function mentions(part: unknown, name: string, ignored: ReadonlySet<unknown>): boolean {
+  if (Array.isArray(part)) return part.some((item) => mentions(item, name, ignored));
+  if (typeof part !== "object" || part === null || "text" in part || ignored.has(part)) return false;
   if ("kind" in part && typeof part.kind === "string") {
     if (part.kind === "name" && "name" in part) return part.name === name;
     if (part.kind.endsWith("Type")) return false;
   }
-  return Object.values(part).some((inner) => mentions(inner, name));
+  return Object.values(part).some((inner) => mentions(inner, name, ignored));
 }

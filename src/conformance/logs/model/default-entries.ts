@@ -25,23 +25,29 @@ export function defaultEntries(type: Extract<Type, { kind: "map" }>): ImmutableM
 }
 
 function keysOf(type: Type): readonly Value[] {
+  // A model with a larger map has no initial state, which its caller reports.
+  if (cardinality(type) > 2 ** 20) return [];
   if (type.kind === "int") return Array.from({ length: cardinality(type) }, (_, at) => type.low + at);
   if (type.kind === "process") return type.kinds.flatMap(({ members }) => members);
   return type.kind === "symmetric" ? type.members : [];
 }
 
-/** Makes the initial value the default for each key that a map in a variable has in `raised` but not in `original`. */
-export function allowOmittingAddedKeys(raised: Model, original: Model): void {
+/**
+ * Makes the initial value the default for each key that a map in a variable has in `raised` but not in `original`, or
+ * for every key if there is no `original`.
+ */
+export function allowOmittingAddedKeys(raised: Model, original?: Model): void {
   for (const { name, process, type, initial } of raised.variables) {
     if (initial.mode !== "value" || variablesOf(initial.value).size > 0) continue;
-    const before = original.variables.find((one) => one.name === name && one.process?.name === process?.name)?.type;
+    const before = original?.variables.find((one) => one.name === name && one.process?.name === process?.name)?.type;
     const earlierMaps = before ? mapsIn(before) : [];
     for (const [at, { map, select }] of mapsIn(type).entries()) {
       const keys = earlierMaps[at]?.map.key;
-      if (!keys || map.value.kind === "option" || cardinality(keys) === cardinality(map.key)) continue;
+      const isSame = original && (!keys || cardinality(keys) === cardinality(map.key));
+      if (map.value.kind === "option" || isSame) continue;
       const machine = createMachine(raised);
       const whole = machine.value(initial.value, machine.stateWith([], []), undefined, undefined, process?.members[0]);
-      const added = select(whole)?.entries.filter((_, key) => !machine.isOfType(keys, key));
+      const added = select(whole)?.entries.filter((_, key) => !keys || !machine.isOfType(keys, key));
       if (added) defaultEntriesCache.set(map, added);
     }
   }

@@ -7,7 +7,6 @@
 import type { Json } from "../../../base/log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
 import {
-  declaredSizeOf,
   lower,
   type Model,
   type Program,
@@ -19,12 +18,11 @@ import {
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
 import { isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
-import { boundingParameters } from "./bounds.ts";
+import { fittedParameters } from "./bounds.ts";
 import { allowOmittingAddedKeys } from "./default-entries.ts";
-import { leanModel, withoutBounds } from "./lean-model.ts";
+import { leanModel } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
-import type { OutOfBounds } from "./out-of-bounds.ts";
-import { isSizedBy, limitText, withWidenedTypes } from "./widened-types.ts";
+import { largestBound, type RaisedBound, RaisedBounds } from "./raised-bounds.ts";
 
 export interface FittedModel {
   /** The full model. Its properties are the invariants and step invariants that are evaluated along the path. */
@@ -42,21 +40,17 @@ export interface FittedModel {
   /** The parameters that may be raised to fit the log. */
   readonly bounding: ReadonlySet<string>;
   /** The bounds that were raised above the model's values. */
-  readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
+  readonly lifted: readonly RaisedBound[];
   /** The types whose limits were removed because no parameter raises them, by source text and line. */
   readonly widened: readonly string[];
 }
-
-/** Bounds stop growing at this value. */
-const largestBound = 2 ** 20;
 
 export class ModelFitter {
   readonly #program: Program;
   readonly #unit: Unit;
   readonly #fixed: readonly Setting[];
-  readonly #before = new Map<string, number>();
-  readonly #bounds = new Map<string, number>();
-  readonly #widened = new Set<string>();
+  readonly bounds: RaisedBounds;
+  #built: { readonly key: string; readonly result: Phase<FittedModel> } | undefined;
   /** The model before any bound was raised. */
   readonly #original: Model | undefined;
   readonly #declaredFaults: Model["faults"];
@@ -75,42 +69,42 @@ export class ModelFitter {
     this.#declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
     const model = lower(program, unit, this.#fixed, { largeSets: true }).value;
     this.#original = model;
-    for (const name of boundingParameters(unit)) {
-      const shown = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
-      if (set.has(name) || !Number.isSafeInteger(shown)) continue;
-      this.#before.set(name, shown);
-      this.#bounds.set(name, shown);
-    }
+    const { raised, limiting } = fittedParameters(unit);
+    this.bounds = new RaisedBounds(model, {
+      raised: new Set([...raised].filter((name) => !set.has(name))),
+      limiting: new Set([...limiting].filter((name) => !(name in survey.header.constants))),
+    });
   }
 
-  /**
-   * Raises the bounds that the logged values of a long log exceed, so that the search need not restart for them. As in
-   * `grow`, bounds with equal values rise together.
-   */
+  /** Raises the bounds that the logged values of a long log exceed, so that the search need not restart for them. */
   anticipate({ events, extents }: Survey, { variables = {} }: Mapping): void {
     if (events < minEventsToAnticipate) return;
     for (const [logged, extent] of extents)
       for (const { name, type } of this.#original?.variables ?? []) {
         // A value above the number of events counts none of them, and may be a mistake.
-        if (name !== (variables[logged] ?? logged) || extent > events || !isSizedBy(type, this.#bounds)) continue;
+        if (name !== (variables[logged] ?? logged) || extent > events) continue;
         const limit = type.kind === "int" ? type.high : type.kind === "seq" ? type.max : extent;
-        for (const [bound, value] of limit < extent ? this.#bounds : [])
-          if (this.#before.get(bound) === limit)
-            this.#bounds.set(bound, Math.max(value, Math.min(Math.ceil(margin * extent), largestBound)));
+        for (const bound of limit < extent ? this.bounds.sizing(type) : [])
+          if (bound.from === limit)
+            this.bounds.set(bound.name, Math.max(bound.to, Math.min(Math.ceil(margin * extent), largestBound)));
       }
   }
 
   /** Uses the mapping's bounds as the initial values. */
   startWith({ bounds = {} }: Mapping): void {
-    for (const [name, bound] of Object.entries(bounds)) {
-      if (!this.#before.has(name)) this.#before.set(name, bound);
-      this.#bounds.set(name, bound);
-    }
+    for (const [name, bound] of Object.entries(bounds)) this.bounds.set(name, bound);
   }
 
+  /** Returns the same result until a bound changes. */
   build(): Phase<FittedModel> {
-    const lifted = [...this.#bounds].map(([name, to]) => ({ name, from: this.#before.get(name) ?? to, to }));
-    const settings = [...this.#fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
+    const key = JSON.stringify([this.bounds.all, this.bounds.widened]);
+    if (this.#built?.key !== key) this.#built = { key, result: this.#lower() };
+    return this.#built.result;
+  }
+
+  #lower(): Phase<FittedModel> {
+    const { all, lifted, widened, names: bounding } = this.bounds;
+    const settings = [...this.#fixed, ...parsed(all.map(({ name, to }) => `${name} = ${to}`))];
     const { value, diagnostics } = lower(this.#program, this.#unit, settings, {
       largeSets: true,
       looksAt: () => false,
@@ -123,7 +117,6 @@ export class ModelFitter {
       return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
     }
     if (this.#original) allowOmittingAddedKeys(value, this.#original);
-    const grown = lifted.filter(({ from, to }) => from !== to);
     // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
     const needsMonitor = (one: Property | TemporalProperty) =>
       value.histories.some((history) => propertyUsesHistory(one, history, value));
@@ -134,44 +127,13 @@ export class ModelFitter {
     const unevaluated = [...value.properties, ...value.behaviours.properties]
       .filter(({ name }) => !properties.some((one) => one.name === name))
       .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
-    const unbounded = withoutBounds({ ...value, properties });
-    const widened = [...this.#widened];
-    const whole =
-      widened.length === 0
-        ? unbounded
-        : withWidenedTypes(unbounded, (type) => (widened.includes(limitText(type)) ? Infinity : 0));
+    const whole = this.bounds.applyTo({ ...value, properties });
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
-    const bounding = new Set(this.#bounds.keys());
     return {
-      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, bounding, lifted: grown, widened },
+      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, bounding, lifted, widened },
       diagnostics,
     };
-  }
-
-  /**
-   * Removes the limit of the exceeded type, and returns whether that is a change. A limit that a bounding parameter sets
-   * is left to `grow`, unless `isLastResort`.
-   */
-  widen({ failure: { exceeded }, end, isLogged }: OutOfBounds, isLastResort = false): boolean {
-    if (!isLogged || !exceeded || exceeded.kind === "symmetric" || !declaredSizeOf(exceeded)) return false;
-    const text = limitText(exceeded);
-    if (this.#widened.has(text) || (!isLastResort && isSizedBy(exceeded, this.#bounds, end))) return false;
-    this.#widened.add(text);
-    return true;
-  }
-
-  /**
-   * Multiplies the bounds from which `limit` may derive, or all bounds if none matches. Returns false if no bound can
-   * grow.
-   */
-  grow(limit: number | undefined, factor = 2): boolean {
-    const near = (distance: number) => [...this.#bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
-    const candidates = [near(0), near(-1), near(1), [...this.#bounds]].find((found) => found.length > 0) ?? [];
-    const growing = candidates.filter(([, bound]) => bound < largestBound);
-    for (const [name, bound] of growing)
-      this.#bounds.set(name, Math.max(4, 2 * bound, Math.min(factor * bound, largestBound)));
-    return growing.length > 0;
   }
 }
 

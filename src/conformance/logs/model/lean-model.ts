@@ -17,6 +17,7 @@ export function withoutBounds(model: Model): Model {
       conditions: action.conditions.filter(({ condition }) => !isBudget(action, condition)),
     })),
     constraints: [],
+    allowsDeepRecursion: true,
   };
 }
 

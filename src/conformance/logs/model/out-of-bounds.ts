@@ -1,5 +1,14 @@
 /** Thrown when the log exceeds the model's current bounds. The caller enlarges them and restarts the search. */
-import type { Failure, Machine, Refusal, State } from "../../../checker/interpreter/index.ts";
+
+import { spanText } from "../../../base/source/index.ts";
+import {
+  type Failure,
+  isEvaluatorLimit,
+  type Machine,
+  type Refusal,
+  type State,
+} from "../../../checker/interpreter/index.ts";
+import type { Type } from "../../../language/ir/index.ts";
 
 export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
@@ -16,11 +25,23 @@ export class OutOfBounds extends Error {
     this.failure = failure;
   }
 
+  get type(): Type | undefined {
+    return this.failure.exceeded;
+  }
+
+  /** The integer that does not fit, or NaN. */
+  get #value(): number {
+    return Number(/(-?\d+)(?:, outside| is outside| is not a key)/.exec(this.message)?.[1]);
+  }
+
+  /** The magnitude of the integer that a logged event needs. */
+  get needed(): number | undefined {
+    return this.isLogged && Number.isFinite(this.#value) ? Math.abs(this.#value) : undefined;
+  }
+
   /** The end of the range that was exceeded. */
   get end(): "low" | "high" {
-    const { exceeded } = this.failure;
-    const value = Number(/(-?\d+)(?:, outside| is not a key)/.exec(this.message)?.[1]);
-    return exceeded?.kind === "int" && value < exceeded.low ? "low" : "high";
+    return this.type?.kind === "int" && this.#value < this.type.low ? "low" : "high";
   }
 
   /** The end of the range, or the capacity, that was exceeded. */
@@ -41,8 +62,18 @@ export function checkBounds(refusals: readonly Refusal[], genuineErrors: Readonl
     if (failure && isBoundsError(failure, genuineErrors)) throw new OutOfBounds(failure, isLogged);
 }
 
-export const isBoundsError = ({ rule, message, exceeded }: Failure, genuineErrors: ReadonlySet<string>): boolean =>
-  (rule === "range" || rule === "capacity" || exceeded !== undefined) && !genuineErrors.has(message);
+export function isBoundsError(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
+  const { rule, message, exceeded } = failure;
+  if (genuineErrors.has(message) || isEvaluatorLimit(failure)) return false;
+  return rule === "range" || rule === "capacity" || exceeded !== undefined;
+}
+
+/** Thrown if the search is to be repeated with the same bounds, because `ChoiceHints` has changed. */
+export class NewHints extends OutOfBounds {
+  constructor(span: Failure["span"]) {
+    super({ kind: "error", rule: "range", message: "a choice needs a value that was not tried", span, values: [] });
+  }
+}
 
 /** Thrown if the model has no initial state with the log's constants. */
 export class NoInitialState extends Error {
@@ -52,6 +83,12 @@ export class NoInitialState extends Error {
   constructor(failure: Failure | undefined, otherwise = "no state satisfies `initially`") {
     super(failure?.message ?? otherwise);
     this.failure = failure;
+  }
+
+  /** Describes the limit of the evaluator that is the cause, if one is. */
+  get limit(): string | undefined {
+    if (!this.failure || !isEvaluatorLimit(this.failure)) return undefined;
+    return `the initial state cannot be built at \`${spanText(this.failure.span)}\`: ${this.message}; give ids a symmetric type`;
   }
 }
 

@@ -2,46 +2,66 @@
  * Extends the choices that run out at the end of a type, such as a ballot above the current one or an unused id. A choice
  * without a condition, such as the throw of a die, is behaviour and keeps its values.
  */
+
+import { spanText } from "../../../base/source/index.ts";
 import {
   type Binder,
   declaredSizeOf,
   type Expr,
   integer,
+  type Local,
   type Model,
   reachableFrom,
   type Stmt,
   type Type,
 } from "../../../language/ir/index.ts";
-import { eachStatement, variablesOf } from "../../matching/index.ts";
+import { type ChoiceHints, eachStatement, integerTypesIn, type OpenModel, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 import { extendedMembers, extensionOf } from "./further-members.ts";
 import { isSizedBy } from "./widened-types.ts";
 
+type End = "low" | "high";
+
+/** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
+export function withOpenChoices(model: Model, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
+  const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
+  return { ...model, choices: { open, hints } };
+}
+
 /**
- * `original` is the model before its parameters were raised. `isWanted` receives the domain of each such choice, and says
- * whether to extend it. An action's integer parameter needs no condition if one of the `bounding` parameters sizes its type.
+ * Lets each such choice take any observed value, and some further values in case it is not observed. `original` is the
+ * model before its parameters were raised. `isWanted` receives the domain of each such choice, and says whether to extend
+ * it. A choice of an integer needs no condition if a raised or `bounding` parameter sets its limit.
  */
 export function withWidenedChoices(
   model: Model,
   original: Model,
   isWanted: (domain: Expr) => boolean = () => true,
   bounding: ReadonlySet<string> = new Set(),
-): Model {
+): OpenModel {
   const raised = new Set(
     model.parameters.flatMap(({ name, shown }, at) => (shown === original.parameters[at]?.shown ? [] : name)),
   );
   const stored = [...model.variables, ...model.messages.flatMap(({ fields }) => fields)].flatMap(({ type }) =>
     sizedTypesIn(type),
   );
-  const bounded = new Set(
-    model.actions
-      .flatMap(({ parameters }) => parameters)
-      .filter(({ domain }) => domain.kind === "domain" && domain.of.kind === "int" && isSizedBy(domain.of, bounding)),
-  );
+  const limits = new Set([...raised, ...bounding]);
+  const open = new Map<Local, (type: Type, end: End) => boolean>();
   const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>
     binders.map((binder) => {
-      const domain = widerDomain(binder, [guard, requirements(body)], body, stored, raised, bounded.has(binder));
-      return domain && isWanted(binder.domain) ? { ...binder, domain } : binder;
+      const { local, domain } = binder;
+      const isBounded = (type: Type, end: End): boolean =>
+        domain.kind === "range"
+          ? limits.has(spanText(domain[end].span).replace(/^-/, ""))
+          : isSizedBy(type, limits, end);
+      const types = domain.kind === "domain" ? integerTypesIn(domain.of) : domain.kind === "range" ? [local.type] : [];
+      const hasBound = types.some((type) => isBounded(type, "high"));
+      const wider = widerDomain(binder, [guard, requirements(body)], body, stored, raised, hasBound);
+      if (!(wider || hasBound) || !isWanted(domain)) return binder;
+      const [own, more] = [local.type, wider?.type.kind === "set" ? wider.type.item : local.type];
+      const isExtended = (end: End): boolean => own.kind === "int" && more.kind === "int" && own[end] !== more[end];
+      open.set(local, (type, end) => isExtended(end) || isBounded(own.kind === "int" ? types[0]! : type, end));
+      return { ...binder, domain: wider ?? domain };
     });
   const inBlock = (statements: readonly Stmt[]): readonly Stmt[] =>
     statements
@@ -68,7 +88,7 @@ export function withWidenedChoices(
     body: inBlock(action.body),
     ...(action.rounds && { rounds: action.rounds.map((handler) => ({ ...handler, body: inBlock(handler.body) })) }),
   }));
-  return { ...model, actions };
+  return { ...model, actions, choices: { open, isWidened: true } };
 }
 
 const requirements = (body: readonly Stmt[]) => body.filter(({ kind }) => kind === "require");
@@ -117,7 +137,11 @@ function widerDomain(
   const runsOutAt = (end: "low" | "high") => {
     const isOrdered = limitsAt(end === "low" ? "high" : "low").length > 0;
     if (domain.kind === "domain") return isOrdered || !isRaised;
-    return isOrdered && stored.some((type) => type.kind === "int" && type[end] === constantOf(domain[end]));
+    // `pick id in 1..MaxId where id notin used` runs out too, but a range that ends in a number is meant as written.
+    const isNamed = end === "high" && /^\p{L}/u.test(spanText(domain.high.span)) && parts.some(isChosen);
+    return (
+      (isOrdered || isNamed) && stored.some((type) => type.kind === "int" && type[end] === constantOf(domain[end]))
+    );
   };
   let descends = values.low < 0;
   eachStatement(body, (one) => {

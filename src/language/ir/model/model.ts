@@ -45,6 +45,8 @@ export interface Model {
   /** The parameters in declaration order, with their values in this configuration. */
   readonly parameters: readonly Parameter[];
   readonly widening?: Widening;
+  /** Whether only the interpreter's stack limits recursion. Set for models that follow real runs. */
+  readonly allowsDeepRecursion?: boolean;
   readonly processes: readonly ProcessKind[];
   readonly messages: readonly Message[];
   readonly networks: readonly Network[];

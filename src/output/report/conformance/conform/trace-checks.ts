@@ -143,7 +143,9 @@ export function invariantOutcome(
     case "given up":
       return {
         verdict: "undecided",
-        reason: `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
+        reason: ending.failure
+          ? `abandoned after ${positionName(ending.place)}, where ${ending.failure.message}`
+          : `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "assumption ended":
       return {

@@ -1,0 +1,136 @@
+/** Finds the constraints on the choices under which a sequence of steps agrees with what was observed. */
+import { cardinality, type Model } from "../../language/ir/index.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import type { Observer } from "./expressions/observer.ts";
+import type { Evaluator } from "./expressions/scope.ts";
+import { Choices } from "./states/choices.ts";
+import { isEvaluatorLimit, ModelFailure } from "./states/failure.ts";
+import type { StoredState } from "./states/state.ts";
+import type { Envelope, Slot } from "./states/steps.ts";
+import { Universe } from "./states/universe.ts";
+import type { Constraints } from "./symbolic/constraints.ts";
+import { type MadeChoice, SymbolicExecution } from "./symbolic/execution.ts";
+import { type ObservedStep, type SolvedChoices, unusualKeysIn } from "./symbolic/observation.ts";
+import { type Equation, infeasible, SymbolicPath } from "./symbolic/path.ts";
+import { isSymbolic, mapTerms, Unsupported } from "./symbolic/terms.ts";
+import { equal, type Value } from "./values/values.ts";
+
+/** A path through the steps that is not known to be impossible. */
+export interface Solution {
+  readonly made: readonly MadeChoice[];
+  readonly constraints: Constraints;
+  /** The equations that `intermediate` observations suggest. They are not among the constraints. */
+  readonly suggested: readonly Equation[];
+  /** False if the path was not followed to its end, so that constraints and later choices are missing. */
+  readonly isComplete: boolean;
+}
+
+/** The number of steps that one query may execute, over all its paths. */
+const maxExecutedSteps = 50_000;
+
+export class ChoiceSolver {
+  readonly #evaluator: Evaluator;
+  readonly #solved: SolvedChoices;
+
+  constructor(model: Model, solved: SolvedChoices, observer?: Observer) {
+    this.#evaluator = evaluatorOf(new Universe(model), observer);
+    this.#solved = solved;
+  }
+
+  /**
+   * Yields solutions that together include every way of taking the steps in order, from the state of the first. The
+   * `unknown` slots of that state may hold any Boolean or plain case, and otherwise any integers.
+   */
+  *solutions(steps: readonly ObservedStep[], unknown: readonly Slot[] = []): Generator<Solution> {
+    const choices = new Choices();
+    let keys: readonly number[] | undefined;
+    const observedKeys = (): readonly number[] => {
+      keys ??= steps.flatMap(observedValuesOf).flatMap(unusualKeysIn);
+      return keys;
+    };
+    let executed = 0;
+    do {
+      const path = new SymbolicPath(choices);
+      const execution = new SymbolicExecution(this.#evaluator, path, this.#solved, observedKeys);
+      const solution = { made: execution.made, constraints: path.constraints, suggested: [] as Equation[] };
+      executed += steps.length;
+      if (executed > maxExecutedSteps) return yield { ...solution, isComplete: false };
+      let isComplete = true;
+      try {
+        let slots = (steps[0]!.state as StoredState).slots;
+        for (const slot of unknown)
+          slots = slots.with(this.#indexOf(slot), this.#anyValue(slot, slots[this.#indexOf(slot)]!, path));
+        for (const step of steps) {
+          const earlier = execution.sent.length;
+          slots = this.#observe(
+            step,
+            execution.step(step, slots),
+            execution.sent.slice(earlier),
+            path,
+            solution.suggested,
+          );
+        }
+      } catch (problem) {
+        const failure = problem instanceof ModelFailure ? problem.failure : undefined;
+        if (problem === infeasible || (failure && !failure.exceeded && !isEvaluatorLimit(failure))) continue;
+        if (!(problem instanceof Unsupported || failure)) throw problem;
+        isComplete = false;
+      }
+      yield { ...solution, isComplete };
+    } while (choices.advance());
+  }
+
+  #anyValue({ variable: { type, span } }: Slot, value: Value, path: SymbolicPath): Value {
+    const isListed = type.kind === "bool" || (type.kind === "variant" && cardinality(type) === type.cases.length);
+    if (isListed) return path.oneOf(this.#evaluator.universe.domain(type, span).items);
+    return mapTerms(value, () => path.constraints.unknown());
+  }
+
+  #indexOf({ variable, owner }: Slot): number {
+    return this.#evaluator.universe.slot(variable, owner);
+  }
+
+  /** Constrains the outcome of a step by its observation, and returns the slots with the observed values in place. */
+  #observe(
+    { state, observation }: ObservedStep,
+    after: readonly Value[],
+    sent: readonly Envelope[],
+    path: SymbolicPath,
+    suggested: Equation[],
+  ): readonly Value[] {
+    if (!observation) return after;
+    const { extent, targets, messages } = observation;
+    const isBinding = extent !== "intermediate";
+    const equations = isBinding ? [] : suggested;
+    const match = (value: Value, observed: Value | undefined): void =>
+      path.require(observed === undefined || path.match(value, observed, equations) || !isBinding);
+    const slots = [...after];
+    for (const target of targets) {
+      const [at, before] = [this.#indexOf(target), state.get(target.variable, target.owner)];
+      const mayStay = extent === "part" && target !== observation.reached && !equal(before, target.value);
+      const stays = mayStay && (isSymbolic(slots[at]!) ? !path.either() : equal(slots[at]!, before));
+      match(slots[at]!, stays ? before : target.value);
+      if (isBinding) slots[at] = stays ? before : target.value;
+    }
+    const { networks, byzantine } = this.#evaluator.universe.model;
+    for (const { message, to, fields } of messages ? sent : []) {
+      const isAlike = (other: Pick<Envelope, "message" | "to">): boolean =>
+        other.message === message && other.to === to;
+      const alike = messages!.filter(isAlike).map((one) => one.fields);
+      // Nothing is observed of a message to a Byzantine node, or of one that the network already retains.
+      if (byzantine && (state.get(byzantine.variable) as { has(name: string): boolean }).has(to)) continue;
+      if (isBinding && networks[message.network]!.discipline === "set")
+        for (const { envelope } of state.envelopes(message.network))
+          if (isAlike(envelope)) alike.push(envelope.fields.toArray());
+      if (!isBinding && (alike.length === 0 || !isSymbolic(fields))) continue;
+      for (const [at, field] of path.oneOf(alike).entries()) match(fields.get(at)!, field);
+    }
+    if (isBinding) for (const [left, right] of equations) path.require(path.constraints.equate(left, right));
+    return slots;
+  }
+}
+
+const observedValuesOf = ({ observation }: ObservedStep): readonly (Value | undefined)[] => [
+  ...(observation?.targets.map(({ value }) => value) ?? []),
+  ...(observation?.messages?.flatMap(({ fields }) => fields) ?? []),
+];

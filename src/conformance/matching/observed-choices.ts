@@ -1,0 +1,323 @@
+/**
+ * Takes the steps of a model with the choices (parameters and `pick`s) that follow from what the code did, instead of
+ * enumerating their domains. `conform`, `compare` and `explore` all take their steps here. The solver only proposes
+ * values; the interpreter takes every step, so a wrong proposal cannot make wrong code pass.
+ */
+import { cached, positionAt, type Span } from "../../base/source/index.ts";
+import {
+  type Attempt,
+  ChoiceSolver,
+  type Failure,
+  type Label,
+  type Machine,
+  newIntegersOf,
+  type ObservedStep,
+  type Observer,
+  type Refusal,
+  type Slot,
+  type SolvedChoices,
+  type State,
+  type StepFilter,
+  Unsupported,
+} from "../../checker/interpreter/index.ts";
+import { type Action, type Binder, cardinality, type Model, type Type } from "../../language/ir/index.ts";
+import { Candidates, rangeErrorsOf, withinDomains } from "./candidates.ts";
+import { ChoiceHistory } from "./choice-history.ts";
+import { eachStatement } from "./reads.ts";
+
+/** What earlier searches of the same run have found out about the choices that were not observed. */
+export class ChoiceHints {
+  /** The values to try, by `nameOf` the choice. */
+  readonly values = new Map<string, Set<number>>();
+  /** Set once solving has failed. From then on, every domain that is small enough is enumerated. */
+  enumerates = false;
+  /** Whether intermediate steps are solved even if their domains are small, which is slower than enumerating them. */
+  solvesAll = false;
+
+  clear(): void {
+    this.values.clear();
+    this.enumerates = false;
+  }
+}
+
+export interface ChoiceOptions {
+  /** The choices whose domains end only because the model is small. */
+  readonly open: SolvedChoices;
+  /** Whether a step may choose beyond such a domain. Otherwise it fails with a range error, which raises a bound. */
+  readonly isWidened?: boolean;
+  /** Without hints, the search cannot be repeated, so a choice is never represented by a sample of its values. */
+  readonly hints?: ChoiceHints;
+}
+
+/** A model for following real runs. Without `choices`, no domain is open. */
+export interface OpenModel extends Model {
+  readonly choices?: ChoiceOptions;
+}
+
+/** Why a rejection is not certain: the search must be repeated, perhaps with a larger bound, or cannot decide. */
+export type Doubt =
+  | { readonly kind: "retry"; readonly span: Span; readonly failure?: Failure | undefined }
+  | { readonly kind: "unknown"; readonly reason: string };
+
+/** The number of values up to which a choice is enumerated: once it is solved, before that, and if solving fails. */
+const [maxUndetermined, maxUnsolved, maxEnumerated] = [16, 256, 2 ** 16];
+const maxHints = 256;
+
+export class ObservedChoices {
+  readonly #machine: Machine;
+  readonly #options: ChoiceOptions;
+  readonly #hints: ChoiceHints;
+  readonly #history: ChoiceHistory;
+  /** For each action, the choices that are open or large. */
+  readonly #binders = new Map<Action, readonly Binder[]>();
+  readonly #observer: Observer | undefined;
+  #cachedSolver: ChoiceSolver | undefined;
+
+  constructor(machine: Machine, observer: Observer | undefined) {
+    const options: ChoiceOptions = (machine.model as OpenModel).choices ?? { open: new Map() };
+    this.#observer = observer;
+    this.#machine = machine;
+    this.#options = options;
+    this.#hints = options.hints ?? new ChoiceHints();
+    this.#history = new ChoiceHistory(machine);
+    const isSolved = (one: Binder): boolean => options.open.has(one.local) || isLarge(one);
+    for (const action of machine.model.actions) this.#binders.set(action, choicesOf(action).filter(isSolved));
+  }
+
+  /**
+   * Like `Machine.take`, but may omit steps that disagree with the observation. `observe` is called only if needed.
+   * If the steps are not known, a refusal says so, with a failure that satisfies `isEvaluatorLimit`.
+   */
+  take(state: State, filter: StepFilter): Attempt {
+    const binders = this.#binders.get(filter.action) ?? [];
+    const { hints, isWidened } = this.#options;
+    const hasNoUse = (binders.length === 0 && !this.#history.has(state)) || (!hints && !filter.observe);
+    if (hasNoUse || filter.candidates) return this.#machine.take(state, filter);
+    const missing = binders.filter(
+      (one) => !(filter.parameters?.has(one.local.name) && filter.action.parameters.includes(one)),
+    );
+    const plain = missing.length === 0 ? this.#machine.take(state, filter) : undefined;
+    // A given parameter that is outside its domain leaves no instance to refuse.
+    const isOutside = binders.length > 0 && plain?.refusals.some(({ span }) => span === filter.action.span);
+    if (plain && !isOutside && !this.#history.has(state)) return plain;
+    const step = { state, filter, observation: filter.observe?.() };
+    if (isWidened) return this.#takeWidened(step, binders);
+    const isIntermediate = step.observation?.extent === "intermediate";
+    const isEnumerated = isIntermediate && !hints?.solvesAll ? !missing.some(isLarge) : plain && !isOutside;
+    const { attempt, isPartial } = isEnumerated
+      ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: false }
+      : this.#takeSolved(step, missing);
+    if (hints) this.#history.record(step, attempt.steps, isPartial);
+    return attempt;
+  }
+
+  /**
+   * Decides whether other values of unobserved choices would allow a step that failed at one of these states, or
+   * on the way there. Returns undefined if none would.
+   */
+  reconsider(states: readonly State[]): Doubt | undefined {
+    let undecided: Action | undefined;
+    for (const { steps, unknown } of this.#history.deadEnds(states))
+      for (const { made, constraints, isComplete } of this.#solver.solutions(steps, unknown)) {
+        undecided ??= steps[0]!.filter.action;
+        const witness =
+          isComplete && ifSupported(() => withinDomains(made, constraints)?.witness() ?? constraints.witness());
+        if (!witness) continue;
+        let isNew = false;
+        for (const { binder, integers } of made) {
+          const hints = cached(this.#hints.values, nameOf(binder), () => new Set<number>());
+          for (const { term } of integers)
+            if (hints.size < maxHints && hints.size < hints.add(witness.resolve(term) as number).size) isNew = true;
+        }
+        const [failure] = rangeErrorsOf(made, witness);
+        if (isNew || failure) return { kind: "retry", span: undecided.span, failure };
+      }
+    if (!undecided) return undefined;
+    if (this.#hints.enumerates) return { kind: "unknown", reason: unsolvedText(this.#binders.get(undecided)?.[0]) };
+    this.#hints.enumerates = true;
+    return { kind: "retry", span: undecided.span };
+  }
+
+  /** Whether the step may be possible if the integers in the `unknown` slots have other values. */
+  mayTake(step: ObservedStep, unknown: readonly Slot[]): boolean {
+    return !this.#solver.solutions([step], unknown).next().done;
+  }
+
+  get #solver(): ChoiceSolver {
+    const { open } = this.#options;
+    this.#cachedSolver ??= new ChoiceSolver(
+      this.#machine.model,
+      new Map([...this.#binders.values()].flat().map(({ local }) => [local, open.get(local) ?? (() => false)])),
+      this.#observer,
+    );
+    return this.#cachedSolver;
+  }
+
+  #takeSolved(step: ObservedStep, missing: readonly Binder[]): { attempt: Attempt; isPartial: boolean } {
+    const { state, filter, observation } = step;
+    const candidates = this.#candidatesFor(step);
+    candidates.isUnsolved ||= candidates.isPartial && !this.#options.hints;
+    const combinations = missing.reduce((product, one) => product * sizeOf(one), 1);
+    const enumerates = candidates.isUnsolved && combinations <= maxEnumerated;
+    const attempt = enumerates ? this.#machine.take(state, filter) : this.#takeWith(step, missing, candidates);
+    // Steps that are not observed at all could raise a bound without end.
+    const failures = observation ? [...candidates.failures] : [];
+    if (candidates.isUnsolved && missing.length > 0)
+      failures.push(...this.#unsolvedFailures(step, missing, enumerates));
+    const label = { action: filter.action, self: filter.self, parameters: [], picks: [], forged: false };
+    const limits = failures.map(
+      (failure): Refusal => ({ label, reason: failure.message, span: failure.span, values: [], failure }),
+    );
+    const isUnexplained =
+      filter.explained && attempt.steps.length === 0 && !attempt.refusals.some((one) => one.failure);
+    const shown = isUnexplained ? this.#nearMisses(step, missing) : attempt;
+    return { attempt: { ...shown, refusals: [...limits, ...shown.refusals] }, isPartial: candidates.isPartial };
+  }
+
+  /** If the declared domains were enumerated, only the observed values beyond them remain to be tried. */
+  #unsolvedFailures(step: ObservedStep, missing: readonly Binder[], isEnumerated: boolean): readonly Failure[] {
+    const { span } = missing[0]!.domain;
+    if (!isEnumerated)
+      return [{ kind: "error", rule: "capacity", message: unsolvedText(missing[0]), span, values: [] }];
+    const largest = Math.max(...newIntegersOf(step));
+    return missing.flatMap(({ local, domain }): readonly Failure[] => {
+      const exceeded = domain.kind === "domain" ? domain.of : local.type;
+      if (exceeded.kind !== "int" || largest <= exceeded.high || !this.#options.open.has(local)) return [];
+      const message = `${local.name} = ${largest} is outside ${exceeded.low}..${exceeded.high}`;
+      return [{ kind: "error", rule: "range", message, span: domain.span, values: [], exceeded }];
+    });
+  }
+
+  #candidatesFor(step: ObservedStep): Candidates {
+    const isIntermediate = step.observation?.extent === "intermediate";
+    let observed: readonly number[] | undefined;
+    const limit = this.#hints.enumerates ? maxEnumerated : isIntermediate ? maxUnsolved : maxUndetermined;
+    const candidates = new Candidates(limit, (binder) => {
+      observed ??= newIntegersOf(step).slice(0, maxHints);
+      return [...observed, ...(this.#hints.values.get(nameOf(binder)) ?? [])];
+    });
+    const isSolved = ifSupported(() => {
+      for (const solution of this.#solver.solutions([step])) {
+        const { made, constraints, suggested } = solution;
+        if (isIntermediate || this.#options.isWidened) candidates.addSuggested(solution);
+        // Samples of an observed choice would let a search of several steps count up to the observed value.
+        const intervals = made.flatMap(({ integers }) => integers.map(({ term }) => constraints.intervalOf(term)));
+        if (suggested.length === 0 || intervals.every(([low, high]) => high - low < limit))
+          candidates.addSolution(solution);
+      }
+      return true;
+    });
+    candidates.isUnsolved ||= !isSolved;
+    return candidates;
+  }
+
+  #takeWith({ state, filter }: ObservedStep, binders: readonly Binder[], candidates: Pick<Candidates, "of">): Attempt {
+    return this.#machine.take(state, {
+      ...filter,
+      candidates: (binder, domain) =>
+        binders.some(({ local }) => local === binder.local)
+          ? candidates.of(binder).toArray().filter(domain.has).sort(this.#machine.compare)
+          : undefined,
+    });
+  }
+
+  /** Tries the solved values in addition to the domains that can be enumerated. */
+  #takeWidened(step: ObservedStep, binders: readonly Binder[]): Attempt {
+    const observation = step.observation && { ...step.observation, extent: "intermediate" as const };
+    const candidates = this.#candidatesFor({ ...step, observation });
+    return this.#machine.take(step.state, {
+      ...step.filter,
+      candidates: (binder, domain) => {
+        if (!binders.some(({ local }) => local === binder.local)) return undefined;
+        const isOpen = (end: "low" | "high") => this.#options.open.get(binder.local)?.(binder.local.type, end) ?? false;
+        const solved = candidates.of(binder).filter((value) => domain.hasBeyond(value, isOpen));
+        const listed = sizeOf(binder) <= (candidates.isUnsolved ? maxEnumerated : maxUnsolved) ? domain.items() : [];
+        return solved.union(listed).toArray().sort(this.#machine.compare);
+      },
+    });
+  }
+
+  /** Tries the values that the observation suggests if the guard is ignored, to show why they are refused. */
+  #nearMisses(step: ObservedStep, missing: readonly Binder[]): Attempt {
+    const observation = step.observation && { ...step.observation, extent: "intermediate" as const };
+    const unguarded = { ...step.filter, action: { ...step.filter.action, guard: undefined } };
+    const suggested = new Candidates(maxUndetermined, () => []);
+    ifSupported(() => {
+      for (const one of this.#solver.solutions([{ ...step, filter: unguarded, observation }]))
+        suggested.addSuggested(one);
+    });
+    const attempts = [this.#takeWith(step, missing, suggested)].filter(
+      ({ steps, refusals }) => steps.length > 0 || refusals.some(({ formula }) => formula),
+    );
+    if (attempts.length === 0 && !missing.some(isLarge)) attempts.push(this.#machine.take(step.state, step.filter));
+    for (const filter of attempts.length === 0 ? [step.filter, unguarded] : [])
+      if (!attempts[0]?.steps.length)
+        attempts[0] = this.#takeWith(step, missing, this.#candidatesFor({ ...step, filter, observation: undefined }));
+    const attempt = attempts[0]!;
+    // These values are not the code's, so they must not raise a bound.
+    return { ...attempt, refusals: attempt.refusals.filter(({ failure }) => !failure?.exceeded) };
+  }
+}
+
+/** A machine whose `take` is that of `choices`. */
+export interface ObservingMachine extends Machine {
+  readonly choices: ObservedChoices;
+}
+
+export function withObservedChoices(machine: Machine, observer?: Observer): ObservingMachine {
+  const choices = new ObservedChoices(machine, observer);
+  return { ...machine, choices, take: (state, filter) => choices.take(state, filter) };
+}
+
+/** Restricts each large `pick` to the values that a step chose, so that the step can be taken again. */
+export function largePicksOf({ action, picks }: Label): StepFilter["candidates"] {
+  return (binder, domain) => {
+    const { id, name } = binder.local;
+    if (!isLarge(binder) || !choicesOf(action).some(({ local }) => local.id === id)) return undefined;
+    return picks.flatMap((one) => (one.name === name && domain.has(one.value) ? [one.value] : []));
+  };
+}
+
+/** Returns undefined if the solver's numbers become too large. */
+function ifSupported<Result>(solve: () => Result): Result | undefined {
+  try {
+    return solve();
+  } catch (problem) {
+    if (problem instanceof Unsupported) return undefined;
+    throw problem;
+  }
+}
+
+/** The parameters and picks of an action that range over a type with integers, or over a range. */
+const choicesOf = (action: Action): readonly Binder[] => cached(knownChoices, action, () => findChoices(action));
+const knownChoices = new WeakMap<Action, readonly Binder[]>();
+
+function findChoices({ parameters, body, rounds = [] }: Action): readonly Binder[] {
+  const binders = new Set(parameters);
+  eachStatement([body, ...rounds.map((one) => one.body)].flat(), (statement) => {
+    for (const binder of statement.kind === "pick" ? statement.binders : []) binders.add(binder);
+  });
+  return [...binders].filter(
+    ({ domain }) => domain.kind === "range" || (domain.kind === "domain" && integerTypesIn(domain.of).length > 0),
+  );
+}
+
+/** The integer types in a type, outside collections. */
+export function integerTypesIn(type: Type): readonly Type[] {
+  if (type.kind === "option") return integerTypesIn(type.item);
+  if (type.kind === "tuple") return type.items.flatMap(integerTypesIn);
+  const records = type.kind === "variant" ? type.cases : type.kind === "record" ? [type] : [];
+  return type.kind === "int"
+    ? [type]
+    : records.flatMap(({ fields }) => fields.flatMap((one) => integerTypesIn(one.type)));
+}
+
+const sizes = new WeakMap<Binder, number>();
+const sizeOf = (binder: Binder): number => cached(sizes, binder, () => cardinality(binder.local.type));
+const isLarge = (binder: Binder): boolean => sizeOf(binder) > maxUnsolved;
+
+const nameOf = ({ local, domain: { span } }: Binder): string =>
+  `\`${local.name}\` (line ${positionAt(span.source, span.start).line})`;
+
+const unsolvedText = (binder: Binder | undefined): string =>
+  `${binder ? `the choice of ${nameOf(binder)}` : "an earlier choice"} has too many values to try, and does not follow from the observed values; log or show the chosen value`;
