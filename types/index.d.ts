@@ -400,6 +400,11 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly model?: string | URL | ModelText;
   /** Returns some of the model's variables. Those of a process are in an object under its name. */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /**
+   * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
+   * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
+   */
+  readonly delays?: number | "all";
   /** Samples random runs instead of exploring all: this many, or those with these seeds. */
   readonly seeds?: number | readonly number[];
   /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
@@ -432,7 +437,7 @@ export type ExploreResult = Extract<ExploreOutcome, {
  * Runs unchanged async code in every order of its calls, answers and timers, with the given faults. Besides `always`
  * and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever.
  *
- * The promise rejects with an {@link ExploreError} if a check fails, with a shortest trace, or if anything remains
+ * The promise rejects with an {@link ExploreError} if a check fails, with a trace, or if anything remains
  * undecided.
  *
  * @example
@@ -729,6 +734,8 @@ export type ExploreOutcome = OutcomeBase & ({
   readonly cause: InconclusiveCause;
   readonly reason: string;
   readonly advice: string;
+  /** Set if a limit ended the search after it had covered a delay bound. */
+  readonly covered?: CoveredBound;
   /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
   readonly repeating?: {
     readonly first: number;
@@ -1620,8 +1627,8 @@ interface MessageView {
   };
 }
 interface OutcomeBase {
-  /** `random` is a sample of the schedules, and `replay` is a single one. */
-  readonly mode: "exhaustive" | "random" | "replay";
+  /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
+  readonly mode: "exhaustive" | "bounded" | "random" | "replay";
   readonly stores: readonly string[];
   readonly nodes: readonly string[];
   /** What was checked. The last three kinds always are. */
@@ -1662,6 +1669,11 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "sharedState"
 /** The model was not searched far enough to accept or reject a step. */
  | "modelBudget";
+/** The part of an unfinished search that has passed: all `schedules` with at most this many `delays`, with all faults. */
+interface CoveredBound {
+  readonly delays: number;
+  readonly schedules: number;
+}
 interface TraceStep {
   /** The node or store that takes the step. Absent if time passes. */
   readonly actor?: string;
@@ -1790,6 +1802,8 @@ interface ExploreBounds {
     readonly fail: number;
     readonly late: number;
   };
+  /** The maximum number of delays in a schedule. Absent without `delays`. */
+  readonly delays?: number;
   readonly stalls: readonly number[];
   readonly until?: number;
   readonly ordered: boolean;
@@ -1812,6 +1826,8 @@ interface ExploreStatistics {
   readonly serverRequests?: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
+  /** The number of schedules that were run. One that reaches a known state ends there. Absent without `delays`. */
+  readonly schedules?: number;
   /** The number of random runs that were added because the exhaustive search was running out of budget. */
   readonly priorityRuns?: number;
 }

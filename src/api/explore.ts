@@ -162,6 +162,11 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly model?: string | URL | ModelText;
   /** Returns some of the model's variables. Those of a process are in an object under its name. */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /**
+   * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
+   * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
+   */
+  readonly delays?: number | "all";
   /** Samples random runs instead of exploring all: this many, or those with these seeds. */
   readonly seeds?: number | readonly number[];
   /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
@@ -202,7 +207,7 @@ export interface ExploreError extends Error, WithChecks {
  * Runs unchanged async code in every order of its calls, answers and timers, with the given faults. Besides `always`
  * and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever.
  *
- * The promise rejects with an {@link ExploreError} if a check fails, with a shortest trace, or if anything remains
+ * The promise rejects with an {@link ExploreError} if a check fails, with a trace, or if anything remains
  * undecided.
  *
  * @example

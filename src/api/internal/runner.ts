@@ -7,6 +7,13 @@ import type { Host } from "../../host/host.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
 
+const progressText = (progress: Readonly<Record<string, number>> | string): string =>
+  typeof progress === "string"
+    ? progress
+    : Object.entries(progress)
+        .map(([name, number]) => `${count(number)} ${name}`)
+        .join(", ");
+
 /**
  * The length of a time slice, after which the event loop runs. Each slice starts a watchdog thread, so it should not be
  * much shorter.
@@ -34,13 +41,13 @@ export class LimitedRunner implements Runner {
 
   async run<T>(
     work: Pausable<T>,
-    progress?: () => Readonly<Record<string, number>>,
+    progress?: () => Readonly<Record<string, number>> | string,
     within?: SliceHost,
   ): Promise<RunResult<T>> {
     const watch = this.#watch;
     for (;;) {
-      const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
-      if (counts.length > 0) watch.show(counts.join(", "));
+      const text = progressText(progress?.() ?? "");
+      if (text) watch.show(text);
       await watch.pause();
       if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
       const exceeded = this.#memory?.exceeded();

@@ -121,9 +121,9 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   explore: agentTool(
     {
       description:
-        "Runs ordinary async JavaScript or TypeScript in every order of its calls, timers, failures and crashes, without a model. Returns a shortest failing trace with source lines.",
+        "Runs ordinary async JavaScript or TypeScript in every order of its calls, timers, failures and crashes, without a model. Returns a failing trace with source lines.",
       runsCode: true,
-      input: toolInput("explore", ["only", "seeds", "maxStates", "maxMemory"], {
+      input: toolInput("explore", ["only", "delays", "seeds", "maxStates", "maxMemory"], {
         path: z
           .string()
           .min(1)

@@ -24,6 +24,13 @@ const seeds = types.valueType(
   "a number of runs, or a list of seeds",
   (value) => types.count.isValid(value) || (isNumbers(value, types.integer(0).isValid) && value.length > 0),
 );
+const delayCount = types.integer(0);
+const delays: types.ValueType = {
+  ...delayCount,
+  expected: `${delayCount.expected}, or "all"`,
+  isValid: (value) => value === "all" || delayCount.isValid(value),
+  parse: (text, before) => (text === "all" ? text : delayCount.parse!(text, before)),
+};
 const time = types.valueType(
   'a Date, milliseconds since 1970, or a text such as "2030-01-01T00:00Z"',
   (value) =>
@@ -79,6 +86,14 @@ export const explore = {
       flag: "-f, --fault <fault=n>",
       type: budgets,
       help: "override the budget of `crash`, `fail` or `late`",
+      again: true,
+    },
+    delays: {
+      flag: "--delays <n>",
+      type: delays,
+      library: delays,
+      help: "run only the schedules with at most this many delays (default: all)",
+      conflicts: ["seeds", "seed", "replay"],
       again: true,
     },
     strict: {

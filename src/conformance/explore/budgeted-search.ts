@@ -4,9 +4,9 @@
  */
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
-import type { ExhaustiveSearch } from "./exhaustive-search.ts";
 import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";
 import type { Settings } from "./options.ts";
+import type { CoveredBound } from "./outcome.ts";
 import { RandomRuns } from "./random-runs.ts";
 import type { Run } from "./run.ts";
 
@@ -16,8 +16,7 @@ const timeShare = { from: 0.75, to: 0.95 };
 const stepBudget = { perState: 10, most: 50_000 };
 
 export class BudgetedSearch implements Search {
-  readonly counts: Counts;
-  readonly #exhaustive: ExhaustiveSearch;
+  readonly #exhaustive: Search;
   readonly #settings: Settings;
   readonly #newSystem: (seed: number) => CheckedSystem;
   readonly #seconds: () => number;
@@ -26,12 +25,11 @@ export class BudgetedSearch implements Search {
 
   /** `newSystem` creates a system without reductions, and `seconds` returns the time that has been used. */
   constructor(
-    exhaustive: ExhaustiveSearch,
+    exhaustive: Search,
     settings: Settings,
     newSystem: (seed: number) => CheckedSystem,
     seconds: () => number,
   ) {
-    this.counts = exhaustive.counts;
     this.#exhaustive = exhaustive;
     this.#active = exhaustive;
     this.#settings = settings;
@@ -39,8 +37,16 @@ export class BudgetedSearch implements Search {
     this.#seconds = seconds;
   }
 
+  get counts(): Counts {
+    return this.#exhaustive.counts;
+  }
+
+  get covered(): CoveredBound | undefined {
+    return this.#exhaustive.covered;
+  }
+
   get found(): Violated | undefined {
-    return this.#runs?.found;
+    return this.#exhaustive.found ?? this.#runs?.found;
   }
 
   get priorityRuns(): number | undefined {
@@ -52,7 +58,8 @@ export class BudgetedSearch implements Search {
     const search = this.#exhaustive.run();
     let next = search.next();
     for (; !next.done; next = search.next()) {
-      const isDue = !this.#runs && Number.isFinite(maxTime) && this.#seconds() > timeShare.from * maxTime;
+      const isDue =
+        !this.#runs && Number.isFinite(maxTime) && !this.found && this.#seconds() > timeShare.from * maxTime;
       const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to * maxTime));
       if (found) return found;
       yield;

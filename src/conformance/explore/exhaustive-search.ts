@@ -4,28 +4,14 @@
  */
 import { BreadthFirstSearch, type Pausable, VisitedRows } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
-import {
-  Counts,
-  defaultMaxDepth,
-  depthLimit,
-  type Finding,
-  formatCount,
-  type Inconclusive,
-  loopAdvice,
-  type Search,
-} from "./findings.ts";
+import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Row } from "./rows.ts";
-import { Run } from "./run.ts";
+import { type Run, runAlong } from "./run.ts";
 import { runAhead } from "./run-ahead.ts";
+import { StateLimit } from "./state-limit.ts";
 import type { Failure } from "./violations.ts";
-
-/**
- * These apply unless the user limits states or time. Rows are cheap, but each state of a node runs its code, often
- * after a replay of its history, so code that never ends is stopped by the last two.
- */
-const defaultLimits = { states: 20_000_000, nodeStates: 100_000, nodeSteps: 2_000_000 };
 
 export class ExhaustiveSearch implements Search {
   readonly counts = new Counts();
@@ -35,9 +21,8 @@ export class ExhaustiveSearch implements Search {
   readonly #search: BreadthFirstSearch<Failure>;
   readonly #row: Row;
   readonly #target: Row;
-  readonly #maxStates: number;
+  readonly #stateLimit: StateLimit;
   readonly #maxDepth: number;
-  readonly #hasDefaultLimits: boolean;
   #runsAhead = true;
 
   constructor(checked: CheckedSystem, settings: Settings) {
@@ -49,8 +34,7 @@ export class ExhaustiveSearch implements Search {
     this.#rows = new VisitedRows(system.width);
     this.#rows.add(this.#row, -1);
     this.#search = new BreadthFirstSearch(this);
-    this.#hasDefaultLimits = settings.maxStates === undefined && settings.maxTime === undefined;
-    this.#maxStates = settings.maxStates ?? (this.#hasDefaultLimits ? defaultLimits.states : Number.POSITIVE_INFINITY);
+    this.#stateLimit = new StateLimit(system, settings);
     this.#maxDepth = settings.maxDepth ?? defaultMaxDepth;
   }
 
@@ -101,35 +85,17 @@ export class ExhaustiveSearch implements Search {
     if (checked.system.serverRequests > serverRequests) this.#runsAhead &&= runAhead(checked.system, this.#target);
   }
 
-  *current(): Pausable<Run> {
-    const run = new Run(this.#checked);
-    const wanted = this.#checked.system.newRow();
-    for (const index of this.#rows.pathTo(this.#search.index).slice(1)) {
-      this.#rows.read(index, wanted);
-      run.examine();
-      run.takeTo(wanted);
-      yield;
-    }
-    return run;
+  current(): Pausable<Run> {
+    const row = this.#checked.system.newRow();
+    return runAlong(this.#checked, this.#rows.pathTo(this.#search.index), (index) => {
+      this.#rows.read(index, row);
+      return row;
+    });
   }
 
   #limit(): Inconclusive | undefined {
     const { index, depth } = this.#search;
     if (depth > this.#maxDepth) return depthLimit(this.#settings, this.#maxDepth);
-    if (index >= this.#maxStates) return this.#stateLimit(`there are more than ${formatCount(this.#maxStates)} states`);
-    if (!this.#hasDefaultLimits || index % 64 !== 0) return undefined;
-    let [states, steps] = [0, 0];
-    for (const { table } of this.#checked.system.nodes) {
-      states += table.statistics.states;
-      steps += table.statistics.steps + table.statistics.replayedSteps;
-    }
-    if (states < defaultLimits.nodeStates && steps < defaultLimits.nodeSteps) return undefined;
-    return this.#stateLimit(`the nodes have ${formatCount(states)} states of their own, and more remain`);
-  }
-
-  #stateLimit(reason: string): Inconclusive {
-    const { option } = this.#settings;
-    const advice = `raise ${option("maxStates")}, use fewer nodes or \`faults\`, or sample runs with ${option("seeds")}; ${loopAdvice(this.#settings)}`;
-    return { cause: "maxStates", reason, advice };
+    return this.#stateLimit.after(index);
   }
 }

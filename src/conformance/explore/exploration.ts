@@ -49,6 +49,11 @@ export function exploreAsyncCode(input: ExplorationInput): Promise<Explored> {
 
 const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(", ");
 
+function searchModeOf({ seeds, delays }: Settings): ExploreOutcome["mode"] {
+  if (seeds !== undefined) return "random";
+  return delays === undefined ? "exhaustive" : "bounded";
+}
+
 class Exploration {
   readonly #input: ExplorationInput;
   readonly #runtime: Runtime;
@@ -63,9 +68,9 @@ class Exploration {
     const { settings, saved, source } = input;
     this.#input = input;
     this.#runtime = runtime;
-    this.#mode = saved ? "replay" : settings.seeds === undefined ? "exhaustive" : "random";
+    this.#mode = saved ? "replay" : searchModeOf(settings);
     this.#code = new UserCode(runtime, settings, source);
-    this.#plan = new SearchPlan(settings.reduce, this.#code.servers.size > 0);
+    this.#plan = new SearchPlan(settings, this.#code.servers.size > 0);
     for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
     this.#began = runtime.realNow();
   }
@@ -78,7 +83,7 @@ class Exploration {
       })
       .finally(() => this.#code.close());
     const { settings, machine } = this.#input;
-    const { stores, nodes, faults, stalls, until, ordered, always, atEnd, as, strict } = settings;
+    const { stores, nodes, faults, delays, stalls, until, ordered, always, atEnd, as, strict } = settings;
     const { search, activity, thrown } = this.#attempt ?? {};
     const { runs, ...counts } = search?.counts ?? new Counts();
     const { now, holder } = this.#start;
@@ -94,6 +99,7 @@ class Exploration {
       checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
       bounds: {
         faults,
+        ...(delays === undefined ? {} : { delays }),
         stalls,
         ...(Number.isFinite(until) ? { until } : {}),
         ordered,
@@ -102,7 +108,7 @@ class Exploration {
       assumptions:
         verdict.verdict === "violated" ? [] : [...(activity?.assumptions(this.#code) ?? []), ...this.#code.assumptions],
       warnings: [
-        ...(activity?.warnings(verdict.verdict === "holds" && this.#mode === "exhaustive") ?? []),
+        ...(activity?.warnings(verdict.verdict === "holds" && ["exhaustive", "bounded"].includes(this.#mode)) ?? []),
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
@@ -120,6 +126,7 @@ class Exploration {
         nodeStates: activity?.nodeStates ?? 0,
         ...(this.#code.servers.size > 0 ? { serverRequests: this.#code.serverRequests } : {}),
         ...(this.#mode === "random" ? { runs } : {}),
+        ...(this.#mode === "bounded" ? { schedules: runs } : {}),
         ...(search?.priorityRuns ? { priorityRuns: search.priorityRuns } : {}),
       },
       seconds: this.#seconds(),

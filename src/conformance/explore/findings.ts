@@ -1,9 +1,11 @@
-/** What the three kinds of search have in common: how they end, what they count, and their limits. */
+/** What the kinds of search have in common: how they end, what they count, and their limits. */
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import type { Settings } from "./options.ts";
-import type { InconclusiveCause } from "./outcome.ts";
+import type { CoveredBound, InconclusiveCause } from "./outcome.ts";
 import type { Run } from "./run.ts";
+import { NodeError } from "./runtime/index.ts";
+import { UnexplorableError } from "./stores/index.ts";
 import type { Failure } from "./violations.ts";
 
 export interface Violated {
@@ -44,20 +46,43 @@ export interface Search {
   readonly found?: Violated | undefined;
   /** The number of random runs that an exhaustive search has added. */
   readonly priorityRuns?: number | undefined;
+  /** The delay bound within which every schedule has passed so far. */
+  readonly covered?: CoveredBound | undefined;
   /** Returns nothing if every check holds. */
   run(): Pausable<Finding | undefined>;
   /** The steps to the state that was being expanded, for an error in the user's code. */
   current(): Pausable<Run | undefined>;
 }
 
+/** Whether an error says that one step cannot be explored. The tables are still valid after it. */
+export const isRefusal = (problem: unknown): boolean =>
+  problem instanceof UnexplorableError || (problem instanceof NodeError && problem.reason === "io");
+
 export const defaultMaxDepth = 10_000;
 
 export const formatCount = (count: number): string => count.toLocaleString("en");
 
 /** Code that polls or sends heartbeats is the usual reason for a search without an end. */
-export const loopAdvice = ({ until, mergeIdle, nodes }: Settings): string =>
+const loopAdvice = ({ until, mergeIdle, nodes }: Settings): string =>
   `if the code polls or retries without end, ${until === Number.POSITIVE_INFINITY ? "stop the clock with" : "lower"} \`until\`` +
   (mergeIdle || nodes.size < 2 ? "" : "; if a node serves calls in a loop, set `mergeIdle`");
+
+/** The alternatives to a higher limit. It completes "raise the limit, ". */
+export function smallerSearchAdvice(settings: Settings): string {
+  const { option, seeds, delays } = settings;
+  const bound = `${delays === undefined ? "bound the search with" : "lower"} ${option("delays")}`;
+  const smaller =
+    seeds === undefined
+      ? `use fewer nodes or \`faults\`, ${delays === 0 ? "" : `${bound}, `}or sample runs with`
+      : "or use fewer";
+  return `${smaller} ${option("seeds")}; ${loopAdvice(settings)}`;
+}
+
+/** The option that selects a delay bound, as the user would write it. */
+export function delaysOption({ option }: Settings, delays: number): string {
+  const name = option("delays");
+  return name.replace("delays", name.includes("--") ? `delays ${delays}` : `delays: ${delays}`);
+}
 
 export const depthLimit = (settings: Settings, maxDepth: number): Inconclusive => ({
   cause: "maxDepth",

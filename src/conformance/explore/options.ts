@@ -38,6 +38,8 @@ export interface Settings {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly share?: readonly string[];
   readonly random?: readonly number[];
+  /** The bound of a delay-bounded search. Undefined for every other kind. */
+  readonly delays?: number;
   readonly seeds?: number | readonly number[];
   readonly maxStates?: number;
   readonly maxDepth?: number;
@@ -95,6 +97,8 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
     yield "`model` needs `as`, a function from the stores and nodes to the model's variables";
   for (const [name] of definedEntriesOf({ as, config, set }))
     if (model === undefined) yield `\`${name}\` needs \`model\``;
+  if (typeof options.delays === "number" && options.seeds !== undefined)
+    yield "`delays` and `seeds` select different searches; give only one of them";
   if (Array.isArray(stalls) && stalls.length > 0 && !Object(faults).late)
     yield "`stalls` needs `faults: { late: 1 }` or more, because each stall counts as `late`";
 }
@@ -116,6 +120,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     strict: false,
     ...Object.fromEntries(definedEntriesOf(options)),
     now: options.now === undefined ? undefined : new Date(options.now as Date).getTime(),
+    delays: options.delays === "all" || options.replay !== undefined ? undefined : options.delays,
     option: optionNamer("explore", syntax),
     stores: new Map(entriesOf(options.stores)),
     nodes: new Map(entriesOf(options.nodes)),

@@ -155,6 +155,8 @@ export interface ExploreStatistics {
   readonly serverRequests?: number;
   /** The number of random runs. Absent without `seeds`. */
   readonly runs?: number;
+  /** The number of schedules that were run. One that reaches a known state ends there. Absent without `delays`. */
+  readonly schedules?: number;
   /** The number of random runs that were added because the exhaustive search was running out of budget. */
   readonly priorityRuns?: number;
 }
@@ -162,11 +164,19 @@ export interface ExploreStatistics {
 /** The bounds within which a verdict holds. */
 export interface ExploreBounds {
   readonly faults: { readonly crash: number; readonly fail: number; readonly late: number };
+  /** The maximum number of delays in a schedule. Absent without `delays`. */
+  readonly delays?: number;
   readonly stalls: readonly number[];
   readonly until?: number;
   readonly ordered: boolean;
   /** What `Date.now()` returns at the start, unless it is the default. */
   readonly now?: number;
+}
+
+/** The part of an unfinished search that has passed: all `schedules` with at most this many `delays`, with all faults. */
+export interface CoveredBound {
+  readonly delays: number;
+  readonly schedules: number;
 }
 
 export type InconclusiveCause =
@@ -191,8 +201,8 @@ export type InconclusiveCause =
   | "modelBudget";
 
 interface OutcomeBase {
-  /** `random` is a sample of the schedules, and `replay` is a single one. */
-  readonly mode: "exhaustive" | "random" | "replay";
+  /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
+  readonly mode: "exhaustive" | "bounded" | "random" | "replay";
   readonly stores: readonly string[];
   readonly nodes: readonly string[];
   /** What was checked. The last three kinds always are. */
@@ -215,6 +225,8 @@ export type ExploreOutcome = OutcomeBase &
         readonly cause: InconclusiveCause;
         readonly reason: string;
         readonly advice: string;
+        /** Set if a limit ended the search after it had covered a delay bound. */
+        readonly covered?: CoveredBound;
         /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
         readonly repeating?: { readonly first: number; readonly steps: readonly TraceStep[] };
       }

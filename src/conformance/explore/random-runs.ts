@@ -13,11 +13,10 @@ import {
 import type { Settings } from "./options.ts";
 import { Run } from "./run.ts";
 import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
+import { shrink } from "./shortening.ts";
 
 /** Runs share their tables until the nodes have this many states. */
 const maxSharedStates = 20_000;
-/** The number of steps that shortening a run may take. */
-const shrinkBudget = 50_000;
 
 const isShareable = ({ system }: CheckedSystem): boolean =>
   system.nodes.reduce((sum, { table }) => sum + table.statistics.states, 0) < maxSharedStates;
@@ -117,25 +116,4 @@ export class RandomRuns implements Search {
       yield;
     }
   }
-}
-
-/** Leaves out one step after the other, together with the steps that need it, as long as the run fails in the same way. */
-function* shrink(violated: Violated): Pausable<Violated> {
-  let best = violated;
-  let budget = shrinkBudget;
-  const { kind, node, source } = violated.failure;
-  for (let omitted = best.run.steps.length - 1; omitted >= 0 && budget > 0; omitted--) {
-    const run = new Run(best.run.checked);
-    let failure = run.examine();
-    for (const [at, label] of best.run.labels.entries()) {
-      budget--;
-      if (failure) break;
-      if (at !== omitted && run.takeLabelled(label)) failure = run.examine();
-      yield;
-    }
-    if (failure?.kind !== kind || failure.node !== node || failure.source?.line !== source?.line) continue;
-    best = { failure, run };
-    omitted = Math.min(omitted, run.steps.length);
-  }
-  return best;
 }

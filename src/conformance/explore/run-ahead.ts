@@ -2,9 +2,9 @@
  * A breadth-first search jumps between states, so a server would be reset and given a whole history for nearly every new
  * request. After such a request, this follows the run further while it keeps leading to new ones. It only fills tables.
  */
+
+import { isRefusal } from "./findings.ts";
 import { columns, type Row } from "./rows.ts";
-import { NodeError } from "./runtime/index.ts";
-import { UnexplorableError } from "./stores/index.ts";
 import type { System } from "./system.ts";
 
 const maxSteps = 40;
@@ -27,8 +27,7 @@ export function runAhead(system: System, start: Row): boolean {
     }
   } catch (problem) {
     // The search meets the same problem later, unless a shorter run fails first.
-    const isRefusal = problem instanceof NodeError && problem.reason === "io";
-    if (!isRefusal && !(problem instanceof UnexplorableError)) throw problem;
+    if (!isRefusal(problem)) throw problem;
     return false;
   }
   return true;

@@ -4,11 +4,20 @@ import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { ActivitySummary } from "./activity-summary.ts";
 import { BudgetedSearch } from "./budgeted-search.ts";
 import { CheckedSystem } from "./checked-system.ts";
+import { DelaysFirst } from "./delays-first.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
-import { type Finding, type Inconclusive, loopAdvice, type Search, type Violated } from "./findings.ts";
+import {
+  delaysOption,
+  type Finding,
+  formatCount,
+  type Inconclusive,
+  type Search,
+  smallerSearchAdvice,
+  type Violated,
+} from "./findings.ts";
 import { ModelBudgetError, ModelFollower } from "./model-follower.ts";
 import type { Settings } from "./options.ts";
-import type { ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
+import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { repetitionIn } from "./repetition.ts";
 import { Replay } from "./replay.ts";
@@ -77,21 +86,32 @@ export class SearchAttempt {
 
   async #search(runner: Runner): Promise<Verdict> {
     const { code } = this.#input;
-    const progress = () => ({
-      states: this.search?.counts.states ?? 0,
-      ...(code.servers.size > 0 && { "server requests": code.serverRequests }),
-    });
-    const result = await runner.run(this.#find(), progress, (slice) => this.#runtime.turn(slice));
+    const result = await runner.run(this.#find(), this.#progress, (slice) => this.#runtime.turn(slice));
     this.#hasSearchEnded = true;
+    const found = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
+    const finding = found && "failure" in found ? await this.#finish(this.#confirm(found)) : found;
     for (const checked of [this.#reduced, this.#exact]) checked?.system.verify();
     code.verify();
-    const finding = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
     // A slow call must last longer if the code may have a deadline that no timer shows.
     if (!finding && Number.isFinite(this.#reduced?.system.clock.cutDelay))
       this.#reduced!.system.reductions.requireUnreadClock();
     if (!finding) return { verdict: "holds" };
     return this.#finish("cause" in finding ? this.#inconclusive(finding) : this.#violated(finding));
   }
+
+  /** The covered bound comes first, because a narrow terminal truncates the line. */
+  readonly #progress = (): string => {
+    const { code, settings } = this.#input;
+    const { counts, covered, found } = this.search ?? {};
+    if (found) return "shortening a failure";
+    return [
+      ...(covered
+        ? [`delays ≤ ${covered.delays} covered (${delaysOption(settings, covered.delays)} stops there)`]
+        : []),
+      `${formatCount(counts?.states ?? 0)} states`,
+      ...(code.servers.size > 0 ? [`${formatCount(code.serverRequests)} server requests`] : []),
+    ].join(", ");
+  };
 
   async #verdictOf(problem: unknown): Promise<Verdict> {
     if (problem instanceof ModelBudgetError) {
@@ -112,7 +132,7 @@ export class SearchAttempt {
   }
 
   *#find(): Pausable<Finding | undefined> {
-    const { settings, saved, mode, seconds } = this.#input;
+    const { settings, saved, mode, code, plan, seconds } = this.#input;
     const nextSystem = (seed: number) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
@@ -123,13 +143,25 @@ export class SearchAttempt {
     else if (mode === "random") this.search = new RandomRuns(nextSystem, settings);
     else {
       this.#reduced = this.#newSystem(0, true);
-      this.search = new BudgetedSearch(new ExhaustiveSearch(this.#reduced, settings), settings, nextSystem, seconds);
+      const search =
+        mode === "bounded" || code.servers.size > 0
+          ? new DelaysFirst(this.#reduced, settings, plan, seconds)
+          : new ExhaustiveSearch(this.#reduced, settings);
+      this.search = mode === "bounded" ? search : new BudgetedSearch(search, settings, nextSystem, seconds);
     }
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();
-    if (!finding || !("failure" in finding)) return finding;
-    const { reductions, hasServers } = finding.run.checked.system;
-    return reductions.hasMerged || hasServers ? yield* this.#confirm(finding) : finding;
+    if (!finding && (plan.makesWholeRuns || code.servers.size > 0))
+      yield* this.#repeat((this.#reduced ?? this.#exact)!);
+    return finding;
+  }
+
+  /** Tests the nodes for nondeterminism. Whole runs repeat few steps on the way, since each repetition is a start. */
+  *#repeat({ system }: CheckedSystem): Pausable<void> {
+    for (const { table } of system.nodes) {
+      table.repeatLongestHistory();
+      yield;
+    }
   }
 
   #newSystem(seed: number, isReduced: boolean, findsLines = false): CheckedSystem {
@@ -150,9 +182,11 @@ export class SearchAttempt {
   *#confirm(violated: Violated): Pausable<Finding> {
     const { run } = violated;
     const { seed, system } = run.checked;
+    if (!system.reductions.hasMerged && !system.hasServers && !this.#input.plan.makesWholeRuns) return violated;
     const finding = yield* new Replay(this.#newSystem(seed, false, system.hasServers), run.labels).run();
     if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length)
       return { ...violated, ...finding };
+    yield* this.#repeat(run.checked);
     return this.#unsoundMerge("a failure that was found with merged states does not happen without merging");
   }
 
@@ -201,7 +235,7 @@ export class SearchAttempt {
   *#inconclusive(limit: Inconclusive): Pausable<Verdict> {
     const costly = this.#input.code.modules?.packages.costly ?? [];
     const sharing = `each run of a node evaluates ${costly.join(", ")} again, which the option \`share\` avoids`;
-    const finding = costly.length > 0 ? { ...limit, advice: `${limit.advice}; ${sharing}` } : limit;
+    const finding = this.#withCovered(costly.length > 0 ? { ...limit, advice: `${limit.advice}; ${sharing}` } : limit);
     const run = finding.cause.startsWith("max") && this.search && (yield* this.search.current());
     const isEndless = run && finding.cause === "maxDepth" && this.#input.settings.maxDepth === undefined;
     const range =
@@ -213,6 +247,13 @@ export class SearchAttempt {
       this.#runtime.inspector,
     );
     return { verdict: "inconclusive", ...finding, repeating: { first: range.start + 1, steps } };
+  }
+
+  #withCovered(limit: Inconclusive): Inconclusive & { readonly covered?: CoveredBound } {
+    const covered = this.search?.covered;
+    if (!covered || limit.cause === "unsoundMerge") return limit;
+    const stop = `${delaysOption(this.#input.settings, covered.delays)} stops at the covered bound`;
+    return { ...limit, covered, advice: `${stop}; for more, ${limit.advice}` };
   }
 
   *#stepsBeforeError(): Pausable<readonly TraceStep[]> {
@@ -235,8 +276,8 @@ export class SearchAttempt {
   }
 
   #stopped({ limit, isHeapFull }: Stop): Inconclusive {
-    const { settings, mode } = this.#input;
-    const smaller = `${mode === "exhaustive" ? "use fewer nodes or `faults`, or sample runs with" : "or use fewer"} ${settings.option("seeds")}; ${loopAdvice(settings)}`;
+    const { settings } = this.#input;
+    const smaller = smallerSearchAdvice(settings);
     if (limit === "interrupted")
       return { cause: "interrupted", reason: "the search was interrupted", advice: "run it again" };
     if (limit === "time")

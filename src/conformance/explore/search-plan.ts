@@ -2,6 +2,8 @@
  * What the attempts of one search have learned. A search starts with optimistic or cheap choices. When one turns out to be
  * wrong, the code that notices changes the plan and throws `Restart`.
  */
+import type { Settings } from "./options.ts";
+import type { CoveredBound } from "./outcome.ts";
 
 export class SearchPlan {
   /** Whether the orders of independent requests are merged. `later` waits until a service has many states. */
@@ -16,10 +18,17 @@ export class SearchPlan {
   readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>() };
   /** What `Date.now()` returns at the start. */
   startTime = 0;
+  /**
+   * Whether the delay-bounded search, or another that follows each run to its end with servers, is in progress. The opening
+   * of an exhaustive search clears this when it ends and records what it has `covered`, so that no attempt repeats it.
+   */
+  makesWholeRuns: boolean;
+  covered: CoveredBound | undefined;
 
-  /** `reduce` is the option of that name. Servers read the clock, and requests that share a pool are not independent. */
-  constructor(reduce: boolean | undefined, hasServers: boolean) {
+  /** Servers read the clock, and requests that share a pool are not independent. */
+  constructor({ reduce, delays }: Settings, hasServers: boolean) {
     this.isClockRead = hasServers;
-    this.mergesRequests = hasServers || reduce === false ? "never" : reduce ? "now" : "later";
+    this.makesWholeRuns = hasServers || delays !== undefined;
+    this.mergesRequests = this.makesWholeRuns || reduce === false ? "never" : reduce ? "now" : "later";
   }
 }

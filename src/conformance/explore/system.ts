@@ -32,9 +32,6 @@ interface StoreEntry extends StoreStep {
 /** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
 const maxDeadline = 3_600_000;
 
-/** Each repetition of a step evaluates a driver again, so fewer of them precede the sampling. */
-const repeatedStepsWithServers = 8;
-
 const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
   kind === "timer" && loop.timers[0]!.isPrompt;
 
@@ -92,7 +89,7 @@ export class System {
   constructor(settings: Settings, options: SystemOptions) {
     const { stores, nodes, ordered, random, stalls } = settings;
     const { code, plan, minDelay, seed } = options;
-    const repeatedSteps = options.isTested ? 0 : code.servers.size > 0 ? repeatedStepsWithServers : undefined;
+    const repeatedSteps = options.isTested || code.servers.size > 0 ? 0 : undefined;
     this.#settings = settings;
     this.#hosts = code.runtime.hosts;
     this.names = [...stores.keys(), ...nodes.keys()];
@@ -137,7 +134,8 @@ export class System {
     };
     const afterStep = () => {
       code.sharedState.look("sample");
-      if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
+      if (settings.reduce !== false && (!plan.makesWholeRuns || reductions.readsHeap))
+        code.modules?.afterStep(reductions.readsHeap);
       reductions.afterStep(this.nodes);
     };
     const common = {
@@ -145,6 +143,7 @@ export class System {
       directory: this.#directory,
       seed,
       repeatedSteps,
+      makesWholeRuns: () => plan.makesWholeRuns || options.findsLines,
       afterStep,
       findsLines: options.findsLines,
     };

@@ -3,7 +3,7 @@ import { inspect, types } from "node:util";
 import { type Inspector, isModule } from "../interception/index.ts";
 import type { TraceChange, TraceStep } from "./outcome.ts";
 import { columns, type Row } from "./rows.ts";
-import type { Run } from "./run.ts";
+import type { Run, RunStep } from "./run.ts";
 import { describeValue, encode, isHttpApplication, NodeError } from "./runtime/index.ts";
 import { changedEntries } from "./servers/index.ts";
 import { StatementTrace } from "./statement-trace.ts";
@@ -76,23 +76,39 @@ const hasView = (system: System, row: Row, index: number): boolean => {
   return !node || system.valueOf(row, node).state.status === "returned";
 };
 
+/** Like `System.viewOf`, for the rows of one run in order. It starts each node once, and not once for each row. */
+function viewReader(system: System): (row: Row, index: number) => unknown {
+  const readers = new Map(system.nodes.map((node) => [node, node.table.resultReader()]));
+  return (row, index) => {
+    const node = system.nodeAt(index);
+    return node ? readers.get(node)!(system.valueOf(row, node).local) : system.viewOf(row, index);
+  };
+}
+
+/** Whether a step may have changed what a trace shows of a store or a node. It runs no code. */
+function mayChange(system: System, { before, after }: RunStep, index: number): boolean {
+  const node = system.nodeAt(index);
+  if (!node) return system.viewIdOf(before, index) !== system.viewIdOf(after, index);
+  const isSame = system.valueOf(before, node).local === system.valueOf(after, node).local;
+  return !isSame && hasView(system, before, index) && hasView(system, after, index);
+}
+
 export function* traceOf(
   { steps, checked: { system } }: Pick<Run, "steps" | "checked">,
   inspector: Inspector | undefined,
 ): Generator<void, TraceStep[]> {
   const trace: TraceStep[] = [];
   const statements = system.hasServers ? new StatementTrace(system, steps) : undefined;
+  const [viewBefore, viewAfter] = [viewReader(system), viewReader(system)];
   for (const step of steps) {
     const { actor, before, after, describe } = step;
     const { event, effects } = describe();
     const name = system.names[actor];
     const changesIn = (index: number) =>
-      hasView(system, before, index) &&
-      hasView(system, after, index) &&
-      system.viewIdOf(before, index) !== system.viewIdOf(after, index)
-        ? changesOf(system.names[index]!, system.viewOf(before, index), system.viewOf(after, index), inspector)
+      mayChange(system, step, index)
+        ? changesOf(system.names[index]!, viewBefore(before, index), viewAfter(after, index), inspector)
         : [];
-    const result = effects.some(({ kind }) => kind === "return") ? system.viewOf(after, actor) : undefined;
+    const result = effects.some(({ kind }) => kind === "return") ? viewAfter(after, actor) : undefined;
     trace.push({
       ...(name === undefined ? {} : { actor: name }),
       time: system.timeOf(after),

@@ -21,10 +21,10 @@ export type RunResult<T> = { readonly value: T } | { readonly stop: Stop };
 export type SliceHost = <T>(slice: () => T) => Promise<T>;
 
 export interface Runner {
-  /** `progress` returns counts by their plural names, `{ pairs: 120 }`, for a progress line. */
+  /** `progress` returns counts by their plural names, `{ pairs: 120 }`, for a progress line, or the text of that line. */
   run<T>(
     work: Pausable<T>,
-    progress?: () => Readonly<Record<string, number>>,
+    progress?: () => Readonly<Record<string, number>> | string,
     within?: SliceHost,
   ): Promise<RunResult<T>>;
   /** Runs work that cannot yield. After a limit was reached it still gets a moment, so that a result can be reported. */

@@ -44,6 +44,7 @@ interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly strict?: boolean;
   /** The lcov output path, or the empty string to print coverage only. */
   readonly coverage?: string;
+  readonly delays?: number | "all";
   readonly seeds?: number;
   readonly seed?: number;
   readonly maxStates?: number;
@@ -185,11 +186,12 @@ class ExploreRun {
 
   #withOverrides(options: unknown): unknown {
     if (typeof options !== "object" || options === null) return options;
-    const { fault, strict, seeds, seed, maxStates, maxDepth, maxTime, maxMemory, replay } = this.#request;
+    const { fault, strict, delays, seeds, seed, maxStates, maxDepth, maxTime, maxMemory, replay } = this.#request;
     const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
       faults: fault && { ...(options as { faults?: object }).faults, ...fault },
       seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
+      delays,
       strict,
       maxStates,
       maxDepth,
@@ -199,7 +201,8 @@ class ExploreRun {
     };
     const given = Object.entries(overrides).filter(([, value]) => value !== undefined);
     // A flag that selects a mode replaces the mode in the file.
-    const replaced = replay !== undefined ? { seeds: undefined } : overrides.seeds ? { replay: undefined } : {};
+    const selectsMode = [replay, overrides.seeds, delays].some((flag) => flag !== undefined);
+    const replaced = selectsMode ? { replay: undefined, seeds: undefined, delays: undefined } : {};
     return { ...options, ...replaced, ...Object.fromEntries(given) };
   }
 
@@ -219,6 +222,7 @@ class ExploreRun {
     return againLine(this.#context.host.command, "explore", [this.#path], {
       ...this.#request,
       ...(!needsLimits && { maxStates: undefined, maxTime: undefined }),
+      ...(saved !== undefined && { delays: undefined }),
       only: exportName,
       seed: saved === undefined ? seed : undefined,
       replay: saved,

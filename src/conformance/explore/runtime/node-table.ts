@@ -32,6 +32,8 @@ interface History {
   readonly facts: NodeState;
   /** The node's result, if it is plain data. */
   readonly data?: Encoded | undefined;
+  /** Whether the node's function has returned something other than `undefined`. */
+  readonly hasResult?: boolean;
   /** Set if the orders of independent requests are merged. */
   readonly order?: RequestOrder | undefined;
   readonly last?: { readonly before: History; readonly input: NodeInput; readonly now: number } & StepResult;
@@ -52,10 +54,14 @@ interface State {
 const maxLiveInstances = 4096;
 /** Instances with modules are large. Those that are kept have evaluated at most this much source text in all. */
 const maxLiveSourceLength = 30_000_000;
+/** A whole run leaves its instances at its end, where few later runs need them, so only this part of them is kept. */
+const liveShareInWholeRuns = 1 / 8;
 /** The number of further histories that are tested for each merged state. */
 const maxWitnesses = 2;
 /** The first steps are all run twice, to find nondeterminism in nodes that would never be replayed. Later ones are sampled. */
 const repeatedSteps = 64;
+/** The number of steps between two samples. Whole runs repeat their common prefixes anyway. */
+const sampleInterval = { usual: 16, wholeRuns: 512 };
 
 export class NodeTable {
   readonly statistics = {
@@ -68,6 +74,8 @@ export class NodeTable {
   };
   /** The first object with methods that the node has returned, or else the latest data. */
   sample: { readonly result: unknown; readonly hasMethods: boolean } | undefined;
+  /** The length of the source text that all instances together have evaluated. */
+  evaluatedSource = 0;
   readonly #runtime: Runtime;
   readonly #options: NodeOptions;
   readonly #states: State[] = [];
@@ -161,7 +169,7 @@ export class NodeTable {
     const state = this.#states[id]!;
     if (state.view) return state.view;
     const text = this.#dataOf(id);
-    if (state.history.facts.status === "returned" && text === undefined) return undefined;
+    if (state.history.hasResult && text === undefined) return undefined;
     state.view = cached(this.#dataViews, text, () => ({ id: this.#viewCount++, value: text && decode(text) }));
     return state.view;
   }
@@ -187,10 +195,39 @@ export class NodeTable {
     return state.view;
   }
 
+  /**
+   * Returns a function that gives the node's result in a state, for reading the states of one run in order. Unlike
+   * `viewSync`, it moves a single instance forward, so each result is valid only until the next call.
+   */
+  resultReader(): (id: number) => unknown {
+    let last: { readonly history: History; readonly instance: NodeInstance } | undefined;
+    return (id) => {
+      const known = this.view(id);
+      if (known) return known.value;
+      const { history } = this.#states[id]!;
+      const prefixes = prefixesOf(history);
+      const instance =
+        last && prefixes.includes(last.history)
+          ? this.#advance(last.instance, prefixes.slice(last.history.length))
+          : this.#replay(history);
+      last = { history, instance };
+      return instance.result;
+    };
+  }
+
+  /** Throws a `NodeError` if the node does not behave in the same way when its longest history is run again. */
+  repeatLongestHistory(): void {
+    this.#replay(
+      this.#states.reduce((one, other) => (other.history.length > one.history.length ? other : one)).history,
+    );
+  }
+
   /** The sample gets sparser as histories get longer, so that it adds at most two replayed steps for each new one. */
   #isSampled({ length }: History): boolean {
-    if (this.statistics.steps <= (this.#options.repeatedSteps ?? repeatedSteps)) return true;
-    if (++this.#stepsSinceSample < Math.max(16, length / 2)) return false;
+    const isWholeRun = this.#options.makesWholeRuns?.();
+    if (!isWholeRun && this.statistics.steps <= (this.#options.repeatedSteps ?? repeatedSteps)) return true;
+    if (++this.#stepsSinceSample < Math.max(sampleInterval[isWholeRun ? "wholeRuns" : "usual"], length / 2))
+      return false;
     this.#stepsSinceSample = 0;
     return true;
   }
@@ -204,12 +241,13 @@ export class NodeTable {
   /** A step that only tests a merge needs no `orders`. */
   #extend(before: History, input: NodeInput, now: number, orders?: RequestOrders): History {
     const instance = this.#instanceAt(before);
-    const run = () => instance.runSync(input, now);
+    const run = () => this.#run(instance, input, now);
     const { result, order } = orders?.step(instance, before.order, inputKey(input), now, run) ?? { result: run() };
     this.statistics.steps++;
     this.#options.afterStep?.();
     const after = {
       ...observe(instance),
+      hasResult: instance.result !== undefined,
       incarnation: before.incarnation,
       length: before.length + 1,
       order,
@@ -221,12 +259,20 @@ export class NodeTable {
     return after;
   }
 
+  #run(instance: NodeInstance, input: NodeInput, now: number, recorded?: StepResult["effects"]): StepResult {
+    const before = sourceLengthOf(instance);
+    const result = instance.runSync(input, now, recorded);
+    this.evaluatedSource += sourceLengthOf(instance) - before;
+    return result;
+  }
+
   #keep(history: History, instance: NodeInstance): void {
     if (isFinished(history)) return;
     cached(this.#live, history, () => []).push(instance);
-    const limit = Math.min(maxLiveInstances, 8 + maxLiveSourceLength / (instance.process.modules?.size ?? 0));
+    const share = this.#options.makesWholeRuns?.() ? liveShareInWholeRuns : 1;
+    const limit = Math.min(maxLiveInstances, share * (8 + maxLiveSourceLength / sourceLengthOf(instance)));
     if (this.#live.size <= limit) return;
-    for (const old of [...this.#live.keys()].slice(0, limit / 4)) this.#live.delete(old);
+    for (const old of [...this.#live.keys()].slice(0, Math.max(1, limit / 4))) this.#live.delete(old);
   }
 
   /** Returns an instance that has had these inputs, for the caller alone. */
@@ -238,9 +284,14 @@ export class NodeTable {
 
   #replay(history: History): NodeInstance {
     const instance = new NodeInstance(this.#runtime, this.#options, history.incarnation);
-    for (const prefix of prefixesOf(history)) {
+    return this.#advance(instance, prefixesOf(history));
+  }
+
+  /** Gives an instance the last input of each of these histories, and checks that it behaves as recorded. */
+  #advance(instance: NodeInstance, prefixes: readonly History[]): NodeInstance {
+    for (const prefix of prefixes) {
       const { input, now, effects } = prefix.last!;
-      const result = instance.runSync(input, now, effects);
+      const result = this.#run(instance, input, now, effects);
       this.statistics.replayedSteps++;
       const difference = differenceOf(observationOf(prefix), { ...result, ...observe(instance) });
       if (difference) throw this.#nondeterminism(prefix, difference);
@@ -333,6 +384,7 @@ function observe(instance: NodeInstance): Pick<History, "facts" | "data"> {
   return { facts, data: facts.status === "returned" && !facts.hasMethods ? encodeData(instance.result) : undefined };
 }
 
+const sourceLengthOf = ({ process }: NodeInstance): number => process.modules?.size ?? 0;
 const observationOf = ({ last, facts, data }: History): Observation => ({ ...last!, facts, data });
 const isFinished = ({ facts, data }: History): boolean => facts.isIdle && data !== undefined;
 const lastInputText = ({ last }: History): string => inputText(last!.input, last!.before.facts.calls);

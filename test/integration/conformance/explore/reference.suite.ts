@@ -142,25 +142,32 @@ export function exploreReferenceTests(sample: Sample): void {
         const expected = referenceSearch(program, observe, maxPrefixes);
         if (!expected) throw new NothingCompared("the reference search reached its limit");
         const options = optionsOf(program);
-        const [all, ends] = [new Set<string>(), new Set<string>()];
-        const outcome = await outcomeOf({
-          ...options,
-          mergeIdle: seed % 4 === 0,
-          always: (world: unknown) => void all.add(observe(world)),
-          atEnd: (world: unknown) => void ends.add(observe(world)),
-        });
-        expect(outcome.cause ?? outcome.message ?? outcome.verdict, `seed ${seed}`).toMatch(
-          expected.ends.size > 0 ? /^holds$/ : /^(noEnd|nothingHappened)$/,
-        );
-        expect([...all].sort(), `seed ${seed}`).toEqual([...expected.all.keys()].sort());
-        expect([...ends].sort(), `seed ${seed}`).toEqual([...expected.ends.keys()].sort());
+        // With more delays than any run can use, the bounded search must reach everything too.
+        for (const delays of ["all", 1_000_000]) {
+          const [all, ends] = [new Set<string>(), new Set<string>()];
+          const outcome = await outcomeOf({
+            ...options,
+            delays,
+            mergeIdle: seed % 4 === 0,
+            always: (world: unknown) => void all.add(observe(world)),
+            atEnd: (world: unknown) => void ends.add(observe(world)),
+          });
+          const name = `seed ${seed}, delays ${delays}`;
+          expect(outcome.cause ?? outcome.message ?? outcome.verdict, name).toMatch(
+            expected.ends.size > 0 ? /^holds$/ : /^(noEnd|nothingHappened)$/,
+          );
+          expect([...all].sort(), name).toEqual([...expected.all.keys()].sort());
+          expect([...ends].sort(), name).toEqual([...expected.ends.keys()].sort());
+        }
 
-        const [check, depths] = seed % 2 === 0 && ends.size > 0 ? ["atEnd", expected.ends] : ["always", expected.all];
+        const [check, depths] =
+          seed % 2 === 0 && expected.ends.size > 0 ? ["atEnd", expected.ends] : ["always", expected.all];
         const [deepest, depth] = [...depths].at(-1)!;
         const failing = { ...options, [check]: (world: unknown) => observe(world) !== deepest };
         const { steps, replay } = await counterexampleOf(failing);
         expect(steps.length, `seed ${seed}`).toBe(depth);
         if (run % 3 === 0) expect((await counterexampleOf({ ...failing, replay })).steps).toEqual(steps);
+        if (run % 3 === 1) expect((await counterexampleOf({ ...failing, delays: 1_000_000 })).steps).toEqual(steps);
       });
     });
 }

@@ -1,7 +1,8 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
-import type { ExploreOutcome, SourceLine, ViolationKind } from "../../../../conformance/explore/index.ts";
+import type { CoveredBound, ExploreOutcome, SourceLine, ViolationKind } from "../../../../conformance/explore/index.ts";
 import type { Checked, CheckOutcome, CheckRule } from "../../checks/checked.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
+import { plural } from "../../text/numbers.ts";
 import { afterViolation } from "../code/stopped-checks.ts";
 import { messageLines, type ShowPath, violationTitle } from "./exploration-trace.ts";
 
@@ -24,10 +25,23 @@ const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly r
   deadlock: { name: "no node waits forever", rule: "stuck-node" },
 };
 
-const unexplored = {
-  random: "random runs are a sample; without `seeds`, every schedule is explored",
-  replay: "only the saved trace was run; without `replay`, every schedule is explored",
-} as const;
+/** For example, `108 schedules with at most 1 delay`. */
+export const schedulesText = ({ schedules, delays }: CoveredBound): string =>
+  `${plural(schedules, "schedule")} with at most ${plural(delays, "delay")}`;
+
+/** The reason of an inconclusive outcome, with the bound that it has covered. */
+export const inconclusiveReason = ({
+  reason,
+  covered,
+}: Extract<ExploreOutcome, { verdict: "inconclusive" }>): string =>
+  covered ? `${reason}; all ${schedulesText(covered)} are covered` : reason;
+
+/** Why a search that is not exhaustive has left out schedules. */
+function unexploredReason({ mode, bounds: { delays = 0 }, statistics: { schedules = 0 } }: ExploreOutcome): string {
+  if (mode === "random") return "random runs are a sample; without `seeds`, every schedule is explored";
+  if (mode === "replay") return "only the saved trace was run; without `replay`, every schedule is explored";
+  return `the search ran ${schedulesText({ schedules, delays })}; without \`delays\`, every schedule is explored`;
+}
 
 export function explorationChecks({ name: suite, file, outcome, showPath }: ExploredSystem): readonly Checked[] {
   const placeOf = (source?: SourceLine) => source && { place: { ...source, file: showPath(source.file) } };
@@ -52,7 +66,7 @@ export function explorationChecks({ name: suite, file, outcome, showPath }: Expl
     if (outcome.verdict === "inconclusive")
       return {
         verdict: "undecided",
-        reason: outcome.reason,
+        reason: inconclusiveReason(outcome),
         ...(outcome.cause === "interrupted" && { cause: "interrupt" }),
       };
     if (outcome.verdict !== "violated" || outcome.counterexample.violation.kind !== kind) return afterViolation;
@@ -67,6 +81,6 @@ export function explorationChecks({ name: suite, file, outcome, showPath }: Expl
   if (outcome.mode === "exhaustive" || outcome.verdict === "violated") return checks;
   return [
     ...checks,
-    { suite, file, name: "other schedules", verdict: "not requested", reason: unexplored[outcome.mode] },
+    { suite, file, name: "other schedules", verdict: "not requested", reason: unexploredReason(outcome) },
   ];
 }

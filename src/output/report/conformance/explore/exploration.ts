@@ -6,7 +6,7 @@ import type { Paint } from "../../text/paint.ts";
 import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
-import { type ExploredSystem, explorationChecks } from "./exploration-checks.ts";
+import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
 import { type ExploredTrace, exploredTrace } from "./exploration-trace.ts";
 
 export interface Exploration extends ExploredSystem {
@@ -31,16 +31,24 @@ export function explorationContent(exploration: Exploration) {
       ? []
       : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),
   ];
-  return { verdict: `${name} ${verdictOf(outcome, bounds)}`, bounds, notes };
+  const { delays } = outcome.bounds;
+  return {
+    verdict: `${name} ${verdictOf(outcome, bounds)}`,
+    bounds: delays === undefined ? bounds : `${bounds}, delays ≤ ${delays}`,
+    notes,
+  };
 }
 
 function verdictOf(outcome: ExploreOutcome, bounds: string): string {
   if (outcome.verdict === "error") return "has no verdict";
-  if (outcome.verdict === "inconclusive") return `is inconclusive ${bounds}: ${outcome.reason}`;
+  if (outcome.verdict === "inconclusive") return `is inconclusive ${bounds}: ${inconclusiveReason(outcome)}`;
   if (outcome.verdict === "violated") return `fails ${bounds}`;
   if (outcome.mode === "replay") return "passes the saved trace";
   if (outcome.mode === "random") return `passes ${plural(outcome.statistics.runs ?? 0, "random run")} ${bounds}`;
-  return `holds ${bounds}${outcome.assumptions.length > 0 ? `, under ${plural(outcome.assumptions.length, "assumption")}` : ""}`;
+  const { delays } = outcome.bounds;
+  const scope =
+    delays === undefined ? "" : `in all ${schedulesText({ delays, schedules: outcome.statistics.schedules! })}, `;
+  return `holds ${scope}${bounds}${outcome.assumptions.length > 0 ? `, under ${plural(outcome.assumptions.length, "assumption")}` : ""}`;
 }
 
 /** For example, `for crash ≤ 1, fail ≤ 2`. */
@@ -55,12 +63,13 @@ function boundsOf({ faults, stalls, until, ordered }: ExploreBounds): string {
 }
 
 const statisticsOf = ({
-  statistics: { runs, priorityRuns, serverRequests, states, transitions, depth },
+  statistics: { runs, schedules, priorityRuns, serverRequests, states, transitions, depth },
   mode,
   seconds,
 }: ExploreOutcome): string =>
   [
     ...(runs === undefined ? [] : [plural(runs, "run")]),
+    ...(schedules === undefined ? [] : [plural(schedules, "schedule")]),
     ...(mode === "exhaustive"
       ? [plural(states, "state"), plural(transitions, "transition")]
       : [plural(transitions, "step")]),

@@ -1,0 +1,131 @@
+/**
+ * Combines the delay-bounded search with the exhaustive one, on the same tables. Whole runs with few delays reach most bugs
+ * much sooner. The exhaustive search then looks for a shortest trace or, unless `delays` is given, checks all other schedules.
+ */
+import type { Pausable } from "../search/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import { DelaySearch } from "./delay-search.ts";
+import { effortOf } from "./effort.ts";
+import { ExhaustiveSearch } from "./exhaustive-search.ts";
+import { type Counts, type Finding, isRefusal, type Search, type Violated } from "./findings.ts";
+import { ModelBudgetError } from "./model-follower.ts";
+import type { Settings } from "./options.ts";
+import type { CoveredBound } from "./outcome.ts";
+import type { Run } from "./run.ts";
+import type { SearchPlan } from "./search-plan.ts";
+import { findShortest } from "./shortening.ts";
+
+/** The bounded search that precedes an exhaustive one. It ends early if a run is this long, and probably endless. */
+const opening = { delays: 1, endlessDepth: 2000 };
+/**
+ * The opening runs alone for this effort, or this part of `maxTime`. After that, the two searches take turns, so that an
+ * opening with many faults cannot hold up a failure that is a few steps from the start.
+ */
+const headStart = { effort: 15_000, timeShare: 0.25 };
+const effortPerTurn = 1000;
+
+/** Whether an error concerns one step only, so that other schedules can still be run. */
+const isLocal = (problem: unknown): boolean => isRefusal(problem) || problem instanceof ModelBudgetError;
+
+export class DelaysFirst implements Search {
+  found: Violated | undefined;
+  readonly #checked: CheckedSystem;
+  readonly #settings: Settings;
+  readonly #plan: SearchPlan;
+  readonly #seconds: () => number;
+  readonly #bounded: DelaySearch;
+  readonly #exhaustive: ExhaustiveSearch;
+  #active: DelaySearch | ExhaustiveSearch;
+
+  /** `seconds` returns the time that has been used. */
+  constructor(checked: CheckedSystem, settings: Settings, plan: SearchPlan, seconds: () => number) {
+    this.#checked = checked;
+    this.#settings = settings;
+    this.#plan = plan;
+    this.#seconds = seconds;
+    this.#bounded =
+      settings.delays === undefined
+        ? new DelaySearch(checked, settings, opening.delays, opening.endlessDepth)
+        : new DelaySearch(checked, settings, settings.delays);
+    this.#exhaustive = new ExhaustiveSearch(checked, settings);
+    this.#active = this.#bounded;
+  }
+
+  get counts(): Counts {
+    return this.#active.counts;
+  }
+
+  get covered(): CoveredBound | undefined {
+    return this.#plan.covered ?? this.#bounded.covered;
+  }
+
+  *run(): Pausable<Finding | undefined> {
+    const isBounded = this.#settings.delays !== undefined;
+    let finding: Finding | undefined;
+    try {
+      finding = yield* isBounded ? this.#bounded.run() : this.#runBoth();
+    } catch (problem) {
+      if (this.#active !== this.#bounded || !isLocal(problem)) throw problem;
+      // A failure that takes fewer steps than the refused one has priority, as in a breadth-first search.
+      const earlier = yield* this.#shortest(yield* this.current());
+      if (earlier) return earlier;
+      throw problem;
+    }
+    if (!finding || "cause" in finding || finding.isShortest) return finding;
+    this.found = finding;
+    return (yield* this.#shortest(finding.run)) ?? finding;
+  }
+
+  current(): Pausable<Run> {
+    return this.#active.current();
+  }
+
+  *#runBoth(): Pausable<Finding | undefined> {
+    const { maxTime = Number.POSITIVE_INFINITY } = this.#settings;
+    const [bounded, exhaustive] = [this.#bounded.run(), this.#exhaustive.run()];
+    for (let isFirst = true; this.#plan.makesWholeRuns; isFirst = false) {
+      this.#active = this.#bounded;
+      const opened = isFirst
+        ? yield* this.#turn(bounded, headStart.effort, headStart.timeShare * maxTime)
+        : yield* this.#turn(bounded, effortPerTurn);
+      if (opened?.value && "failure" in opened.value) return opened.value;
+      if (opened) {
+        this.#plan.makesWholeRuns = false;
+        this.#plan.covered = this.#bounded.covered;
+        break;
+      }
+      this.#active = this.#exhaustive;
+      const ended = yield* this.#turn(exhaustive, effortPerTurn);
+      if (ended) return ended.value;
+    }
+    this.#active = this.#exhaustive;
+    return yield* exhaustive;
+  }
+
+  /** Continues the work of the active search for some effort, or until a time. Returns its result if it has ended. */
+  *#turn<Result>(
+    work: Pausable<Result>,
+    effort: number,
+    endSeconds = Number.POSITIVE_INFINITY,
+  ): Pausable<{ readonly value: Result } | undefined> {
+    const spent = (): number => effortOf(this.#checked.system, this.counts.states);
+    for (const end = spent() + effort; spent() < end && this.#seconds() < endSeconds; ) {
+      const next = work.next();
+      if (next.done) return next;
+      yield;
+    }
+    return undefined;
+  }
+
+  /** A shortest failure, if one with at most about as many steps as `run` is cheap to find. */
+  *#shortest(run: Run): Pausable<Violated | undefined> {
+    try {
+      const shortest = yield* findShortest(this.#exhaustive, this.#checked, run.steps.length);
+      if (shortest && this.#settings.delays === undefined) this.#active = this.#exhaustive;
+      return shortest;
+    } catch (problem) {
+      if (isLocal(problem)) return undefined;
+      throw problem;
+    }
+  }
+}
