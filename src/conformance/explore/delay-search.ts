@@ -5,14 +5,14 @@
  * Each schedule is followed to its end before the next one begins, so a node is started at most once for each.
  */
 import { cached } from "../../base/source/index.ts";
-import { Interner, type Pausable, VisitedRows } from "../search/index.ts";
+import { Interner, IntList, type Pausable, VisitedRows } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
 import { columns, type Row } from "./rows.ts";
-import { type Run, runAlong } from "./run.ts";
+import { Run } from "./run.ts";
 import { StateLimit } from "./state-limit.ts";
 import {
   type BaseOrder,
@@ -49,6 +49,9 @@ export class DelaySearch implements Search {
   readonly #limit: StateLimit;
   /** A state is a row, followed by the number of its base order and queue. */
   readonly #states: VisitedRows;
+  /** For each state, the move and its outcome that first led there. Finding them by trial would run new steps. */
+  readonly #moves: (NodeMove | undefined)[] = [];
+  readonly #outcomes = new IntList();
   readonly #queues = new Interner<undefined>();
   /**
    * The branches at which schedules begin, by their sum of delays and faults. Lower sums run first. A row includes its
@@ -95,8 +98,13 @@ export class DelaySearch implements Search {
     return tooLong?.finding;
   }
 
-  current(): Pausable<Run> {
-    return runAlong(this.#checked, this.#states.pathTo(this.#index), (index) => this.#rowAt(index));
+  *current(): Pausable<Run> {
+    const run = new Run(this.#checked);
+    for (const index of this.#states.pathTo(this.#index).slice(1)) {
+      run.take(this.#moves[index]!, () => this.#outcomes.get(index));
+      yield;
+    }
+    return run;
   }
 
   /** Also yields the branches that are postponed in the meantime. */
@@ -146,11 +154,12 @@ export class DelaySearch implements Search {
   }
 
   /** Returns whether the state after a branch is new. A state beyond the depth limit must not hide a shorter path to it. */
-  #visit(row: Row, { order, queue, parent, depth }: Branch): boolean {
+  #visit(row: Row, { order, queue, parent, move, outcome, depth }: Branch): boolean {
     if (depth > this.#maxDepth) return true;
     const queueId = this.#queues.idOf(`${order} ${queue}`, () => undefined);
     if (!this.#states.add(Int32Array.of(...row, queueId), parent)) return false;
-    this.#index = this.#states.size - 1;
+    this.#index = this.#moves.push(move) - 1;
+    this.#outcomes.set(this.#index, outcome);
     return true;
   }
 

@@ -8,7 +8,7 @@ import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, t
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Row } from "./rows.ts";
-import { type Run, runAlong } from "./run.ts";
+import { Run } from "./run.ts";
 import { runAhead } from "./run-ahead.ts";
 import { StateLimit } from "./state-limit.ts";
 import type { Failure } from "./violations.ts";
@@ -85,12 +85,16 @@ export class ExhaustiveSearch implements Search {
     if (checked.system.serverRequests > serverRequests) this.#runsAhead &&= runAhead(checked.system, this.#target);
   }
 
-  current(): Pausable<Run> {
-    const row = this.#checked.system.newRow();
-    return runAlong(this.#checked, this.#rows.pathTo(this.#search.index), (index) => {
-      this.#rows.read(index, row);
-      return row;
-    });
+  *current(): Pausable<Run> {
+    const run = new Run(this.#checked);
+    const wanted = this.#checked.system.newRow();
+    for (const index of this.#rows.pathTo(this.#search.index).slice(1)) {
+      this.#rows.read(index, wanted);
+      run.examine();
+      run.takeTo(wanted);
+      yield;
+    }
+    return run;
   }
 
   #limit(): Inconclusive | undefined {

@@ -3,7 +3,6 @@
  * not depend on the tables, so that the schedule can be saved and taken again.
  */
 import { assert } from "../../base/source/index.ts";
-import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import type { NodeStep } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
@@ -344,19 +343,4 @@ export class Run {
         return undefined;
     }
   }
-}
-
-/** The run through the states of a search with the indexes in `path`, which starts with the initial state. */
-export function* runAlong(
-  checked: CheckedSystem,
-  path: readonly number[],
-  rowAt: (index: number) => Row,
-): Pausable<Run> {
-  const run = new Run(checked);
-  for (const index of path.slice(1)) {
-    run.examine();
-    run.takeTo(rowAt(index));
-    yield;
-  }
-  return run;
 }

@@ -6,14 +6,17 @@ import type { ExhaustiveSearch } from "./exhaustive-search.ts";
 import type { Violated } from "./findings.ts";
 import { Run } from "./run.ts";
 
-/** The search for a shortest failure may always spend `least`, and up to `most` while it looks likely to succeed. */
-const searchBudget = { least: 300, most: 8000 };
+/**
+ * The search for a shortest failure may always spend `least`. It goes on up to `most` while its forecast stays below
+ * `forecast`, which is higher because the last levels of a small system are cheaper than those in the middle.
+ */
+const searchBudget = { least: 200, most: 6000, forecast: 20_000 };
 /** Omitting steps ends at either limit. */
 const shrinkBudget = { steps: 50_000, effort: 3000 };
 
 /**
  * Continues a breadth-first search towards a problem that is known to lie `depth` steps from the start, and returns the
- * first failure. It gives up early if the remaining levels would exceed the budget, even at the cost of the current one.
+ * first failure. Its forecast assumes that each remaining level costs as much as the current one.
  */
 export function* findShortest(
   search: ExhaustiveSearch,
@@ -29,8 +32,8 @@ export function* findShortest(
     if (next.done) return next.value && "failure" in next.value ? next.value : undefined;
     if (counts.depth > level.depth) level = { depth: counts.depth, spentBefore: spent };
     spent = effortOf(system, counts.states) - start;
-    const expected = spent + (spent - level.spentBefore) * Math.max(0, depth - level.depth);
-    if (spent > searchBudget.least && expected > searchBudget.most) return undefined;
+    const forecast = spent + (spent - level.spentBefore) * Math.max(0, depth - level.depth);
+    if (spent > searchBudget.most || (spent > searchBudget.least && forecast > searchBudget.forecast)) return undefined;
     yield;
   }
 }

@@ -54,8 +54,6 @@ interface State {
 const maxLiveInstances = 4096;
 /** Instances with modules are large. Those that are kept have evaluated at most this much source text in all. */
 const maxLiveSourceLength = 30_000_000;
-/** A whole run leaves its instances at its end, where few later runs need them, so only this part of them is kept. */
-const liveShareInWholeRuns = 1 / 8;
 /** The number of further histories that are tested for each merged state. */
 const maxWitnesses = 2;
 /** The first steps are all run twice, to find nondeterminism in nodes that would never be replayed. Later ones are sampled. */
@@ -269,10 +267,9 @@ export class NodeTable {
   #keep(history: History, instance: NodeInstance): void {
     if (isFinished(history)) return;
     cached(this.#live, history, () => []).push(instance);
-    const share = this.#options.makesWholeRuns?.() ? liveShareInWholeRuns : 1;
-    const limit = Math.min(maxLiveInstances, share * (8 + maxLiveSourceLength / sourceLengthOf(instance)));
+    const limit = Math.min(maxLiveInstances, 8 + maxLiveSourceLength / sourceLengthOf(instance));
     if (this.#live.size <= limit) return;
-    for (const old of [...this.#live.keys()].slice(0, Math.max(1, limit / 4))) this.#live.delete(old);
+    for (const old of [...this.#live.keys()].slice(0, limit / 4)) this.#live.delete(old);
   }
 
   /** Returns an instance that has had these inputs, for the caller alone. */

@@ -149,7 +149,7 @@ export interface NodeOptions extends ProcessOptions {
   readonly mergeIdle?: boolean | undefined;
   /** How many of its first steps a table runs twice, to detect nondeterminism (default 64). */
   readonly repeatedSteps?: number | undefined;
-  /** Whether the search now follows each run to its end. A table then repeats fewer steps, and keeps fewer instances. */
+  /** Whether the search now follows each run to its end. A table then repeats fewer steps. */
   readonly makesWholeRuns?: (() => boolean) | undefined;
   /** Varies the random values (default 0). */
   readonly seed?: number | undefined;
