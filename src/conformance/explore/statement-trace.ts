@@ -2,6 +2,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { StatementText } from "../databases/index.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
+import { changesCatalogue, isCatalogueQuery, isConnectionSetup } from "./routine-statements.ts";
 import { columns } from "./rows.ts";
 import type { RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
@@ -17,9 +18,17 @@ export class StatementTrace {
   readonly #sent = new Map<string, string[]>();
   /** The stores and nodes between which there are several connections. */
   readonly #numbered = new Set<string>();
+  /** The connections that have run a statement of the application. What follows on them is no set-up. */
+  readonly #inUse = new Set<string>();
+  /** If the run changes the catalogue, reading it may be part of the race. */
+  readonly #showsCatalogue: boolean;
 
   constructor(system: System, run: readonly RunStep[]) {
     this.#system = system;
+    this.#showsCatalogue = run.some(({ actor, call }) => {
+      const server = system.servers[actor];
+      return server && call && changesCatalogue(statementOf(server, call, []).text);
+    });
     for (const { call } of run) {
       const [node, , number] = call?.connection ? partsOfConnection(call.connection, call.target) : [];
       if (number! > 1) this.#numbered.add(`${call!.target} ${node}`);
@@ -66,8 +75,11 @@ export class StatementTrace {
     const { summary, isError = false, isBlocked = false, changes } = (storeStep as ServerTableStep).reply;
     const session = server.sessionOf(before[columns.actors + actor]!, connection);
     const isResumed = call!.method === "send" && session?.resumesAt !== undefined;
-    const isPreparation = this.#texts.get(event.call.id)!.isPreparation && !isError && !isBlocked && !isResumed;
-    if (isPreparation || (isClose(call!) && session?.closing !== "visible")) return;
+    const { text, isPreparation } = this.#texts.get(event.call.id)!;
+    const isRoutine = isPreparation || (server.search.server.kind === "postgres" && this.#isRoutine(text, connection));
+    if ((isRoutine && !isError && !isBlocked && !isResumed) || (isClose(call!) && session?.closing !== "visible"))
+      return;
+    this.#inUse.add(connection);
     const waitsFor = server
       .holdersFor(after[columns.actors + actor]!, connection)
       .map((one) => this.#sessionName(one, server.name));
@@ -78,6 +90,10 @@ export class StatementTrace {
       effects: [],
       changes: changes?.slice(0, maxChanges) ?? step.changes,
     });
+  }
+
+  #isRoutine(sql: string, connection: string): boolean {
+    return (!this.#inUse.has(connection) && isConnectionSetup(sql)) || (!this.#showsCatalogue && isCatalogueQuery(sql));
   }
 
   #callOf(general: TraceCall, call: PendingCall): TraceCall {
