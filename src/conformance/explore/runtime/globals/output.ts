@@ -7,6 +7,8 @@ import type { Patches, Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
 
 function printLater(activity: Activity, print: () => void): void {
+  // Code may catch the exception that restarts the search, and report it: Knex takes it for a missing driver.
+  if (activity.refusal?.reason === "restart") return;
   if (!activity.isReplay && !activity.node?.process.isSilent) activity.deferred.push(print);
 }
 
