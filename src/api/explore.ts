@@ -112,7 +112,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
-   * states (default false, which only warns).
+   * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
+   * false, which only warns).
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */

@@ -99,7 +99,7 @@ export const explore = {
     strict: {
       flag: "--strict",
       library: types.boolean,
-      help: "fail a condition that returns a falsy value other than false",
+      help: "fail a condition that returns a falsy value other than false, and a search whose requests are all rejected",
       again: true,
     },
   }),

@@ -4,6 +4,7 @@ import { maxSpins } from "./event-loop.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { idleRounds } from "./idle-timers.ts";
 import type { Settings } from "./options.ts";
+import type { ExploreOutcome } from "./outcome.ts";
 import type { UserCode } from "./user-code.ts";
 import { messageOf } from "./violations.ts";
 
@@ -25,6 +26,9 @@ export class ActivitySummary {
   /** For each function that has run, whether it has never read anything. */
   readonly #isBlind = new Map<string, boolean>();
   readonly #drawingServers = new Set<string>();
+  readonly #statuses = new Set<number>();
+  readonly #usedStores = new Set<string>();
+  #hasRequestReachedStore = false;
   #hasSeenResult = false;
   #hasReadClock = false;
   #cutDelay = Number.POSITIVE_INFINITY;
@@ -47,6 +51,9 @@ export class ActivitySummary {
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
     for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
+    for (const status of system.traffic.statuses) this.#statuses.add(status);
+    for (const name of system.traffic.usedStores) this.#usedStores.add(name);
+    this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
       if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
@@ -54,9 +61,30 @@ export class ActivitySummary {
     }
   }
 
+  /** The fields of an outcome that show what the requests have reached. An empty list is left out. */
+  traffic({ servers }: UserCode): Pick<ExploreOutcome, "statuses" | "unusedServers"> {
+    const unusedServers = [...servers.keys()].filter((name) => !this.#usedStores.has(name));
+    return {
+      ...(this.#statuses.size > 0 && { statuses: [...this.#statuses].sort() }),
+      ...(this.nodeStates > 0 && unusedServers.length > 0 && { unusedServers }),
+    };
+  }
+
+  /** Set if every HTTP request was rejected before it reached a store. A redirect, as to a login page, counts too. */
+  #rejection(): Inconclusive | undefined {
+    const statuses = [...this.#statuses].sort();
+    if (this.#hasRequestReachedStore || statuses.length === 0 || statuses[0]! < 300) return undefined;
+    return {
+      cause: "allRejected",
+      reason: `every request was rejected before it reached a store, with status ${statuses.join(" or ")}`,
+      advice:
+        "check the path, body and credentials of the requests, and that the server accepts its node's name as the host",
+    };
+  }
+
   /** Why a search that found no violation has not decided anything. */
   vacuity({ ends }: Counts): Inconclusive | undefined {
-    const { atEnd, until } = this.#settings;
+    const { atEnd, until, strict } = this.#settings;
     if (!this.#made.has("arrive") && !this.#made.has("timer") && !this.#hasSeenResult)
       return {
         cause: "nothingHappened",
@@ -73,7 +101,7 @@ export class ActivitySummary {
             : "raise `until`, let the code clear its timers, or check with `always`",
       };
     const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
-    if (blind === undefined) return undefined;
+    if (blind === undefined) return strict ? this.#rejection() : undefined;
     return {
       cause: "checkReadsNothing",
       reason: `\`${blind}\` never read a store or a node from its argument, so it has seen none of the explored states`,
@@ -137,10 +165,13 @@ export class ActivitySummary {
     return assumptions;
   }
 
-  warnings(isComplete: boolean): string[] {
+  warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): string[] {
     const { faults, stalls } = this.#settings;
     const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
-    if (!isComplete) return warnings;
+    if (verdict !== "holds") return warnings;
+    const rejection = this.#rejection();
+    if (rejection) warnings.push(`${rejection.reason}; ${rejection.advice}`);
+    if (mode === "random" || mode === "replay") return warnings;
     for (const [fault, why] of [
       ["crash", "no node has work in progress"],
       ["fail", "no node makes a call"],

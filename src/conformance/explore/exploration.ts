@@ -107,8 +107,9 @@ class Exploration {
       },
       assumptions:
         verdict.verdict === "violated" ? [] : [...(activity?.assumptions(this.#code) ?? []), ...this.#code.assumptions],
+      ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
       warnings: [
-        ...(activity?.warnings(verdict.verdict === "holds" && ["exhaustive", "bounded"].includes(this.#mode)) ?? []),
+        ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),

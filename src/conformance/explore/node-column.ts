@@ -38,6 +38,7 @@ import {
 } from "./runtime/index.ts";
 import { isClose } from "./servers/index.ts";
 import { type Answer, type Request, UnexplorableError } from "./stores/index.ts";
+import type { Traffic } from "./traffic.ts";
 import { assertionIn, type Failure, thrownBy } from "./violations.ts";
 
 export type NodeMove = Move<NodeColumn>;
@@ -100,6 +101,7 @@ export interface ColumnSetting {
   readonly edits: Interner<CallerEdit>;
   /** What a caller gets when a call fails, or when the node that serves it crashes. */
   readonly failure: NumberedAnswer;
+  readonly traffic: Traffic;
   requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
 }
@@ -252,6 +254,7 @@ export class NodeColumn {
   ): NodeStep {
     const setting = this.#setting;
     const { effects } = transition;
+    setting.traffic.add(value.state, move, effects);
     const { isAlive, calls: awaited } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" ? undefined : move.argument;

@@ -191,6 +191,8 @@ export type InconclusiveCause =
   | "noEnd"
   /** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
   | "checkReadsNothing"
+  /** With `strict`: every HTTP request was rejected before it reached a store. */
+  | "allRejected"
   /** The saved failure does not fit the code any more. */
   | "staleReplay"
   /** `mergeIdle` merged states that behave differently. */
@@ -208,6 +210,10 @@ interface OutcomeBase {
   /** What was checked. The last three kinds always are. */
   readonly checked: readonly ViolationKind[];
   readonly bounds: ExploreBounds;
+  /** The statuses of the HTTP responses that nodes have received from nodes, in ascending order. Absent if there are none. */
+  readonly statuses?: readonly number[];
+  /** The PostgreSQL and Redis stores to which no node has sent a statement. Absent if there are none. */
+  readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */

@@ -17,6 +17,7 @@ import type { SearchPlan } from "./search-plan.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
 import { ServerTable } from "./servers/index.ts";
 import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "./stores/index.ts";
+import { Traffic } from "./traffic.ts";
 import type { UserCode } from "./user-code.ts";
 import { assertionIn, type Failure, Violations } from "./violations.ts";
 
@@ -64,6 +65,7 @@ export class System {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly reductions: Reductions;
+  readonly traffic: Traffic;
   readonly width: number;
   readonly violations = new Violations();
   readonly failure: NumberedAnswer;
@@ -93,6 +95,7 @@ export class System {
     this.#settings = settings;
     this.#hosts = code.runtime.hosts;
     this.names = [...stores.keys(), ...nodes.keys()];
+    this.traffic = new Traffic(stores.keys());
     this.width = columns.actors + this.names.length;
     this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
     const reductions = new Reductions(settings, plan, options.isReduced);
@@ -122,6 +125,7 @@ export class System {
       indexes: new Map(this.names.map((name, index) => [name, index])),
       edits: new Interner<CallerEdit>(),
       failure: this.failure,
+      traffic: this.traffic,
       requestOf: ({ method, args, connection }) =>
         this.#requests.intern(`${args}${method}`, (id) => ({
           id,
@@ -183,6 +187,11 @@ export class System {
   /** The number of distinct requests that the servers have run. */
   get serverRequests(): number {
     return this.servers.reduce((sum, server) => sum + (server?.search.stepCount ?? 0), 0);
+  }
+
+  /** The number of distinct steps that stores have taken. */
+  get storeSteps(): number {
+    return this.#storeEntries.size;
   }
 
   /** The initial row. */

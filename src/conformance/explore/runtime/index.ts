@@ -8,7 +8,7 @@ export { type AnyFunction, hookOf } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";
-export { type HttpHosts, httpMethodOf } from "./http/hosts.ts";
+export { type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
 export { isHttpApplication } from "./http/server-hooks.ts";
 export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";

@@ -6,7 +6,8 @@ import { restart } from "../step/activity.ts";
 
 /** The store or node that gets the requests for all other hosts. */
 export const defaultTarget = "http";
-const httpMethod = "http:fetch";
+/** The method of a request to a node that listens, unless that node is `http`. */
+export const httpMethod = "http:fetch";
 
 /** The method that an HTTP request calls. Other nodes may have a method `fetch` that has nothing to do with HTTP. */
 export const httpMethodOf = (target: string): string => (target === defaultTarget ? "fetch" : httpMethod);

@@ -26,6 +26,8 @@ export function explorationContent(exploration: Exploration) {
   );
   const notes = [
     statisticsOf(outcome),
+    ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}`] : []),
+    ...(outcome.unusedServers ? [`servers never used: ${outcome.unusedServers.join(", ")}`] : []),
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
     ...(isFailure
       ? []
