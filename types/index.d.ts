@@ -354,7 +354,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
-   * states (default false, which only warns).
+   * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
+   * false, which only warns).
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
@@ -1634,6 +1635,10 @@ interface OutcomeBase {
   /** What was checked. The last three kinds always are. */
   readonly checked: readonly ViolationKind[];
   readonly bounds: ExploreBounds;
+  /** The statuses of the HTTP responses that nodes have received from nodes, in ascending order. Absent if there are none. */
+  readonly statuses?: readonly number[];
+  /** The PostgreSQL and Redis stores to which no node has sent a statement. Absent if there are none. */
+  readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */
@@ -1661,6 +1666,8 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "noEnd"
 /** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
  | "checkReadsNothing"
+/** With `strict`: every HTTP request was rejected before it reached a store. */
+ | "allRejected"
 /** The saved failure does not fit the code any more. */
  | "staleReplay"
 /** `mergeIdle` merged states that behave differently. */

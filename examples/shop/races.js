@@ -6,7 +6,8 @@ import { postgres, redis } from "lockstep";
 
 const db = await postgres({ setup: () => execFileSync("node", ["migrate.js"], { cwd: import.meta.dirname }) });
 const cache = await redis();
-const servers = { stores: { db, cache }, env: { DATABASE_URL: db.url, REDIS_URL: cache.url, NODE_ENV: "test" } };
+const env = { DATABASE_URL: db.url, REDIS_URL: cache.url, NODE_ENV: "test" };
+const common = { stores: { db, cache }, env, delays: 1 };
 
 const shop = async ({ load }) => void (await load("./server.js"));
 const send = (method, path, body) =>
@@ -15,7 +16,7 @@ const send = (method, path, body) =>
 const buyer = async (_, customer) => (await send("POST", "/orders", { product: 1, customer })).status;
 
 export const overselling = {
-  ...servers,
+  ...common,
   nodes: { shop, ann: buyer, bob: buyer },
   always: ({ db }) => assert(db.products[0].stock >= 0, "sold more than was in stock"),
   atEnd: ({ ann, bob }) => assert.deepEqual([ann, bob].sort(), [201, 409]),
@@ -27,7 +28,7 @@ async function payer() {
 }
 
 export const doubleCharge = {
-  ...servers,
+  ...common,
   nodes: { shop, cy: payer },
   faults: { fail: 1 },
   atEnd: ({ db }) => assert(db.charges.length === 1, `charged ${db.charges.length} times`),
@@ -41,7 +42,7 @@ async function admin() {
 }
 
 export const staleCache = {
-  ...servers,
+  ...common,
   nodes: { shop, ann: visitor, admin },
   atEnd: ({ admin }) => assert(admin === 50, "the old price is still shown"),
 };

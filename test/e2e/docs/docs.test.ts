@@ -144,7 +144,7 @@ async function checkConsole(block: ConsoleBlock, session: Session, updates: Upda
 }
 
 /** Progress lines, which appear only on a slow machine: `raft, 5.1 s: 1,200 product states, 4,000 steps`. */
-const progress = /^[^\n:]+, [\d.]+ s: \d.*\n/gm;
+const progress = /^[^\n:]+, [\d.]+ s: .*\n/gm;
 
 /** Masks durations and time percentages, which vary between runs. */
 const normalise = (text: string) =>
