@@ -63,7 +63,11 @@ function folderOfPackage(folder: string): string {
   return above === folder || disk.kind(join(folder, "package.json")) === "file" ? folder : folderOfPackage(above);
 }
 
-export const files: Files = { ...disk, packageFolder: folderOfPackage(dirname(fileURLToPath(import.meta.url))) };
+export const files: Files = {
+  ...disk,
+  onFallback,
+  packageFolder: folderOfPackage(dirname(fileURLToPath(import.meta.url))),
+};
 
 /** The real file system, with one in-memory file added. */
 const withText = ({ file, text }: ModelText): Files => ({
@@ -71,3 +75,12 @@ const withText = ({ file, text }: ModelText): Files => ({
   kind: (path) => (resolve(path) === resolve(file) ? "file" : files.kind(path)),
   read: (path) => (resolve(path) === resolve(file) ? new TextEncoder().encode(text) : files.read(path)),
 });
+
+const emittedFallbacks = new Set<string>();
+
+/** Emits the warning about a released text, once in each process. */
+function onFallback(warning: Diagnostic): void {
+  const text = printableLines(diagnosticText(warning, paint, width, "warning"));
+  if (!emittedFallbacks.has(text)) process.emitWarning(text, "LockstepWarning");
+  emittedFallbacks.add(text);
+}

@@ -13,7 +13,7 @@ import type { Host } from "./host.ts";
 import { overwriteError } from "./input-files.ts";
 
 /** The part of the host that reading models needs. */
-export interface Files extends Pick<Host, "kind" | "read" | "packageFolder"> {
+export interface Files extends Pick<Host, "kind" | "read" | "packageFolder" | "onFallback"> {
   /** If present, models come from here instead of from files. They have no syntax errors. */
   readonly library?: Library;
 }
@@ -189,6 +189,7 @@ export function createLibrary(host: Files): SpecLibrary {
   return {
     diagnostics,
     load,
+    onFallback: host.onFallback,
     open: (path) => load(path)?.file,
     resolve: (use, from) => resolveUse(host, use, from),
   };

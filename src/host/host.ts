@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Diagnostic } from "../base/source/index.ts";
 import type { CancellableResult, CheckerEnvironment } from "../checker/driver/index.ts";
 import { makeFolder } from "../conformance/cluster/disk/make-folder.ts";
 import type { Output } from "../output/report/index.ts";
@@ -45,6 +46,8 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** Makes SIGTERM an interrupt; it otherwise ends the process. Absent in hosts without signals. */
   readonly withTermination?: typeof withTermination;
+  /** Reports that a model falls back to the released text of a bundled model. It may get the same warning repeatedly. */
+  readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
   /** The files that the command has read, which its outputs must not replace. */
   readonly inputs?: InputFiles;
   /** The script of the processes that use the other cores, and how often to consider starting them. If absent, there are none. */

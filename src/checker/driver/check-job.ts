@@ -4,61 +4,28 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import {
-  type Coverage,
-  type Finding,
-  type RunResult,
-  runScenario,
-  verdictKind,
-  warningsOf,
-} from "../counterexample/index.ts";
+import { type Finding, runScenario, verdictKind, warningsOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
-import { Cancelled, type Profile } from "../search/index.ts";
+import { Cancelled } from "../search/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { planRemoval } from "./dead-data-plan.ts";
 import type { CheckerEnvironment } from "./environment.ts";
-import { checkExpectation, countMismatch, type Expectation, missingViolation, withoutCounts } from "./expectation.ts";
+import { checkExpectation, countMismatch, missingViolation, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
+import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
+import { withReleasedTexts } from "./released-checks.ts";
 import type { JobRequest, SearchRequest } from "./request.ts";
 import { continuesAfterViolation, identityOf } from "./search-identity.ts";
 import { checksProperty, type Job } from "./selection.ts";
-import { type Simulation, simulateModel } from "./simulate.ts";
+import { simulateModel } from "./simulate.ts";
 import { limitOf } from "./stopped.ts";
 import { type DiskUse, withDiskProgress } from "./storage-folder.ts";
 import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
 import { type SearchWithWalks, withWalksAtLimit } from "./walks-at-limit.ts";
-
-export interface JobResult extends SearchWithWalks {
-  readonly job: Job;
-  readonly machine: Machine;
-  readonly runs: readonly RunResult[];
-  readonly profile?: Profile;
-  readonly coverage?: Coverage;
-  /** Warnings, such as those about properties that hold vacuously. */
-  readonly warnings: readonly Diagnostic[];
-  /** Present if the request asks to check the file's `expect` clause, and there is one. */
-  readonly expectation?: Expectation;
-  /**
-   * If the `expect` clause was not being checked: the part of it that the result contradicts, unless a violation
-   * already explains that.
-   */
-  readonly mismatch?: Expectation;
-  /** Present only for random walks. */
-  readonly simulation?: Simulation;
-  /** Present only for a disk-backed search. */
-  readonly disk?: DiskUse;
-  /** The tasks after the search that a limit stopped. */
-  readonly unfinished: readonly UnfinishedTask[];
-}
-
-interface UnfinishedTask {
-  readonly task: "scenarios" | "warnings" | "profile" | "coverage";
-  readonly limit: "time" | "memory" | "interrupted";
-}
 
 /** Whether no shorter traces lead to the findings. */
 export const hasShortestTraces = ({ verdict, simulation }: Pick<JobResult, "verdict" | "simulation">): boolean =>
@@ -74,18 +41,33 @@ export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
 export async function checkJob(job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> {
   const watch = new Supervisor(environment, request);
   try {
-    const result = await runJob(job, request, environment, watch);
-    if (!isExpectedViolationAbsent(result, request)) return result;
-    // The search looked only for the expected violation and did not find it, so the other properties still have to be
-    // checked.
-    const whole = watch.cancellable(() => job.withAllProperties?.());
-    if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
-    const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const second = await runJob(whole, { ...request, maxTime }, environment, watch);
-    return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
+    const result = await runWithAllProperties(job, request, environment, watch);
+    return await withReleasedTexts(result, (released) =>
+      runWithAllProperties(released, request, environment, watch, timeLeft(request, watch)),
+    );
   } finally {
     watch.end();
   }
+}
+
+const timeLeft = ({ maxTime }: JobRequest, watch: Supervisor): number | undefined =>
+  maxTime && Math.max(0, maxTime - watch.seconds);
+
+async function runWithAllProperties(
+  job: Job,
+  request: JobRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+  maxTime = request.maxTime,
+): Promise<JobResult> {
+  const result = await runJob(job, { ...request, maxTime }, environment, watch);
+  if (!isExpectedViolationAbsent(result, request)) return result;
+  // The search looked only for the expected violation and did not find it, so the other properties still have to be
+  // checked.
+  const whole = watch.cancellable(() => job.withAllProperties?.());
+  if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
+  const second = await runJob(whole, { ...request, maxTime: timeLeft(request, watch) }, environment, watch);
+  return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
 }
 
 /** Random walks cannot show that the expectation is stale, but they can still find another violation. */

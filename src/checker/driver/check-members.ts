@@ -3,8 +3,9 @@
  * member.
  */
 import type { Phase } from "../../base/source/index.ts";
-import { checkJob, type JobResult, refuteJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
+import { checkJob, refuteJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
 import { CounterexampleCache } from "./families/counterexamples.ts";
+import type { JobResult } from "./job-result.ts";
 import type { JobRequest } from "./request.ts";
 import type { Family, Job } from "./selection.ts";
 import type { Supervisor } from "./supervisor.ts";

@@ -1,10 +1,11 @@
 /** Runs model checks: turns a file and a request into verdicts. */
 
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, hasShortestTraces, type JobResult, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
+export { checkJob, hasShortestTraces, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
 export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./environment.ts";
 export type { Expectation } from "./expectation.ts";
+export type { JobResult } from "./job-result.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
 export { reachesAny } from "./reachability.ts";

@@ -22,7 +22,9 @@ import {
   type Model,
   type Program,
   propertyUsesHistory,
+  type ReleasedText,
   settingName,
+  withFallbackWarning,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
@@ -49,6 +51,12 @@ export interface Job {
    * expects.
    */
   readonly withAllProperties?: () => Job | undefined;
+  /** The earlier texts of the bundled models that the job uses. It is a function, so that traversals do not enter them. */
+  readonly releasedTexts: () => readonly ReleasedText[];
+  /** Returns the same job with one of those texts and a warning that gives `reason`, or undefined if that has errors. */
+  readonly withReleasedText: (text: ReleasedText, reason: string) => Job | undefined;
+  /** For a job from `withReleasedText`, the release and the reason. */
+  readonly fallback?: { readonly release: string; readonly reason: string } | undefined;
   /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
   /**
@@ -243,6 +251,7 @@ interface SelectionContext {
   readonly configuration: Configuration;
   readonly isStandard: boolean;
   readonly choice: SelectionOptions;
+  readonly fallback?: Job["fallback"];
 }
 
 /** Selects a family, or a single job if all of its parameters are given. */
@@ -277,6 +286,15 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
   const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || isListed(name, judged) };
   const lowered = (given: readonly Setting[]) => lower(program, unit, override(settings, given), options);
   const { value: model, diagnostics } = lowered(choice.settings);
+  const withReleasedText = (text: ReleasedText, reason: string) => {
+    const released = { program: withFallbackWarning(text, reason), unit: text.program.models.get(unit.name.text)! };
+    return selectJob({ ...context, ...released, fallback: { release: text.release, reason } }, member).value;
+  };
+  // Linking has tried only the default configuration, and an error may depend on the settings.
+  for (const text of model ? [] : (program.releasedTexts ?? [])) {
+    const released = withReleasedText(text, diagnostics[0]!.message);
+    if (released) return { value: released, diagnostics: [] };
+  }
   if (!model) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
   const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
   if (unknown.length > 0) return { diagnostics: unknown };
@@ -294,6 +312,9 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
       wanted && choice.only.length === 0 && !configuration.checks
         ? () => selectJob({ ...context, choice: { ...choice, every: true } }, member).value
         : undefined,
+    releasedTexts: () => program.releasedTexts ?? [],
+    withReleasedText,
+    fallback: context.fallback,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],

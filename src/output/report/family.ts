@@ -67,7 +67,10 @@ export class FamilySummary {
     const isShared = (one: Diagnostic) =>
       warnings.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
     this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
-    this.warnings = this.#first ? this.warnings.filter(isShared) : warnings;
+    // A released text is reported even if only one member uses it.
+    const released = [...this.warnings, ...warnings].find(({ rule }) => rule === "released-text");
+    const shared = this.#first ? this.warnings.filter(isShared) : warnings;
+    this.warnings = !released || shared.includes(released) ? shared : [released, ...shared];
     this.#first ??= result;
   }
 

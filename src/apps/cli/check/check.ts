@@ -65,7 +65,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   const conflict = validateOptions(request);
   if (conflict) return concludeWithErrors(request, context, [conflict], exitCodes.usage);
   const expanded = expandPaths(context.host, request.paths);
-  const library = createLibrary(context.host);
+  // The warning about a released text is part of the results.
+  const library = createLibrary({ ...context.host, onFallback: undefined });
   const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
   const lacking: SkippedModel[] = [];

@@ -64,7 +64,9 @@ export async function checkFamily(
     watch.end();
   }
   results.addFamily(summary);
-  if (request.json || request.asRun || (request.quiet && allHold(results.checks.slice(first)))) return;
+  const isNotable =
+    !allHold(results.checks.slice(first)) || summary.warnings.some(({ rule }) => rule === "released-text");
+  if (request.json || request.asRun || (request.quiet && !isNotable)) return;
   print(summary.text(paint, width));
   for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
 }

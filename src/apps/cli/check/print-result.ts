@@ -107,8 +107,10 @@ export function printResult(
     for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
     for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
   }
-  if (!request.quiet || request.strict)
-    for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
+  // A released text changes what the verdict is about, so `--quiet` does not hide it.
+  for (const warning of result.warnings)
+    if (!request.quiet || request.strict || warning.rule === "released-text")
+      print(diagnosticText(warning, paint, width, "warning"));
   if (missed) {
     const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
     print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);

@@ -73,17 +73,28 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     }),
   );
   const errors = [...library.diagnostics, ...selected.diagnostics];
-  const job: Job | undefined = selected.value?.jobs[0];
-  if (errors.length > 0 || !job) return refuse(errors, exitCodeOfErrors(errors));
-  if (!request.json && !request.quiet) context.printDiagnostics(job.model.deprecations, "warning");
+  const current: Job | undefined = selected.value?.jobs[0];
+  if (errors.length > 0 || !current) return refuse(errors, exitCodeOfErrors(errors));
+  if (!request.json && !request.quiet) context.printDiagnostics(current.model.deprecations, "warning");
 
   const started = host.now();
   const watch = new Supervisor(host, request);
+  let job = current;
   let machine: Machine;
   let result: ReturnType<typeof replay>;
   try {
     machine = watch.cancellable(() => createMachine(job.model));
     result = watch.cancellable(() => replay(document, origin, machine));
+    // The trace may have been saved with an earlier text of a bundled model.
+    for (const text of current.releasedTexts()) {
+      const released = result.kind === "stale" && current.withReleasedText(text, "the trace is stale");
+      if (!released) continue;
+      const other = watch.cancellable(() => createMachine(released.model));
+      const replayed = watch.cancellable(() => replay(document, origin, other));
+      if (replayed.kind === "stale") continue;
+      [job, machine, result] = [released, other, replayed];
+      context.printDiagnostics(released.model.deprecations.slice(0, 1), "warning");
+    }
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;

@@ -20,6 +20,7 @@ import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
 const diagnosticKey = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
+const isAboutFile = ({ rule }: Diagnostic): boolean => rule === "deprecated" || rule === "released-text";
 
 export class Results {
   readonly json: JsonResult[] = [];
@@ -55,8 +56,7 @@ export class Results {
   add(result: JobResult, checks: readonly Checked[], isShown = true): void {
     const request = this.#request;
     const warnings = this.unreported(result.warnings);
-    for (const warning of warnings)
-      if (isShown && warning.rule === "deprecated") this.#deprecated.add(diagnosticKey(warning));
+    for (const warning of warnings) if (isShown && isAboutFile(warning)) this.#deprecated.add(diagnosticKey(warning));
     if (request.json) this.json.push(jsonOfResult(result, request));
     else if (isShown)
       printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
@@ -76,7 +76,7 @@ export class Results {
 
   /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */
   unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
-    return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(diagnosticKey(warning)));
+    return warnings.filter((warning) => !this.#deprecated.has(diagnosticKey(warning)));
   }
 
   /** Adds the summary of a family. Call it after adding the members. */

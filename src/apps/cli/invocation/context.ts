@@ -37,11 +37,18 @@ export interface CommandContext {
 const maxDiagnostics = 50;
 
 export function createContext(given: Host, listener?: CommandListener): CommandContext {
-  const host = { ...given, output: guardOutput(given.output), errors: guardOutput(given.errors) };
+  const fallbacks = new Set<string>();
+  /** A command may load its model many times, but prints the warning about a released text once. */
+  const isNew = ({ rule, span, message }: Diagnostic): boolean => {
+    const key = `${span?.source.path} ${message}`;
+    return rule !== "released-text" || (!fallbacks.has(key) && Boolean(fallbacks.add(key)));
+  };
+  const onFallback = (warning: Diagnostic) => context.printDiagnostics([warning], "warning");
+  const host = { ...given, onFallback, output: guardOutput(given.output), errors: guardOutput(given.errors) };
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
   const width = Math.max(40, host.output.columns);
-  return {
+  const context: CommandContext = {
     host,
     paint,
     width,
@@ -49,7 +56,8 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     printLine: (line) => host.output.write(`${printable(line)}\n`),
     printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),
     print: (text) => host.output.write(`${text}\n`),
-    printDiagnostics(diagnostics, severity = "error") {
+    printDiagnostics(all, severity = "error") {
+      const diagnostics = severity === "error" ? all : all.filter(isNew);
       listener?.({ kind: "diagnostics", diagnostics, severity });
       for (const plain of diagnostics.slice(0, maxDiagnostics)) {
         const diagnostic = { ...plain, hint: plain.hint && withCommand(plain.hint, host.command) };
@@ -60,4 +68,5 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
       if (diagnostics.length > maxDiagnostics) host.errors.write(`… and ${diagnostics.length - maxDiagnostics} more\n`);
     },
   };
+  return context;
 }

@@ -60,8 +60,15 @@ export type ModelJob = z.infer<typeof modelJobSchema>;
 export const checkResultSchema = z.union([
   /** A limit was reached before the search began. */
   z.object({ limit: z.enum(["time", "memory"]) }),
-  /** A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`. */
-  z.object({ hasAllProperties: z.boolean(), graph: objectGraphSchema }),
+  /**
+   * A `JobResult` without its job and machine. `hasAllProperties` says that its job is that of `withAllProperties`, and
+   * `fallback` that it is that of `withReleasedText`.
+   */
+  z.object({
+    hasAllProperties: z.boolean(),
+    fallback: z.object({ release: z.string(), reason: z.string() }).optional(),
+    graph: objectGraphSchema,
+  }),
 ]);
 export type CheckResult = z.infer<typeof checkResultSchema>;
 

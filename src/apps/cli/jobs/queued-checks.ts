@@ -154,7 +154,9 @@ const hasFailedWalk = (json: unknown): boolean =>
 function decodeResult(json: unknown, asked: Job): JobResult | "time" | "memory" {
   const result = checkResultSchema.parse(json);
   if ("limit" in result) return result.limit;
-  const job = result.hasAllProperties ? asked.withAllProperties!()! : asked;
+  const text = asked.releasedTexts().find(({ release }) => release === result.fallback?.release);
+  const checked = text ? asked.withReleasedText(text, result.fallback!.reason)! : asked;
+  const job = result.hasAllProperties ? checked.withAllProperties!()! : checked;
   const machine = createMachine(job.model);
   const decoded = decodeGraph(result.graph, job, machine);
   resultOutline.parse(decoded);

@@ -44,7 +44,12 @@ export class ModelJobRunner {
     }
     try {
       const { job: checked, machine: _machine, ...result } = await checkJob(job, request, environment);
-      return { hasAllProperties: checked !== job, graph: encodeGraph(result, checked) } satisfies CheckResult;
+      const hasAllProperties = job.wanted !== undefined && checked.wanted === undefined;
+      return {
+        hasAllProperties,
+        fallback: checked.fallback,
+        graph: encodeGraph(result, checked),
+      } satisfies CheckResult;
     } catch (error) {
       const limit = limitOf(error);
       if (limit === undefined || limit === "interrupted") throw error;

@@ -38,7 +38,7 @@ export function siteReader(
     });
     const inPackage = nameIn(host.packageFolder, path);
     const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config, overrides };
-    link(opened.path, library);
+    link(opened.path, { ...library, onFallback: host.onFallback });
     return { files: { ...files, ...Object.fromEntries(library.texts) }, opened };
   };
 }

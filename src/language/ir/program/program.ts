@@ -3,7 +3,7 @@
  * and `lower` turns one of its models and a list of settings into a typed `Model`.
  */
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
-import type { Comprehension, ExpectedOutcome, File, Setting, Unit } from "../../syntax/tree.ts";
+import type { Comprehension, ExpectedOutcome, File, Setting, Text, Unit } from "../../syntax/tree.ts";
 import type { Derivation } from "./variant-parts.ts";
 
 export interface Program {
@@ -18,8 +18,20 @@ export interface Program {
   readonly variants: ReadonlyMap<string, Derivation>;
   /** The names in text that the parser skipped because of syntax errors. */
   readonly skippedNames: ReadonlySet<string>;
-  /** Warnings about deprecated syntax in these files. */
+  /** Warnings about deprecated syntax in these files, and about a fallback to a released text. */
   readonly deprecations: readonly Diagnostic[];
+  /** The earlier texts of its bundled models, newest first. Absent if there are none, or if a `use` selects a release. */
+  readonly releasedTexts?: readonly ReleasedText[];
+}
+
+/** A program, linked with the bundled models of an earlier release. It may still have type errors. */
+export interface ReleasedText {
+  readonly release: string;
+  readonly program: Program;
+  /** The bundled files that changed after the release, as they appear in a message. */
+  readonly files: string;
+  /** The `use` in the user's files that leads to the first of them. */
+  readonly use: Text;
 }
 
 /** A `check NAME { … } expect …` of a model. A model with no checks has one named `default`, with no settings. */
@@ -42,4 +54,6 @@ export interface Configuration {
 export interface Library {
   resolve(use: string, from: string): string;
   load(path: string): { readonly file?: File; readonly failed: boolean } | undefined;
+  /** Receives the warning each time that `link` falls back to a released text. The program has the warning too. */
+  readonly onFallback?: ((warning: Diagnostic) => void) | undefined;
 }

@@ -58,7 +58,12 @@ export async function checkCandidate(
     maxStates: isOther ? maxStatesOfOtherConfigurations : undefined,
   };
   try {
-    return await checkJob(job, { ...defaultRequest, ...limits, compares: isOther, workers: 1 }, context.world);
+    // An edit is a fix only if it works with the text of the bundled models that has the failure.
+    return await checkJob(
+      { ...job, releasedTexts: () => [] },
+      { ...defaultRequest, ...limits, compares: isOther, workers: 1 },
+      context.world,
+    );
   } catch (error) {
     if (limitOf(error) === undefined) throw error;
     return undefined;

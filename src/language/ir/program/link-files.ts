@@ -8,11 +8,8 @@ import type { Library, Program } from "./program.ts";
 import { Reporter } from "./reporter.ts";
 import { deriveVariants } from "./variants.ts";
 
-/**
- * Loads `path` and its transitive `use`s through `library`. The library reports syntax errors; this function reports
- * only errors that involve several files or units. There is no result if the entry file cannot be loaded.
- */
-export function link(path: string, library: Library): Phase<Program> {
+/** Links exactly the files that `library` resolves. `link` also chooses among the texts of bundled models. */
+export function linkFiles(path: string, library: Library): Phase<Program> {
   const reporter = new Reporter();
   const theories = new Map<string, Unit>();
   const models = new Map<string, Unit>();

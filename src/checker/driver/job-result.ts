@@ -1,0 +1,38 @@
+/** The result of all checks for one configuration. */
+import type { Diagnostic } from "../../base/source/index.ts";
+import type { Coverage, RunResult } from "../counterexample/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+import type { Profile } from "../search/index.ts";
+import type { Expectation } from "./expectation.ts";
+import type { Job } from "./selection.ts";
+import type { Simulation } from "./simulate.ts";
+import type { DiskUse } from "./storage-folder.ts";
+import type { SearchWithWalks } from "./walks-at-limit.ts";
+
+export interface JobResult extends SearchWithWalks {
+  readonly job: Job;
+  readonly machine: Machine;
+  readonly runs: readonly RunResult[];
+  readonly profile?: Profile;
+  readonly coverage?: Coverage;
+  /** Warnings, such as those about properties that hold vacuously. */
+  readonly warnings: readonly Diagnostic[];
+  /** Present if the request asks to check the file's `expect` clause, and there is one. */
+  readonly expectation?: Expectation;
+  /**
+   * If the `expect` clause was not being checked: the part of it that the result contradicts, unless a violation
+   * already explains that.
+   */
+  readonly mismatch?: Expectation;
+  /** Present only for random walks. */
+  readonly simulation?: Simulation;
+  /** Present only for a disk-backed search. */
+  readonly disk?: DiskUse;
+  /** The tasks after the search that a limit stopped. */
+  readonly unfinished: readonly UnfinishedTask[];
+}
+
+export interface UnfinishedTask {
+  readonly task: "scenarios" | "warnings" | "profile" | "coverage";
+  readonly limit: "time" | "memory" | "interrupted";
+}

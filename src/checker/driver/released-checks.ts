@@ -1,0 +1,69 @@
+/**
+ * Keeps the verdict of a variant that compiles with several texts of a bundled model. The current text comes first. If
+ * the check fails with it, the `expect` clause is the only record of what its author saw, so a released text that meets
+ * the clause is used instead, with a warning. Without such a clause, a counterexample always stands.
+ */
+import { type ReleasedText, releasedTextWarning } from "../../language/ir/index.ts";
+import { type Finding, verdictKind } from "../counterexample/index.ts";
+import { checkExpectation } from "./expectation.ts";
+import type { JobResult } from "./job-result.ts";
+import type { Job } from "./selection.ts";
+
+/** Returns `result`, or that of the newest released text with which the check passes. `run` checks one job. */
+export async function withReleasedTexts(result: JobResult, run: (job: Job) => Promise<JobResult>): Promise<JobResult> {
+  const { job, verdict } = result;
+  const texts = job.releasedTexts();
+  const reason = texts.length > 0 && !result.simulation ? failureOf(result) : undefined;
+  if (reason === undefined) return result;
+  for (const text of texts) {
+    const released = job.withReleasedText(text, reason);
+    if (!released) continue;
+    if (!hasExpectation(job) && verdict.findings.length > 0) {
+      const gained = verdict.findings.map(propertyOf).find((name) => name !== undefined && !declares(released, name));
+      if (!gained) continue;
+      // A claim that is not reached has no counterexample: the bounds were chosen before the model had the claim.
+      if (verdict.findings.some(({ kind }) => kind !== "unreached"))
+        return withWarning(result, text, `does not have \`${gained}\``);
+    }
+    const other = await run(released);
+    if (failureOf(other) !== undefined) continue;
+    return verdictKind(other.verdict) === "inconclusive"
+      ? withWarning(result, text, "was also tried, but is undecided")
+      : other;
+  }
+  return result;
+}
+
+const hasExpectation = ({ configuration, isAsWritten, isNarrowedByUser }: Job): boolean =>
+  configuration.outcomes.length > 0 && isAsWritten && !isNarrowedByUser;
+
+/** Says how a result contradicts its file, in which a check without an `expect` clause is meant to hold. */
+function failureOf({ job, verdict, runs, expectation, mismatch }: JobResult): string | undefined {
+  const failed = runs.find(({ failure }) => failure);
+  const [finding] = verdict.findings;
+  // Without `--all`, the search ends at the first of several expected violations.
+  const isExpected = job.configuration.outcomes.some(
+    (one) => (one.kind === "violates" || one.kind === "deadlocks") && checkExpectation([one], verdict).met !== false,
+  );
+  if (finding && !isExpected) return findingText(finding);
+  if (expectation?.met === false || mismatch)
+    return `the check \`${job.configuration.name}\` misses its \`expect\` clause`;
+  return failed && `the scenario \`${failed.run.name}\` fails`;
+}
+
+function findingText(finding: Finding): string {
+  if (finding.kind === "deadlock") return "there is a deadlock";
+  if (finding.kind === "error") return finding.failure.message;
+  return `\`${finding.property.name}\` is ${finding.kind === "unreached" ? "not reached" : "violated"}`;
+}
+
+const propertyOf = (finding: Finding): string | undefined =>
+  "property" in finding ? finding.property?.name : undefined;
+
+const declares = ({ model }: Job, property: string): boolean =>
+  [...model.properties, ...model.behaviours.properties].some(({ name }) => name === property);
+
+function withWarning(result: JobResult, text: ReleasedText, predicate: string): JobResult {
+  const warning = releasedTextWarning(text, `the text of ${text.files} from release ${text.release} ${predicate}`);
+  return { ...result, warnings: [...result.warnings, warning] };
+}

@@ -1,0 +1,47 @@
+/**
+ * Finds the texts that the bundled models had in earlier releases. The package keeps a file in `released/RELEASE` only
+ * if the next release changed its declarations, so a release's text of a file is the first one found in that release,
+ * in the later releases, and among the current files. Users' own `models` folders have no `released` next to them, and
+ * are therefore never affected.
+ */
+import type { Library } from "./program.ts";
+
+/** The releases that had variants, from oldest to newest. */
+export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e"];
+
+/** The parts of a path such as `node_modules/lockstep/released/e7064343/models/raft.spec`. */
+interface BundledPath {
+  /** The package's folder, which is empty or ends with a separator. */
+  readonly root: string;
+  /** Undefined for a current file. */
+  readonly release: string | undefined;
+  /** `models/raft.spec`. */
+  readonly file: string;
+}
+
+/** Splits a path that has the form of a bundled file's. Returns undefined for any other path. */
+export function parseBundledPath(path: string): BundledPath | undefined {
+  const [, folder = "", file] = /^(.*[\\/])?((?:models|spec|examples)[\\/].+)$/.exec(path) ?? [];
+  if (file === undefined) return undefined;
+  const [, root = "", release = ""] = /^(.*[\\/])?released[\\/](\w+)[\\/]$/.exec(folder) ?? [];
+  return releasesWithVariants.includes(release) ? { root, release, file } : { root: folder, release: undefined, file };
+}
+
+export const pathInRelease = ({ root, file }: BundledPath, release: string): string =>
+  root + ["released", release, file].join(file.includes("\\") ? "\\" : "/");
+
+/** Returns the path of the text that the file at `path` had in `release`. Any file that is not bundled keeps its path. */
+export function releasedPath(path: string, release: string, library: Library): string {
+  const bundled = parseBundledPath(path);
+  if (!bundled) return path;
+  const kept = releasesWithVariants
+    .slice(releasesWithVariants.indexOf(release))
+    .map((one) => pathInRelease(bundled, one));
+  return kept.find((one) => library.load(one)) ?? bundled.root + bundled.file;
+}
+
+/** Returns a library in which every `use` of a bundled file leads to its text in `release`. */
+export const libraryOfRelease = (library: Library, release: string): Library => ({
+  load: (path) => library.load(path),
+  resolve: (use, from) => releasedPath(library.resolve(use, from), release, library),
+});
