@@ -23,6 +23,8 @@ export interface Solution {
   readonly suggested: readonly Equation[];
   /** False if the path was not followed to its end, so that constraints and later choices are missing. */
   readonly isComplete: boolean;
+  /** False if some values may satisfy the constraints without taking the path, as for `x * x`. */
+  readonly isExact: boolean;
 }
 
 /** The number of steps that one query may execute, over all its paths. */
@@ -54,29 +56,21 @@ export class ChoiceSolver {
       const execution = new SymbolicExecution(this.#evaluator, path, this.#solved, observedKeys);
       const solution = { made: execution.made, constraints: path.constraints, suggested: [] as Equation[] };
       executed += steps.length;
-      if (executed > maxExecutedSteps) return yield { ...solution, isComplete: false };
-      let isComplete = true;
+      if (executed > maxExecutedSteps) return yield { ...solution, isComplete: false, isExact: false };
+      let [isComplete, isExact] = [true, false];
       try {
         let slots = (steps[0]!.state as StoredState).slots;
         for (const slot of unknown)
           slots = slots.with(this.#indexOf(slot), this.#anyValue(slot, slots[this.#indexOf(slot)]!, path));
-        for (const step of steps) {
-          const earlier = execution.sent.length;
-          slots = this.#observe(
-            step,
-            execution.step(step, slots),
-            execution.sent.slice(earlier),
-            path,
-            solution.suggested,
-          );
-        }
+        for (const step of steps) slots = this.#step(step, slots, execution, path, solution.suggested);
+        isExact = path.finish();
       } catch (problem) {
         const failure = problem instanceof ModelFailure ? problem.failure : undefined;
         if (problem === infeasible || (failure && !failure.exceeded && !isEvaluatorLimit(failure))) continue;
         if (!(problem instanceof Unsupported || failure)) throw problem;
         isComplete = false;
       }
-      yield { ...solution, isComplete };
+      yield { ...solution, isComplete, isExact };
     } while (choices.advance());
   }
 
@@ -90,29 +84,39 @@ export class ChoiceSolver {
     return this.#evaluator.universe.slot(variable, owner);
   }
 
-  /** Constrains the outcome of a step by its observation, and returns the slots with the observed values in place. */
-  #observe(
-    { state, observation }: ObservedStep,
-    after: readonly Value[],
-    sent: readonly Envelope[],
+  /** Takes a step, constrains it by its observation, and returns the slots with the observed values in place. */
+  #step(
+    step: ObservedStep,
+    start: readonly Value[],
+    execution: SymbolicExecution,
     path: SymbolicPath,
     suggested: Equation[],
   ): readonly Value[] {
+    const { state, observation } = step;
+    const earlier = execution.sent.length;
+    const after = execution.step(step, start);
+    const sent = execution.sent.slice(earlier);
     if (!observation) return after;
     const { extent, targets, messages } = observation;
     const isBinding = extent !== "intermediate";
     const equations = isBinding ? [] : suggested;
     const match = (value: Value, observed: Value | undefined): void =>
       path.require(observed === undefined || path.match(value, observed, equations) || !isBinding);
+    for (const one of observation.before ?? []) match(start[this.#indexOf(one)]!, one.value);
     const slots = [...after];
     for (const target of targets) {
       const [at, before] = [this.#indexOf(target), state.get(target.variable, target.owner)];
+      if (target.isRelative && !equal(start[at]!, before)) continue;
       const mayStay = extent === "part" && target !== observation.reached && !equal(before, target.value);
       const stays = mayStay && (isSymbolic(slots[at]!) ? !path.either() : equal(slots[at]!, before));
       match(slots[at]!, stays ? before : target.value);
       if (isBinding) slots[at] = stays ? before : target.value;
     }
     const { networks, byzantine } = this.#evaluator.universe.model;
+    for (const { message, to } of isBinding ? (messages ?? []) : [])
+      path.require(
+        networks[message.network]!.discipline === "set" || sent.some((one) => one.message === message && one.to === to),
+      );
     for (const { message, to, fields } of messages ? sent : []) {
       const isAlike = (other: Pick<Envelope, "message" | "to">): boolean =>
         other.message === message && other.to === to;

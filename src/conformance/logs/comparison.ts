@@ -10,7 +10,7 @@ import type { TargetValue } from "../matching/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import { furtherKeyTypes } from "./model/enumerated-limits.ts";
-import type { ValueReader } from "./values.ts";
+import { isChange, type ValueReader } from "./values.ts";
 
 export interface Difference {
   /** A variable name, or `sent` for the sent messages. */
@@ -91,8 +91,11 @@ export class Comparison {
           variable,
           owner,
           value: this.#values.readChange(variable.type, json, before.get(variable, owner)),
+          isRelative: isChange(json),
         })),
-      ...unchanged.filter(isCompared).map((variable) => ({ variable, owner, value: before.get(variable, owner) })),
+      ...unchanged
+        .filter(isCompared)
+        .map((variable) => ({ variable, owner, value: before.get(variable, owner), isRelative: true })),
     ];
   }
 

@@ -78,8 +78,26 @@ export class FittedMachine {
     }
   }
 
-  initialStates(): readonly State[] {
-    const { states, failures } = this.#machine.initialStates();
+  /** Formats a value with the code's ids in the place of the members that stand for them. */
+  show(value: Value): string {
+    const ids = this.#values.loggedNames();
+    return this.#machine.show(value).replace(/[\p{L}_][\p{L}\p{N}_]*/gu, (word) => {
+      const id = ids.get(word);
+      return id === undefined || id === `"${word}"` ? word : id;
+    });
+  }
+
+  /** Forgets which members stand for which ids, and returns whether any did. Values that were read earlier are stale. */
+  forgetMembers(): boolean {
+    const { size } = this.#values.members;
+    this.#values.members.clear();
+    return size > 0;
+  }
+
+  /** Returns at least the initial states that have the targets' values. */
+  initialStates(targets: readonly TargetValue[] = []): readonly State[] {
+    const { states, failures } = this.#machine.choices.initialStates(targets);
+    for (const failure of failures) this.#raiseFor(failure);
     const limit = failures.map((failure) => new NoInitialState(failure).limit).find((text) => text !== undefined);
     if (limit) throw new ModelLimit(limit);
     return states;

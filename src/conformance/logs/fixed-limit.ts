@@ -37,7 +37,8 @@ export function fixedLimitOf(
     }
   }
   const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
-  const doubt = (machine as ObservingMachine).choices.reconsider(stuck.map(({ state }) => state));
+  const observed = (machine as ObservingMachine).choices;
+  const doubt = observed.reconsider(stuck.map(({ state }) => state));
   if (doubt) return doubt;
   const choices = new Set<Expr>();
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain), bounding);
@@ -47,7 +48,9 @@ export function fixedLimitOf(
     ).result;
     return wider.verdict === "accepted" || (wider.furthest?.explained ?? 0) > (result.furthest?.explained ?? 0);
   };
-  const all = [...choices];
+  // The matcher derives some parameters from messages by enumeration, before the solver sees them.
+  const isSolved = observed.reportsAllLimits && model.messages.length === 0;
+  const all = [...choices].filter(({ type }) => !(isSolved && type.kind === "set" && type.item.kind === "int"));
   if (all.length === 0 || !getsFurther(all)) return undefined;
   return all.find((_, at) => at === all.length - 1 || getsFurther(all.slice(0, at + 1)));
 }

@@ -181,6 +181,8 @@ export class Matcher {
     const observe = (): Observation => ({
       extent: isOneAction ? "whole" : "intermediate",
       targets: comparison.targets(parsed.set, parsed.unchanged, state),
+      before: comparison.targets(parsed.pre, [], state),
+      accepts: (step) => !isOneAction || compare({ steps: [step], target: step.target }, false).length === 0,
       messages: sent,
       received: pattern?.fields,
     });

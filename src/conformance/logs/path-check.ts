@@ -10,19 +10,18 @@ import {
   type Failure,
   IncrementalEvaluator,
   isEvaluatorLimit,
-  type Machine,
   type State,
   type Step,
   type Value,
 } from "../../checker/interpreter/index.ts";
 import type { Action, Property, Variable } from "../../language/ir/index.ts";
-import { largePicksOf } from "../matching/index.ts";
+import { largePicksOf, type ObservingMachine } from "../matching/index.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { unchangedActions } from "./model/lean-model.ts";
-import { initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
+import { checkBoundsOfProperty, initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceRequest, Limits } from "./prepare-search.ts";
 import type { SearchNode } from "./search-node.ts";
 
@@ -87,7 +86,7 @@ export class PathCheck {
   /** The limit of the evaluator at which the replay ended, so that later assertions are unchecked. */
   limit: string | undefined;
   readonly #fitted: FittedModel;
-  readonly #machine: Machine;
+  readonly #machine: ObservingMachine;
   readonly #evaluator: IncrementalEvaluator;
   readonly #budgets: FaultBudgets;
   readonly #tracked: readonly TrackedInvariant[];
@@ -135,7 +134,12 @@ export class PathCheck {
 
   /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
-    const state = initialStatesInBounds(this.#machine, this.#genuineErrors).find((state) => this.#same(lean, state));
+    const searched = this.#slots.filter(({ isSearched }) => isSearched);
+    const targets = searched.map((slot) => ({ ...slot, value: lean.get(slot.variable, slot.owner) }));
+    const initialStates = () => this.#machine.choices.initialStates(targets);
+    const state = initialStatesInBounds({ initialStates }, this.#genuineErrors).find((state) =>
+      this.#same(lean, state),
+    );
     if (state) this.#enter(state, undefined);
   }
 
@@ -269,9 +273,7 @@ export class PathCheck {
     one.work += this.#evaluator.work - began;
     if (!result) return;
     const failure = "failure" in result ? result.failure : undefined;
-    // A missing key is an error with any bound, as in `forall i in Slot: log[i + 1] = None`.
-    if (failure?.exceeded && failure.rule !== "missing" && isBoundsError(failure, this.#genuineErrors))
-      throw new OutOfBounds(failure);
+    if (failure) checkBoundsOfProperty(failure, this.#genuineErrors);
     if (failure && isEvaluatorLimit(failure)) {
       one.ending = { kind: "given up", place: searchNode, failure };
       return;

@@ -114,6 +114,10 @@ export class ValueReader {
   }
 }
 
+/** Whether a value is logged as a delta. */
+export const isChange = (json: Json): boolean =>
+  isObject(json) && ["#keep", "#insert", "#remove", "#put"].some((name) => name in json);
+
 /** Serializes JSON with sorted keys, so that field order does not matter. */
 function canonical(json: Json): string {
   if (Array.isArray(json)) return `[${json.map(canonical).join(",")}]`;

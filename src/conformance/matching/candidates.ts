@@ -38,7 +38,7 @@ export class Candidates {
   }
 
   /** Adds the values of a solution that are within the declared domains, or else a failure. */
-  addSolution({ made, constraints, isComplete }: Solution): void {
+  addSolution({ made, constraints, isComplete, isExact }: Solution): void {
     const within = withinDomains(made, constraints);
     const isWithin = ({ term, low, high }: MadeChoice["integers"][number]): boolean => {
       const [least, most] = constraints.intervalOf(term);
@@ -50,7 +50,7 @@ export class Candidates {
     if (witness) this.#addWitness(made, witness);
     const beyond = witness || !isComplete ? undefined : constraints.witness();
     if (beyond) this.failures.push(...rangeErrorsOf(made, beyond));
-    this.isUnsolved ||= !isComplete || !(witness ?? beyond);
+    this.isUnsolved ||= !isComplete || (!isExact && this.isPartial) || !(witness ?? beyond);
   }
 
   /**

@@ -26,6 +26,7 @@ interface Entry {
   /** Whether a message may depend on such a choice. */
   readonly hasSent: boolean;
   readonly next: Entry[];
+  readonly run: number;
   isPassed: boolean;
 }
 
@@ -40,9 +41,11 @@ const maxDepth = 64;
 
 export class ChoiceHistory {
   readonly #machine: Machine;
+  readonly #current: { readonly run: number };
   readonly #entries = new WeakMap<State, Entry>();
 
-  constructor(machine: Machine) {
+  constructor(machine: Machine, current: { readonly run: number }) {
+    this.#current = current;
     this.#machine = machine;
   }
 
@@ -60,16 +63,11 @@ export class ChoiceHistory {
     const whole = isWhole
       ? own
       : this.#entryFor(previous, { ...tried, observation: { ...observation, extent: "whole" } }, isPartial);
-    for (const { target, sent } of steps) {
+    for (const step of steps) {
+      const { target } = step;
       const valueIn = (one: State, { variable, owner }: Slot): Value => one.get(variable, owner);
       const differing = observation?.targets.filter((one) => !equal(one.value, valueIn(target, one))) ?? [];
-      const isSent = observation?.messages?.every(({ message, fields }) => {
-        const alike = sent.filter(({ envelope }) => envelope.message === message);
-        const fits = ({ envelope }: (typeof sent)[number]): boolean =>
-          fields.every((field, at) => field === undefined || equal(field, envelope.fields.get(at)!));
-        return alike.length === 0 || alike.some(fits);
-      });
-      const isReached = differing.length === 0 && isSent !== false;
+      const isReached = differing.length === 0 && observation?.accepts?.(step) !== false;
       let entry = isReached ? whole : own;
       if (observation?.extent === "part") {
         if (!differing.every((one) => equal(valueIn(state, one), valueIn(target, one)))) continue;
@@ -95,6 +93,8 @@ export class ChoiceHistory {
   }
 
   #entryFor(parent: Entry | undefined, tried: ObservedStep, isPartial: boolean): Entry {
+    const { run } = this.#current;
+    if (parent && parent.next[0]?.run !== run) parent.next.length = 0;
     const previous = parent && parent.depth < maxDepth ? parent : undefined;
     const known = previous?.next.find(({ step }) => isSameStep(step, tried));
     if (known) return known;
@@ -108,15 +108,20 @@ export class ChoiceHistory {
       return (owners.some((one) => one === self) ? [self] : owners).map((owner) => ({ variable, owner }));
     });
     const { targets = [], messages } = tried.observation?.extent === "whole" ? tried.observation : {};
+    const shown = targets.filter(({ isRelative }) => !isRelative);
     const hidesMessages = !messages || messages.some(({ fields }) => fields.includes(undefined));
     const entry: Entry = {
       step: previous ? tried : { ...tried, state: this.#copyOf(tried.state) },
       previous,
       depth: (previous?.depth ?? 0) + 1,
       before,
-      after: [...before, ...written.filter((slot) => !includes(before, slot))].filter((one) => !includes(targets, one)),
+      after: [
+        ...before.filter((one) => !includes(shown, one)),
+        ...written.filter((one) => !includes([...before, ...targets], one)),
+      ],
       hasSent: (previous?.hasSent ?? false) || (depends && sends.length > 0 && hidesMessages),
       next: [],
+      run,
       isPassed: false,
     };
     parent?.next.push(entry);
@@ -137,7 +142,7 @@ function isSameStep(one: ObservedStep, other: ObservedStep): boolean {
   const partsOf = ({ filter, observation }: ObservedStep): readonly (Value | undefined)[] => [
     ...[...(filter.parameters ?? [])].flat(),
     observation?.extent,
-    ...(observation?.targets.flatMap(({ variable, value }) => [variable.name, value]) ?? []),
+    ...(observation?.targets.flatMap(({ variable, value, isRelative }) => [variable.name, isRelative || value]) ?? []),
     ...(observation?.messages?.flatMap(({ message, to, fields }) => [message.name, to, ...fields]) ?? []),
     ...(observation?.received ?? []),
   ];

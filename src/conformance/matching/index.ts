@@ -1,12 +1,11 @@
 /** Step matching: finds the model steps that explain one step of an implementation. */
 
 export { summaryOf } from "./action-summary.ts";
+export { integerTypesIn, largePicksOf } from "./choice-domains.ts";
 export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
 export {
   ChoiceHints,
   type Doubt,
-  integerTypesIn,
-  largePicksOf,
   type ObservingMachine,
   type OpenModel,
   withObservedChoices,

@@ -8,9 +8,9 @@ import {
   type Attempt,
   ChoiceSolver,
   type Failure,
-  type Label,
   type Machine,
   newIntegersOf,
+  type Observation,
   type ObservedStep,
   type Observer,
   type Refusal,
@@ -20,10 +20,12 @@ import {
   type StepFilter,
   Unsupported,
 } from "../../checker/interpreter/index.ts";
-import { type Action, type Binder, cardinality, type Model, type Type } from "../../language/ir/index.ts";
+import { type Action, type Binder, cardinality, type Expr, type Local, type Model } from "../../language/ir/index.ts";
 import { Candidates, rangeErrorsOf, withinDomains } from "./candidates.ts";
+import { choicesOf, isLarge, isSolvable, maxUnsolved, sizeOf } from "./choice-domains.ts";
 import { ChoiceHistory } from "./choice-history.ts";
-import { eachStatement } from "./reads.ts";
+import { type InitialAction, initialActionOf } from "./initial-choices.ts";
+import { observedIds } from "./observed-ids.ts";
 
 /** What earlier searches of the same run have found out about the choices that were not observed. */
 export class ChoiceHints {
@@ -34,7 +36,12 @@ export class ChoiceHints {
   /** Whether intermediate steps are solved even if their domains are small, which is slower than enumerating them. */
   solvesAll = false;
 
+  /** The number of runs before this one. Several runs may share a machine and its initial states. */
+  run = 0;
+
+  /** Starts another run. */
   clear(): void {
+    this.run += 1;
     this.values.clear();
     this.enumerates = false;
   }
@@ -43,6 +50,8 @@ export class ChoiceHints {
 export interface ChoiceOptions {
   /** The choices whose domains end only because the model is small. */
   readonly open: SolvedChoices;
+  /** Whether a bounding parameter sets the upper end of the domain of an initial value. */
+  readonly isBounded?: (domain: Expr) => boolean;
   /** Whether a step may choose beyond such a domain. Otherwise it fails with a range error, which raises a bound. */
   readonly isWidened?: boolean;
   /** Without hints, the search cannot be repeated, so a choice is never represented by a sample of its values. */
@@ -59,17 +68,22 @@ export type Doubt =
   | { readonly kind: "retry"; readonly span: Span; readonly failure?: Failure | undefined }
   | { readonly kind: "unknown"; readonly reason: string };
 
-/** The number of values up to which a choice is enumerated: once it is solved, before that, and if solving fails. */
-const [maxUndetermined, maxUnsolved, maxEnumerated] = [16, 256, 2 ** 16];
+/** The number of values up to which a choice is enumerated: once it is solved, and if solving fails. */
+const [maxUndetermined, maxEnumerated] = [16, 2 ** 16];
 const maxHints = 256;
 
 export class ObservedChoices {
+  /** Whether a range error was reported for every integer that a step so far may have needed beyond an open domain. */
+  reportsAllLimits = true;
   readonly #machine: Machine;
   readonly #options: ChoiceOptions;
   readonly #hints: ChoiceHints;
   readonly #history: ChoiceHistory;
-  /** For each action, the choices that are open or large. */
-  readonly #binders = new Map<Action, readonly Binder[]>();
+  readonly #initial: InitialAction | undefined;
+  readonly #open: Map<Local, NonNullable<ReturnType<SolvedChoices["get"]>>>;
+  /** A caller may also take an altered copy of an action, to explain a rejection. That is not recorded. */
+  readonly #actions: ReadonlySet<Action>;
+  readonly #binders = new WeakMap<Action, readonly Binder[]>();
   readonly #observer: Observer | undefined;
   #cachedSolver: ChoiceSolver | undefined;
 
@@ -79,9 +93,30 @@ export class ObservedChoices {
     this.#machine = machine;
     this.#options = options;
     this.#hints = options.hints ?? new ChoiceHints();
-    this.#history = new ChoiceHistory(machine);
-    const isSolved = (one: Binder): boolean => options.open.has(one.local) || isLarge(one);
-    for (const action of machine.model.actions) this.#binders.set(action, choicesOf(action).filter(isSolved));
+    this.#history = new ChoiceHistory(machine, this.#hints);
+    const isOpen = (domain: Expr): boolean => options.isBounded?.(domain) ?? false;
+    const chosen = machine.model.variables.filter(
+      ({ initial: { mode, value } }) =>
+        options.hints &&
+        mode !== "value" &&
+        isSolvable(value) &&
+        (isOpen(value) || ("item" in value.type && cardinality(value.type.item) > maxUnsolved)),
+    );
+    this.#initial = initialActionOf(machine, chosen);
+    this.#open = new Map(options.open);
+    for (const [local, domain] of this.#initial?.domains ?? [])
+      if (isOpen(domain)) this.#open.set(local, (_, end) => end === "high");
+    this.#actions = new Set([...machine.model.actions, ...(this.#initial ? [this.#initial.action] : [])]);
+  }
+
+  /** Like `Machine.initialStates`, but may omit states that disagree with the targets. */
+  initialStates(targets: Observation["targets"] = []): ReturnType<Machine["initialStates"]> {
+    if (!this.#initial) return this.#machine.initialStates();
+    const { action, before } = this.#initial;
+    const attempts = before.map((state) => this.take(state, { action, observe: () => ({ extent: "whole", targets }) }));
+    const states = attempts.flatMap(({ steps }) => steps.map(({ target }) => target));
+    const failures = attempts.flatMap(({ refusals }) => refusals.flatMap(({ failure }) => failure ?? []));
+    return states.length + failures.length === 0 && targets.length > 0 ? this.initialStates() : { states, failures };
   }
 
   /**
@@ -89,10 +124,11 @@ export class ObservedChoices {
    * If the steps are not known, a refusal says so, with a failure that satisfies `isEvaluatorLimit`.
    */
   take(state: State, filter: StepFilter): Attempt {
-    const binders = this.#binders.get(filter.action) ?? [];
+    const binders = this.#bindersOf(filter.action);
     const { hints, isWidened } = this.#options;
     const hasNoUse = (binders.length === 0 && !this.#history.has(state)) || (!hints && !filter.observe);
-    if (hasNoUse || filter.candidates) return this.#machine.take(state, filter);
+    if (filter.candidates) return this.#machine.take(state, filter);
+    if (hasNoUse) return this.#takeWithIds(state, filter);
     const missing = binders.filter(
       (one) => !(filter.parameters?.has(one.local.name) && filter.action.parameters.includes(one)),
     );
@@ -103,11 +139,12 @@ export class ObservedChoices {
     const step = { state, filter, observation: filter.observe?.() };
     if (isWidened) return this.#takeWidened(step, binders);
     const isIntermediate = step.observation?.extent === "intermediate";
+    this.reportsAllLimits &&= step.observation?.extent === "whole";
     const isEnumerated = isIntermediate && !hints?.solvesAll ? !missing.some(isLarge) : plain && !isOutside;
     const { attempt, isPartial } = isEnumerated
       ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: false }
       : this.#takeSolved(step, missing);
-    if (hints) this.#history.record(step, attempt.steps, isPartial);
+    if (hints && this.#actions.has(filter.action)) this.#history.record(step, attempt.steps, isPartial);
     return attempt;
   }
 
@@ -133,7 +170,7 @@ export class ObservedChoices {
         if (isNew || failure) return { kind: "retry", span: undecided.span, failure };
       }
     if (!undecided) return undefined;
-    if (this.#hints.enumerates) return { kind: "unknown", reason: unsolvedText(this.#binders.get(undecided)?.[0]) };
+    if (this.#hints.enumerates) return { kind: "unknown", reason: unsolvedText(this.#bindersOf(undecided)[0]) };
     this.#hints.enumerates = true;
     return { kind: "retry", span: undecided.span };
   }
@@ -143,11 +180,21 @@ export class ObservedChoices {
     return !this.#solver.solutions([step], unknown).next().done;
   }
 
+  /** The choices of an action that are open or large. */
+  #bindersOf(action: Action): readonly Binder[] {
+    return cached(this.#binders, action, () =>
+      choicesOf(action).filter((one) => this.#open.has(one.local) || isLarge(one)),
+    );
+  }
+
   get #solver(): ChoiceSolver {
-    const { open } = this.#options;
     this.#cachedSolver ??= new ChoiceSolver(
       this.#machine.model,
-      new Map([...this.#binders.values()].flat().map(({ local }) => [local, open.get(local) ?? (() => false)])),
+      new Map(
+        [...this.#actions]
+          .flatMap((one) => this.#bindersOf(one))
+          .map(({ local }) => [local, this.#open.get(local) ?? (() => false)]),
+      ),
       this.#observer,
     );
     return this.#cachedSolver;
@@ -157,6 +204,7 @@ export class ObservedChoices {
     const { state, filter, observation } = step;
     const candidates = this.#candidatesFor(step);
     candidates.isUnsolved ||= candidates.isPartial && !this.#options.hints;
+    this.reportsAllLimits &&= !candidates.isUnsolved;
     const combinations = missing.reduce((product, one) => product * sizeOf(one), 1);
     const enumerates = candidates.isUnsolved && combinations <= maxEnumerated;
     const attempt = enumerates ? this.#machine.take(state, filter) : this.#takeWith(step, missing, candidates);
@@ -182,7 +230,7 @@ export class ObservedChoices {
     const largest = Math.max(...newIntegersOf(step));
     return missing.flatMap(({ local, domain }): readonly Failure[] => {
       const exceeded = domain.kind === "domain" ? domain.of : local.type;
-      if (exceeded.kind !== "int" || largest <= exceeded.high || !this.#options.open.has(local)) return [];
+      if (exceeded.kind !== "int" || largest <= exceeded.high || !this.#open.has(local)) return [];
       const message = `${local.name} = ${largest} is outside ${exceeded.low}..${exceeded.high}`;
       return [{ kind: "error", rule: "range", message, span: domain.span, values: [], exceeded }];
     });
@@ -202,13 +250,20 @@ export class ObservedChoices {
         if (isIntermediate || this.#options.isWidened) candidates.addSuggested(solution);
         // Samples of an observed choice would let a search of several steps count up to the observed value.
         const intervals = made.flatMap(({ integers }) => integers.map(({ term }) => constraints.intervalOf(term)));
-        if (suggested.length === 0 || intervals.every(([low, high]) => high - low < limit))
+        if (suggested.length === 0 || !solution.isExact || intervals.every(([low, high]) => high - low < limit))
           candidates.addSolution(solution);
       }
       return true;
     });
     candidates.isUnsolved ||= !isSolved;
     return candidates;
+  }
+
+  /** A refusal is explained with all ids, so that a repeated id is not mistaken for a lack of fresh ones. */
+  #takeWithIds(state: State, filter: StepFilter): Attempt {
+    const candidates = observedIds(state, filter);
+    const attempt = candidates && this.#machine.take(state, { ...filter, candidates });
+    return attempt && attempt.steps.length > 0 ? attempt : this.#machine.take(state, filter);
   }
 
   #takeWith({ state, filter }: ObservedStep, binders: readonly Binder[], candidates: Pick<Candidates, "of">): Attempt {
@@ -229,7 +284,7 @@ export class ObservedChoices {
       ...step.filter,
       candidates: (binder, domain) => {
         if (!binders.some(({ local }) => local === binder.local)) return undefined;
-        const isOpen = (end: "low" | "high") => this.#options.open.get(binder.local)?.(binder.local.type, end) ?? false;
+        const isOpen = (end: "low" | "high") => this.#open.get(binder.local)?.(binder.local.type, end) ?? false;
         const solved = candidates.of(binder).filter((value) => domain.hasBeyond(value, isOpen));
         const listed = sizeOf(binder) <= (candidates.isUnsolved ? maxEnumerated : maxUnsolved) ? domain.items() : [];
         return solved.union(listed).toArray().sort(this.#machine.compare);
@@ -266,15 +321,11 @@ export interface ObservingMachine extends Machine {
 
 export function withObservedChoices(machine: Machine, observer?: Observer): ObservingMachine {
   const choices = new ObservedChoices(machine, observer);
-  return { ...machine, choices, take: (state, filter) => choices.take(state, filter) };
-}
-
-/** Restricts each large `pick` to the values that a step chose, so that the step can be taken again. */
-export function largePicksOf({ action, picks }: Label): StepFilter["candidates"] {
-  return (binder, domain) => {
-    const { id, name } = binder.local;
-    if (!isLarge(binder) || !choicesOf(action).some(({ local }) => local.id === id)) return undefined;
-    return picks.flatMap((one) => (one.name === name && domain.has(one.value) ? [one.value] : []));
+  return {
+    ...machine,
+    choices,
+    initialStates: () => choices.initialStates(),
+    take: (state, filter) => choices.take(state, filter),
   };
 }
 
@@ -287,34 +338,6 @@ function ifSupported<Result>(solve: () => Result): Result | undefined {
     throw problem;
   }
 }
-
-/** The parameters and picks of an action that range over a type with integers, or over a range. */
-const choicesOf = (action: Action): readonly Binder[] => cached(knownChoices, action, () => findChoices(action));
-const knownChoices = new WeakMap<Action, readonly Binder[]>();
-
-function findChoices({ parameters, body, rounds = [] }: Action): readonly Binder[] {
-  const binders = new Set(parameters);
-  eachStatement([body, ...rounds.map((one) => one.body)].flat(), (statement) => {
-    for (const binder of statement.kind === "pick" ? statement.binders : []) binders.add(binder);
-  });
-  return [...binders].filter(
-    ({ domain }) => domain.kind === "range" || (domain.kind === "domain" && integerTypesIn(domain.of).length > 0),
-  );
-}
-
-/** The integer types in a type, outside collections. */
-export function integerTypesIn(type: Type): readonly Type[] {
-  if (type.kind === "option") return integerTypesIn(type.item);
-  if (type.kind === "tuple") return type.items.flatMap(integerTypesIn);
-  const records = type.kind === "variant" ? type.cases : type.kind === "record" ? [type] : [];
-  return type.kind === "int"
-    ? [type]
-    : records.flatMap(({ fields }) => fields.flatMap((one) => integerTypesIn(one.type)));
-}
-
-const sizes = new WeakMap<Binder, number>();
-const sizeOf = (binder: Binder): number => cached(sizes, binder, () => cardinality(binder.local.type));
-const isLarge = (binder: Binder): boolean => sizeOf(binder) > maxUnsolved;
 
 const nameOf = ({ local, domain: { span } }: Binder): string =>
   `\`${local.name}\` (line ${positionAt(span.source, span.start).line})`;

@@ -19,6 +19,8 @@ export interface TargetValue {
   readonly variable: Variable;
   readonly owner: string | undefined;
   readonly value: Value;
+  /** Whether the value was derived from the one before the step. */
+  readonly isRelative?: boolean;
 }
 
 /** Returns what the code did, from which a machine may take the choices of an action. */

@@ -2,6 +2,7 @@
 import { describe } from "vitest";
 import { lockstepEngineTests } from "../../fuzz/compare/engines.suite.ts";
 import { limitTests } from "../../fuzz/compare/limits.suite.ts";
+import { observedValueTests } from "../../fuzz/compare/values.suite.ts";
 import { handshakeConformanceTests } from "../../integration/conformance/cluster/handshake-model.suite.ts";
 import { nodeViewTests } from "../../integration/conformance/compare/view.suite.ts";
 import { redisMergingTests } from "../../integration/conformance/databases/redis-merging.suite.ts";
@@ -14,6 +15,7 @@ import { stepMatchingTests } from "../../unit/conformance/compare/matching-refer
 
 describe("lockstep/engines", () => lockstepEngineTests(extendedSample));
 describe("lockstep/limits", () => limitTests(extendedSample));
+describe("lockstep/values", () => observedValueTests(extendedSample));
 describe("lockstep/matching-reference", () => stepMatchingTests(extendedSample));
 describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));

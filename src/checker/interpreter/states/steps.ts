@@ -128,7 +128,12 @@ export interface Observation {
    * - `intermediate`: later steps may overwrite what it does, so the observed values are only suggestions.
    */
   readonly extent: "whole" | "part" | "intermediate";
-  readonly targets: readonly (Slot & { readonly value: Value })[];
+  /** A target `isRelative` if it was derived from the state before the step, as for a variable that is unchanged. */
+  readonly targets: readonly (Slot & { readonly value: Value; readonly isRelative?: boolean })[];
+  /** The values that were observed before the step. */
+  readonly before?: Observation["targets"];
+  /** For `whole`: whether a step agrees with everything that was observed. By default, only the targets count. */
+  readonly accepts?: (step: Step) => boolean;
   /** For `part`: a target that the step must reach. */
   readonly reached?: Slot;
   /** The sent messages, if they are known. An undefined field matches any value. */

@@ -125,10 +125,11 @@ export class SymbolicExecution implements SymbolicHooks {
 
   #compute(expr: Expr, scope: Scope): Value {
     const path = this.#path;
-    if (expr.kind === "enabled" || expr.kind === "urgent") return path.either();
+    if (expr.kind === "enabled" || expr.kind === "urgent") return path.anyBoolean();
     if (expr.kind === "sent") {
       const isOpen = expr.fields.some((field) => field && isSymbolic(evaluate(field, scope)));
-      if (isOpen || expr.inFlight || this.sent.some(({ message }) => message === expr.message)) return path.either();
+      if (isOpen || expr.inFlight || this.sent.some(({ message }) => message === expr.message))
+        return path.anyBoolean();
     }
     const value = (operate(expr, scope, path) ?? this.#concrete.compute(expr, scope)) as Value;
     if (isTerm(value)) return asValue(path.constraints.resolve(value));

@@ -30,7 +30,8 @@ export function newIntegersOf({ state, observation }: ObservedStep): readonly nu
     else if (typeof value === "object")
       for (const [key, item] of (value as List<Value>).entries()) visit(item, (before as List<Value>)?.get(key));
   };
-  for (const { variable, owner, value } of observation?.targets ?? []) visit(value, state.get(variable, owner));
+  for (const { variable, owner, value } of observation?.targets ?? [])
+    visit(value, state.get(variable, owner) || undefined);
   for (const { fields } of observation?.messages ?? []) for (const field of fields) visit(field);
   return [...found];
 }

@@ -48,7 +48,7 @@ function arithmetic(expr: Of<"arithmetic">, left: Term, right: Term, scope: Scop
   if (typeof left === "number" && typeof right === "number") return calculate(expr, left, right, scope);
   if (operator === "+" || operator === "-") return plus(left, right, operator === "+" ? 1 : -1);
   if (operator === "*" && typeof left === "number") return plus(0, right, left);
-  if (typeof right !== "number") return constraints.unknown();
+  if (typeof right !== "number") return operator === "*" ? path.product(left, right) : path.anyInteger();
   if (operator === "*") return plus(0, left, right);
   path.require(right !== 0);
   const [quotient, remainder] = [constraints.unknown(), constraints.unknown(0, Math.abs(right) - 1)];
@@ -114,6 +114,6 @@ function builtin(expr: Of<"builtin">, scope: Scope, path: SymbolicPath): Value |
     if (name === "sum") return terms.reduce((sum, term) => plus(sum, term));
     return terms.reduce((best, term) => (path.isAtMost(best, term) === (name === "min") ? best : term));
   }
-  if (expr.type.kind === "int") return path.constraints.unknown();
+  if (expr.type.kind === "int") return path.anyInteger();
   throw new Unsupported();
 }

@@ -16,6 +16,8 @@ export type Equation = readonly [Term, Term];
 export class SymbolicPath {
   readonly constraints: Constraints = new Constraints();
   readonly choices: Choices;
+  #isExact = true;
+  readonly #products: (readonly [left: Term, right: Term, result: Term])[] = [];
 
   constructor(choices: Choices) {
     this.choices = choices;
@@ -33,6 +35,36 @@ export class SymbolicPath {
 
   either(): boolean {
     return this.choices.choose(2) === 0;
+  }
+
+  /** Stands for a condition that cannot be expressed as a constraint. */
+  anyBoolean(): boolean {
+    this.#isExact = false;
+    return this.either();
+  }
+
+  /** Stands for an integer that cannot be expressed as a term. */
+  anyInteger(): Term {
+    this.#isExact = false;
+    return this.constraints.unknown();
+  }
+
+  /** A product of two terms is unconstrained until `finish`, by which time one of them is usually known. */
+  product(left: Term, right: Term): Term {
+    const result = this.constraints.unknown();
+    this.#products.push([left, right, result]);
+    return result;
+  }
+
+  /** Ends the path, and returns whether all values that satisfy its constraints really take it. */
+  finish(): boolean {
+    for (const [left, right, result] of this.#products) {
+      const [one, other] = [this.constraints.resolve(left), this.constraints.resolve(right)];
+      const [term, factor] = typeof one === "number" ? [other, one] : [one, other];
+      if (typeof factor === "number") this.require(this.constraints.equate(result, plus(0, term, factor)));
+      else this.#isExact = false;
+    }
+    return this.#isExact;
   }
 
   isAtMost(left: Term, right: Term): boolean {

@@ -8,7 +8,7 @@ import { type Cancellable, Cancelled } from "../../../checker/search/index.ts";
 import { InputError } from "../../input/index.ts";
 import { fixedLimitText } from "../model/enumerated-limits.ts";
 import { type FittedModel, ModelFitter } from "../model/fitted-model.ts";
-import { NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
+import { NewHints, NoInitialState, OutOfBounds } from "../model/out-of-bounds.ts";
 import type { ConformanceOutcome, Stop } from "../outcome.ts";
 import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
@@ -143,7 +143,7 @@ class KeysCheck {
       try {
         return new KeyModel(fitted, this.#request, this.#refitter.genuineErrors);
       } catch (problem) {
-        if (problem instanceof NoInitialState)
+        if (problem instanceof NoInitialState && !(problem.limit && this.#phase === "search"))
           throw new Refused([{ rule: "usage", message: `${fitted.whole.name} cannot start: ${problem.message}` }]);
         if (!(problem instanceof OutOfBounds)) throw problem;
         this.#refitter.refit(problem);
@@ -155,6 +155,7 @@ class KeysCheck {
   #checkKey(key: string, events: readonly KeyEvent[]): void {
     const order = new EventOrder(events);
     this.#results.repeated += events.length - order.events.length;
+    this.#fitter.bounds.hints.clear();
     for (;;) {
       try {
         this.#decide(key, order);
@@ -165,9 +166,28 @@ class KeysCheck {
           this.#results.add(key, { kind: "undecided", reason: fixedLimitText(problem.type) });
           return;
         }
-        this.#refitter.refit(problem);
-        this.#model = this.#build();
+        const limit = this.#refit(problem);
+        if (limit === undefined) continue;
+        this.#results.add(key, { kind: "undecided", reason: limit });
+        return;
       }
+    }
+  }
+
+  /** Enlarges the model. If the evaluator cannot start the larger one, keeps the present one and returns the reason. */
+  #refit(problem: OutOfBounds | TooFewMembers): string | undefined {
+    const { bounds } = this.#fitter;
+    const before = bounds.all;
+    const hasFixedStart = this.#model.fitted.whole.variables.every(({ initial }) => initial.mode === "value");
+    if (problem instanceof NewHints && hasFixedStart) return undefined;
+    this.#refitter.refit(problem);
+    try {
+      this.#model = this.#build();
+      return undefined;
+    } catch (failure) {
+      if (!(failure instanceof NoInitialState)) throw failure;
+      for (const { name, to } of before) bounds.set(name, to);
+      return failure.limit;
     }
   }
 

@@ -1,6 +1,7 @@
 /** Finds the event at which a rejected key fails, and names the cause by which failing keys are grouped. */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
+import { isEvaluatorLimit } from "../../../checker/interpreter/index.ts";
 import { variablesOf } from "../../matching/index.ts";
 import { fixedLimitOf } from "../fixed-limit.ts";
 import { sizedTypesIn } from "../model/enumerated-limits.ts";
@@ -89,7 +90,7 @@ export function limitBehind({ search, from, blocked, violation }: KeyFailure): s
   const { model, order, allowance } = search;
   const { fitted, settings, genuineErrors } = model;
   const failures = [violation, ...blocked.refusals].map((one) => one?.failure);
-  const exhausted = failures.find((one) => one?.rule === "recursion-depth" || one?.rule === "overflow");
+  const exhausted = failures.find((one) => one && (isEvaluatorLimit(one) || one.rule === "overflow"));
   if (exhausted) return exhausted.message;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
   const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, (whole) => {

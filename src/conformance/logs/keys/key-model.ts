@@ -13,7 +13,7 @@ import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
 import { actionNamesOf } from "../model/mapping.ts";
-import { NoInitialState } from "../model/out-of-bounds.ts";
+import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
@@ -143,6 +143,7 @@ export class KeyModel {
       if (isStep && !before) continue;
       const result = machine.property(property, state, isStep ? before : undefined);
       if ("value" in result && result.value) continue;
+      if ("failure" in result) checkBoundsOfProperty(result.failure, this.genuineErrors);
       // A step that changes nothing satisfies every step invariant.
       if (isStep && machine.key(state) === machine.key(before!)) continue;
       return { property, state, ...("failure" in result && result) };

@@ -62,6 +62,15 @@ export function checkBounds(refusals: readonly Refusal[], genuineErrors: Readonl
     if (failure && isBoundsError(failure, genuineErrors)) throw new OutOfBounds(failure, isLogged);
 }
 
+/**
+ * Throws `OutOfBounds` if a property failed on a range or capacity, such as that of a typed `fold`. A missing key does
+ * not count: `forall i in Slot: log[i + 1] = None` fails with any bound.
+ */
+export function checkBoundsOfProperty(failure: Failure, genuineErrors: ReadonlySet<string>): void {
+  if (failure.exceeded && failure.rule !== "missing" && isBoundsError(failure, genuineErrors))
+    throw new OutOfBounds(failure);
+}
+
 export function isBoundsError(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
   const { rule, message, exceeded } = failure;
   if (genuineErrors.has(message) || isEvaluatorLimit(failure)) return false;
@@ -93,7 +102,10 @@ export class NoInitialState extends Error {
 }
 
 /** Returns the model's initial states. Throws if there are none, or if a bound is too small for them. */
-export function initialStatesInBounds(machine: Machine, genuineErrors: ReadonlySet<string>): readonly State[] {
+export function initialStatesInBounds(
+  machine: Pick<Machine, "initialStates">,
+  genuineErrors: ReadonlySet<string>,
+): readonly State[] {
   const { states, failures } = machine.initialStates();
   const outgrown = failures.find((failure) => isBoundsError(failure, genuineErrors));
   if (outgrown) throw new OutOfBounds(outgrown, false);

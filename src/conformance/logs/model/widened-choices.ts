@@ -25,7 +25,8 @@ type End = "low" | "high";
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
 export function withOpenChoices(model: Model, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
   const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
-  return { ...model, choices: { open, hints } };
+  const isBounded = (domain: Expr): boolean => domain.kind === "domain" && isSizedBy(domain.of, bounding);
+  return { ...model, choices: { open, isBounded, hints } };
 }
 
 /**
@@ -34,7 +35,7 @@ export function withOpenChoices(model: Model, bounding: ReadonlySet<string>, hin
  * it. A choice of an integer needs no condition if a raised or `bounding` parameter sets its limit.
  */
 export function withWidenedChoices(
-  model: Model,
+  model: OpenModel,
   original: Model,
   isWanted: (domain: Expr) => boolean = () => true,
   bounding: ReadonlySet<string> = new Set(),
@@ -88,7 +89,7 @@ export function withWidenedChoices(
     body: inBlock(action.body),
     ...(action.rounds && { rounds: action.rounds.map((handler) => ({ ...handler, body: inBlock(handler.body) })) }),
   }));
-  return { ...model, actions, choices: { open, isWidened: true } };
+  return { ...model, actions, choices: { ...model.choices, open, isWidened: true } };
 }
 
 const requirements = (body: readonly Stmt[]) => body.filter(({ kind }) => kind === "require");

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { observedValueTests } from "./values.suite.ts";
+
+observedValueTests(standardSample);
