@@ -21,6 +21,8 @@ export interface Solution {
   readonly constraints: Constraints;
   /** The equations that `intermediate` observations suggest. They are not among the constraints. */
   readonly suggested: readonly Equation[];
+  /** Whether an `intermediate` step moves a variable that no choice affects, such as a count, short of its target. */
+  readonly needsMore: boolean;
   /** False if the path was not followed to its end, so that constraints and later choices are missing. */
   readonly isComplete: boolean;
   /** False if some values may satisfy the constraints without taking the path, as for `x * x`. */
@@ -54,7 +56,12 @@ export class ChoiceSolver {
     do {
       const path = new SymbolicPath(choices);
       const execution = new SymbolicExecution(this.#evaluator, path, this.#solved, observedKeys);
-      const solution = { made: execution.made, constraints: path.constraints, suggested: [] as Equation[] };
+      const solution = {
+        made: execution.made,
+        constraints: path.constraints,
+        suggested: [] as Equation[],
+        needsMore: false,
+      };
       executed += steps.length;
       if (executed > maxExecutedSteps) return yield { ...solution, isComplete: false, isExact: false };
       let [isComplete, isExact] = [true, false];
@@ -62,7 +69,7 @@ export class ChoiceSolver {
         let slots = (steps[0]!.state as StoredState).slots;
         for (const slot of unknown)
           slots = slots.with(this.#indexOf(slot), this.#anyValue(slot, slots[this.#indexOf(slot)]!, path));
-        for (const step of steps) slots = this.#step(step, slots, execution, path, solution.suggested);
+        for (const step of steps) slots = this.#step(step, slots, execution, path, solution);
         isExact = path.finish();
       } catch (problem) {
         const failure = problem instanceof ModelFailure ? problem.failure : undefined;
@@ -90,7 +97,7 @@ export class ChoiceSolver {
     start: readonly Value[],
     execution: SymbolicExecution,
     path: SymbolicPath,
-    suggested: Equation[],
+    solution: { readonly suggested: Equation[]; needsMore: boolean },
   ): readonly Value[] {
     const { state, observation } = step;
     const earlier = execution.sent.length;
@@ -99,7 +106,7 @@ export class ChoiceSolver {
     if (!observation) return after;
     const { extent, targets, messages } = observation;
     const isBinding = extent !== "intermediate";
-    const equations = isBinding ? [] : suggested;
+    const equations = isBinding ? [] : solution.suggested;
     const match = (value: Value, observed: Value | undefined): void =>
       path.require(observed === undefined || path.match(value, observed, equations) || !isBinding);
     for (const one of observation.before ?? []) match(start[this.#indexOf(one)]!, one.value);
@@ -107,6 +114,8 @@ export class ChoiceSolver {
     for (const target of targets) {
       const [at, before] = [this.#indexOf(target), state.get(target.variable, target.owner)];
       if (target.isRelative && !equal(start[at]!, before)) continue;
+      solution.needsMore ||=
+        !isBinding && !isSymbolic(slots[at]!) && ![before, target.value].some((one) => equal(slots[at]!, one));
       const mayStay = extent === "part" && target !== observation.reached && !equal(before, target.value);
       const stays = mayStay && (isSymbolic(slots[at]!) ? !path.either() : equal(slots[at]!, before));
       match(slots[at]!, stays ? before : target.value);

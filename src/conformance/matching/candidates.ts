@@ -21,6 +21,8 @@ export class Candidates {
   isPartial = false;
   /** Whether some solution has no candidate, although it is not known to be impossible. */
   isUnsolved = false;
+  /** Whether some solution contributed values that the observation does not suggest. */
+  hasSamples = false;
   /** A range error for each solution that lies beyond a declared domain. */
   readonly failures: Failure[] = [];
   readonly #values = new Map<Local, Value[]>();
@@ -39,6 +41,7 @@ export class Candidates {
 
   /** Adds the values of a solution that are within the declared domains, or else a failure. */
   addSolution({ made, constraints, isComplete, isExact }: Solution): void {
+    this.hasSamples = true;
     const within = withinDomains(made, constraints);
     const isWithin = ({ term, low, high }: MadeChoice["integers"][number]): boolean => {
       const [least, most] = constraints.intervalOf(term);
@@ -51,6 +54,33 @@ export class Candidates {
     const beyond = witness || !isComplete ? undefined : constraints.witness();
     if (beyond) this.failures.push(...rangeErrorsOf(made, beyond));
     this.isUnsolved ||= !isComplete || (!isExact && this.isPartial) || !(witness ?? beyond);
+  }
+
+  /**
+   * Adds the values for one of several steps. If the choice is observed, samples let later steps make up the rest, as
+   * for two deposits of which only the sum shows. Late steps get none, or the search would count up to the observed value.
+   */
+  addIntermediate(solution: Solution, isLate: boolean): void {
+    const { made, constraints, suggested, isExact, needsMore } = solution;
+    const terms = made.flatMap(({ integers }) => integers.map(({ term }) => term));
+    const isSmall = terms
+      .map((term) => constraints.intervalOf(term))
+      .every(([low, high]) => high - low < this.#maxEnumerated);
+    const isObserved = suggested.length > 0 && isExact;
+    const { isPartial } = this;
+    this.addSuggested(solution);
+    if (!isObserved || !isLate || isSmall || needsMore) this.addSolution(solution);
+    if (!isObserved) return;
+    this.isPartial = isPartial;
+    // A value that is too large for one step may be the sum of several that take the most that they can.
+    const isTooFar = suggested.some(
+      ([term, value]) => !constraints.copy().atMost(value, term) || !constraints.copy().atMost(term, value),
+    );
+    for (const term of isTooFar ? terms : []) {
+      const [largest, [, high]] = [constraints.copy(), constraints.intervalOf(term)];
+      const witness = high < Infinity && largest.equate(term, high) && largest.witness();
+      if (witness) this.#addWitness(made, witness);
+    }
   }
 
   /**

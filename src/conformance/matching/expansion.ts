@@ -47,6 +47,8 @@ const noParameters: readonly Row[] = [new Map()];
 /** A tolerant search enumerates the parameters of an action with at most this many instances. */
 const maxTolerated = 256;
 const maxEnumerated = 8;
+/** The number of steps in which an observed choice may also take values that later steps overwrite. */
+const earlyDepth = 2;
 
 export class Expansion<Start extends Path> {
   /** Whether a full network has affected a step. The order of independent sends may matter in that case. */
@@ -165,7 +167,8 @@ export class Expansion<Start extends Path> {
 
   #stepsOf(by: NodeAction, match: PartialMatch<Start>): readonly Step[] {
     const { machine, take, held, targets, messages } = this.#problem;
-    const observe: Observe = () => ({ extent: "intermediate", targets, messages });
+    const isLate = !this.#problem.sequence && match.depth >= earlyDepth;
+    const observe: Observe = () => ({ extent: "intermediate", targets, messages, isLate });
     const { action, self } = by;
     const { state, outbox } = match;
     const attempts: Attempt[] = [];

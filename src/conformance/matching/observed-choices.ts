@@ -219,6 +219,9 @@ export class ObservedChoices {
     const isUnexplained =
       filter.explained && attempt.steps.length === 0 && !attempt.refusals.some((one) => one.failure);
     const shown = isUnexplained ? this.#nearMisses(step, missing) : attempt;
+    // Once an enumerated value explains the step, the others need no room.
+    if (enumerates && observation?.extent === "whole" && observation.accepts && attempt.steps.some(observation.accepts))
+      return { attempt: withoutRangeErrors(attempt), isPartial: candidates.isPartial };
     return { attempt: { ...shown, refusals: [...limits, ...shown.refusals] }, isPartial: candidates.isPartial };
   }
 
@@ -246,12 +249,8 @@ export class ObservedChoices {
     });
     const isSolved = ifSupported(() => {
       for (const solution of this.#solver.solutions([step])) {
-        const { made, constraints, suggested } = solution;
-        if (isIntermediate || this.#options.isWidened) candidates.addSuggested(solution);
-        // Samples of an observed choice would let a search of several steps count up to the observed value.
-        const intervals = made.flatMap(({ integers }) => integers.map(({ term }) => constraints.intervalOf(term)));
-        if (suggested.length === 0 || !solution.isExact || intervals.every(([low, high]) => high - low < limit))
-          candidates.addSolution(solution);
+        if (isIntermediate) candidates.addIntermediate(solution, step.observation?.isLate ?? false);
+        else candidates.addSolution(solution);
       }
       return true;
     });
@@ -286,7 +285,9 @@ export class ObservedChoices {
         if (!binders.some(({ local }) => local === binder.local)) return undefined;
         const isOpen = (end: "low" | "high") => this.#open.get(binder.local)?.(binder.local.type, end) ?? false;
         const solved = candidates.of(binder).filter((value) => domain.hasBeyond(value, isOpen));
-        const listed = sizeOf(binder) <= (candidates.isUnsolved ? maxEnumerated : maxUnsolved) ? domain.items() : [];
+        const limit = candidates.isUnsolved ? maxEnumerated : maxUnsolved;
+        const isListed = candidates.isUnsolved || candidates.hasSamples || !observation?.isLate;
+        const listed = isListed && sizeOf(binder) <= limit ? domain.items() : [];
         return solved.union(listed).toArray().sort(this.#machine.compare);
       },
     });
@@ -308,9 +309,8 @@ export class ObservedChoices {
     for (const filter of attempts.length === 0 ? [step.filter, unguarded] : [])
       if (!attempts[0]?.steps.length)
         attempts[0] = this.#takeWith(step, missing, this.#candidatesFor({ ...step, filter, observation: undefined }));
-    const attempt = attempts[0]!;
     // These values are not the code's, so they must not raise a bound.
-    return { ...attempt, refusals: attempt.refusals.filter(({ failure }) => !failure?.exceeded) };
+    return withoutRangeErrors(attempts[0]!);
   }
 }
 
@@ -328,6 +328,11 @@ export function withObservedChoices(machine: Machine, observer?: Observer): Obse
     take: (state, filter) => choices.take(state, filter),
   };
 }
+
+const withoutRangeErrors = (attempt: Attempt): Attempt => ({
+  ...attempt,
+  refusals: attempt.refusals.filter(({ failure }) => !failure?.exceeded),
+});
 
 /** Returns undefined if the solver's numbers become too large. */
 function ifSupported<Result>(solve: () => Result): Result | undefined {

@@ -134,6 +134,8 @@ export interface Observation {
   readonly before?: Observation["targets"];
   /** For `whole`: whether a step agrees with everything that was observed. By default, only the targets count. */
   readonly accepts?: (step: Step) => boolean;
+  /** For `intermediate`: whether several steps have already been taken, in a search that may take any number. */
+  readonly isLate?: boolean;
   /** For `part`: a target that the step must reach. */
   readonly reached?: Slot;
   /** The sent messages, if they are known. An undefined field matches any value. */

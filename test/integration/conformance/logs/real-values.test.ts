@@ -27,7 +27,7 @@ const conform = (model: string, events: readonly Event[]) => {
     action: "go",
     ...(typeof one === "number" ? { set: { n: one } } : one),
   }));
-  return runConform(model, logOf("Real", ["node"], lines, { variables: ["n"] }), ["--max-time", "30"]);
+  return runConform(model, logOf("Real", ["node"], lines, { variables: ["n"], steps: true }), ["--max-time", "30"]);
 };
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 const unnamed = (n: number) => ({ action: null, set: { n } });
@@ -65,6 +65,19 @@ describe("conform", () => {
       [{ args: { c: epoch }, set: { n: epoch } }],
       0,
     ],
+    [
+      "a product",
+      "durable k: Amount = 0 | action go(c in Amount, q in Amount) { k := q; n := c * q }",
+      [{ set: { k: 300, n: 300 * 4999 } }],
+      { set: { k: 2, n: 4999 } },
+    ],
+    [
+      "a batch of amounts",
+      "durable k: Amount = 0 | action go(c in Amount) when c > 0 { k += 1; n += c }",
+      [{ action: null, set: { k: 5, n: 49_999 } }],
+      { action: null, set: { k: 8, n: 50_001 } },
+    ],
+    ["several limited amounts", "action go(c in 1..1000) { n += c }", [unnamed(4500)], unnamed(4499)],
     ["a die", "action go { pick d in 1..6; n += d }", [6, 12], 19],
   ])("fits %s, and rejects a wrong event after them", async (_, body, events, wrong) => {
     const [good, bad] = [await conform(modelOf(body), events), await conform(modelOf(body), [...events, wrong])];
@@ -83,8 +96,9 @@ describe("conform", () => {
       "action open(c in Amount) { send Pay { c } to self } | on Pay { n += 2 * msg.c }",
       "message Pay { c: Amount } from Node to Node\nnetwork unordered capacity 1",
     );
-    expect((await conform(model, [open, { action: "Pay", set: { n: 9998 } }])).code).toBe(0);
-    expect((await conform(model, [open, { action: "Pay", set: { n: 9999 } }])).code).toBe(12);
+    const { code, text } = await conform(model, [open, { action: "on Pay", set: { n: 9998 } }]);
+    expect(code, text).toBe(0);
+    expect((await conform(model, [open, { action: "on Pay", set: { n: 9999 } }])).code).toBe(12);
   });
 
   it("draws any number of fresh ids", async () => {
