@@ -208,6 +208,11 @@ export const semanticRules = {
     title: "Expected a statement, found an expression",
     explanation: "A statement must have an effect, such as an assignment, a `send` or a procedure call.",
   },
+  "frozen-name": {
+    title: "A name keeps its value under `old` or a temporal operator",
+    explanation:
+      "A `let`, and an argument that is not a condition, is evaluated once. `old` and temporal operators do not evaluate it again, so `let t = x in t >= old(t)` would hold for every model. It is an error if an operand reads the state only through such names, and a warning if a part of it does. A `define`, and a Bool argument of one, is read where it is used.\n\n    define waiting = phase = Waiting\n    property Served: waiting leadsto phase = Done\n    property Copied: always forall v in {x}: eventually y = v   // keeps a value on purpose",
+  },
   "taken-position": {
     title: "This use of `taken` is not invariant under stuttering",
     explanation:

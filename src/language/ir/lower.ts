@@ -20,6 +20,7 @@ import { checkEnvironmentStepNames } from "./environment/step-names.ts";
 import { elaborateDefine } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
 import { lowerExpression } from "./expressions/expressions.ts";
+import { checkFrozenNamesOfAction } from "./expressions/frozen-names.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
 import { unusedHistories } from "./histories/usage.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
@@ -218,6 +219,7 @@ function lowerActions(
   checkEnvironmentStepNames(context, unit, names);
   checkReceivers(context, names.actions, code.sent, names.networks);
   checkHandshakeSends(context, names);
+  if (context.diagnostics.length === 0) for (const action of names.actions) checkFrozenNamesOfAction(context, action);
   return names.actions;
 }
 

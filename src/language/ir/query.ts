@@ -5,6 +5,7 @@
 import type { Phase } from "../../base/source/index.ts";
 import type { Expression } from "../syntax/tree.ts";
 import { expression } from "./expressions/expected.ts";
+import { checkFrozenNames } from "./expressions/frozen-names.ts";
 import { usesLinearizable } from "./histories/usage.ts";
 import type { Expr } from "./model/model.ts";
 import type { Context } from "./names/context.ts";
@@ -13,6 +14,7 @@ import { propertyScope } from "./names/scope.ts";
 
 export function lowerQuery(context: Context, names: Names, node: Expression): Phase<Expr> {
   const value = expression(context, { ...propertyScope(names, "step"), literalMembers: true }, node);
+  if (context.diagnostics.length === 0) checkFrozenNames(context, value);
   context.runPostponed();
   for (const entry of names.histories.values()) {
     if (!entry || entry.monitor || !usesLinearizable(value, entry.history)) continue;

@@ -98,7 +98,7 @@ export function truth(gen: GenContext, scope: Scope, depth: number): Expr {
       [deep * 4, () => quantified(gen, scope, depth - 1)],
       [deep, () => chosen(inner(), inner(), inner())],
       [deep * 2, () => defined(gen, scope, depth - 1, ({ kind }) => kind === "bool")],
-      [{ step: depth >= 0 ? 3 : 0, code: deep, formula: 0 }[scope.mode], () => past(inner())],
+      [{ step: depth >= 0 ? 3 : 0, code: deep, formula: 0 }[scope.mode], () => past(gen, scope, inner())],
     ],
     () => expr("True", () => true),
   );
@@ -245,7 +245,7 @@ export function number(gen: GenContext, scope: Scope, depth: number): Expr {
       [deep * 2, () => folded(gen, scope)],
       [deep, () => paths(gen, scope)],
       [deep, () => chosen(truth(gen, scope, 0), inner(), inner())],
-      [scope.mode === "formula" ? 0 : deep, () => past(inner())],
+      [scope.mode === "formula" ? 0 : deep, () => past(gen, scope, inner())],
       [deep, () => defined(gen, scope, 0, ({ kind }) => kind === "int")],
     ],
     () => literal,

@@ -1,6 +1,8 @@
 /** Operators on expressions. Each builds both the text and the evaluation function. */
+
+import { canBeOld } from "../soundness/old-operands.ts";
 import type { Env, Expr, Value } from "./state.ts";
-import type { GenContext } from "./world.ts";
+import type { GenContext, Scope } from "./world.ts";
 
 export const expr = (text: string, of: Expr["of"]): Expr => ({ text, of });
 export const asNumber = (part: Expr, env: Env): number => part.of(env) as number;
@@ -8,11 +10,13 @@ export const asList = (part: Expr, env: Env): readonly Value[] => part.of(env) a
 
 export const negated = (part: Expr): Expr => expr(`(not ${part.text})`, (env) => !part.of(env));
 
-/** Wraps an expression in `old(…)`, unless it already uses `old` or `enabled`. */
-export const past = (part: Expr): Expr =>
-  /old\(|enabled\(|was\d/.test(part.text)
+/** Wraps an expression in `old(…)`, unless it already uses `old` or `enabled`, or could be refused. */
+export function past({ world }: GenContext, { known }: Scope, part: Expr): Expr {
+  const inScope = known.map(({ text, type }) => ({ text, isBool: type.kind === "bool" }));
+  return !canBeOld(part.text, world, inScope) || /old\(|enabled\(|was\d/.test(part.text)
     ? part
     : expr(`old(${part.text})`, (env) => part.of({ ...env, state: env.before }));
+}
 
 export const chosen = (test: Expr, yes: Expr, no: Expr): Expr =>
   expr(`(if ${test.text} then ${yes.text} else ${no.text})`, (env) => (test.of(env) ? yes : no).of(env));

@@ -5,7 +5,7 @@ import { integer } from "./integers.ts";
 import { letIn, overClosure } from "./iteration.ts";
 import { type GenContext, kindOf, read } from "./reads.ts";
 import { fits, spell } from "./shapes.ts";
-import { defined, looksBack, matching, past, value } from "./values.ts";
+import { defined, looksBack, matching, oldOf, past, value } from "./values.ts";
 import { type Message, type Scope, withKnown } from "./world.ts";
 
 export function condition(gen: GenContext, scope: Scope, depth: number): string {
@@ -31,7 +31,10 @@ export function condition(gen: GenContext, scope: Scope, depth: number): string 
       [depth > 0 ? 2 : 0, () => matching(gen, scope, (arm) => condition(gen, arm, 0))],
       [depth > 0 ? 2 : 0, () => defined(gen, scope, depth - 1, ({ kind }) => kind === "bool")],
       [1, () => past(gen, scope, ({ kind }) => kind === "bool")],
-      [depth > 0 && looksBack(scope) ? 2 : 0, () => `old(${condition(gen, { ...scope, past: true }, depth - 1)})`],
+      [
+        depth > 0 && looksBack(scope) ? 2 : 0,
+        () => oldOf(gen, scope, condition(gen, { ...scope, past: true }, depth - 1)),
+      ],
     ],
     comparison,
   );

@@ -3,7 +3,7 @@ import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { type GenContext, read } from "./reads.ts";
 import { type Shape, sizeAtMost } from "./shapes.ts";
-import { defined, looksBack, matching, past, value } from "./values.ts";
+import { defined, looksBack, matching, oldOf, past, value } from "./values.ts";
 import { type Scope, withKnown } from "./world.ts";
 
 export interface Interval {
@@ -115,7 +115,7 @@ function calculated(gen: GenContext, scope: Scope, depth: number): Interval | un
         looksBack(scope) ? 1 : 0,
         () => {
           const { text, low, high } = integer(gen, { ...scope, past: true }, depth);
-          return { text: `old(${text})`, low, high };
+          return { text: oldOf(gen, scope, text), low, high };
         },
       ],
       [world.risky ? 1 : 0, () => spread(`(${a.text} div ${b.text})`, -200, 200)],

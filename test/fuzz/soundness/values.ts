@@ -8,6 +8,7 @@ import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { folded, letIn } from "./iteration.ts";
+import { canBeOld } from "./old-operands.ts";
 import { patterns } from "./patterns.ts";
 import { domainName, type GenContext, kindOf, read } from "./reads.ts";
 import { fits, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
@@ -109,11 +110,17 @@ function placed(gen: GenContext, shape: Shape, scope: Scope, otherwise: string):
 export const looksBack = ({ past: inside, mode }: Scope): boolean =>
   !inside && mode !== "property" && mode !== "initial";
 
+/** `old(text)`, or `text` itself if that could be refused. */
+export function oldOf({ world }: GenContext, { known }: Scope, text: string): string {
+  const inScope = known.map((one) => ({ text: one.text, isBool: one.shape.kind === "bool" }));
+  return canBeOld(text, world, inScope) ? `old(${text})` : `(${text})`;
+}
+
 /** An `old(…)` expression. */
 export function past(gen: GenContext, scope: Scope, wanted: (shape: Shape) => boolean): string | undefined {
   if (!looksBack(scope)) return undefined;
   const before = read(gen, { ...scope, past: true }, wanted);
-  return before && `old(${before.text})`;
+  return before && oldOf(gen, scope, before.text);
 }
 
 /** A call to a define: a global one, one of `self`, or in formulas one of another process. */

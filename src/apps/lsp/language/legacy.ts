@@ -67,7 +67,7 @@ function deprecationsIn(sources: readonly Source[], library: Library): readonly 
       const model = lower(program, unit, defaultConfiguration(configurations(unit)).settings, {
         largeSets: true,
       }).value;
-      for (const one of model?.deprecations ?? [])
+      for (const one of model?.deprecations.filter(({ rule }) => rule === "deprecated") ?? [])
         if (!program.deprecations.includes(one) && sources.some((source) => source.path === one.span?.source.path))
           all.set(`${one.span?.source.path} ${one.span?.start}`, one);
     }

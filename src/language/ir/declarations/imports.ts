@@ -3,7 +3,7 @@
  * their own, so that they mean the same to every importer.
  */
 import { cached, type Span } from "../../../base/source/index.ts";
-import type { Unit } from "../../syntax/tree.ts";
+import { nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Imports, Names } from "../names/names.ts";
@@ -43,6 +43,10 @@ export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): I
       const theory = theoryNamed(name);
       return theory && !declares(unit.declarations, name) ? namesOf(theory) : undefined;
     },
+    hasCase: (name) =>
+      (nodesIn(visibleTheories(unit)) as readonly TypeNode[]).some(
+        (node) => node.kind === "variantType" && node.cases.some((one) => one.name.text === name),
+      ),
     advice: (name, from) => {
       const hint = whyNotImported(unit.visibleUnits?.().filter((one) => !from || one.name.text === from) ?? [], name);
       return hint === undefined ? undefined : { hint };

@@ -4,9 +4,12 @@ import type { Binder as BinderNode, BoundName } from "../../syntax/tree.ts";
 import { localOf } from "../model/builders.ts";
 import type { Binder, Expr } from "../model/model.ts";
 import { showType } from "../model/relations.ts";
+import { caseIndicesOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
+import { capitalizedVariable } from "../program/legacy.ts";
+import { isCapitalized, rejectCaseName } from "./case-names.ts";
 import { mismatchKind } from "./expected.ts";
 import { collectionExpression } from "./type-values.ts";
 
@@ -31,6 +34,7 @@ export function bindAll(
     const item = itemType(context, domain);
     const local = context.local(node.name.text, item);
     binders.push({ local, domain });
+    rejectCaseName(context, inner, node.name, local, "binder");
     inner = node.name.parts
       ? bindPattern(context, inner, node.name, localOf(local, node.name.span))
       : declareLocal(context, inner, node.name, local);
@@ -42,7 +46,13 @@ export function bindAll(
 function bindPattern(context: Context, scope: Scope, name: BoundName, value: Expr): Scope {
   const { parts, span } = name;
   const { type } = value;
-  if (!parts) return declareLocal(context, scope, name, { ...context.local(name.text, type), standsFor: value });
+  if (!parts) {
+    const local = { ...context.local(name.text, type), standsFor: value };
+    rejectCaseName(context, scope, name, local, "pattern");
+    // The name may be a misspelled case.
+    if (isCapitalized(name) && caseIndicesOf(type)) context.deprecate(capitalizedVariable(name));
+    return declareLocal(context, scope, name, local);
+  }
   const items = type.kind === "tuple" && type.items.length === parts.length ? type.items : undefined;
   if (!items && type.kind !== "never")
     context.report("type-mismatch", span, `the pattern \`${name.text}\` does not match the elements`, {

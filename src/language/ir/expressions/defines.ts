@@ -1,5 +1,6 @@
 /**
- * Lowers definitions, each once, at its first use. Reports reads that are not allowed at the call site.
+ * Lowers definitions, each at its first use, and again for a call that passes a condition by name.
+ * Reports reads that are not allowed at the call site.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -12,6 +13,7 @@ import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { addUsage, noUsage, worstPrivate } from "../names/usage.ts";
 import { privateTask } from "../program/legacy.ts";
+import { withConditionsByName } from "./condition-arguments.ts";
 import { coerce, expression, typed } from "./expected.ts";
 import { reportInFlightOutsideProperty } from "./messages.ts";
 import { closeGroup, recursiveCall } from "./recursion.ts";
@@ -24,6 +26,48 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
   const known = entry.define ?? openDefines.find((open) => open.entry === entry);
   if (known) return known;
   const usage = noUsage();
+  const parameters = (node.parameters ?? []).map(({ name, type }) =>
+    context.local(name.text, widen(resolveType(context, names, type, name.text))),
+  );
+  const result = node.result && resolveType(context, names, node.result, node.name.text);
+  const position = openDefines.length;
+  const open: OpenDefine = {
+    entry,
+    parameters: [...parameters, ...names.indices],
+    result,
+    usage,
+    calls: [],
+    lowest: position,
+  };
+  openDefines.push(open);
+  const body = lowerBody(context, names, open);
+  open.body = body;
+  if (open.lowest < position) return open;
+  const group = openDefines.splice(position);
+  if (open.calls.length > 0) {
+    closeGroup(context, group);
+    return entry.define!;
+  }
+  entry.usage = usage;
+  entry.result = result;
+  entry.define = {
+    id: context.number(),
+    name: node.name.text,
+    process: entry.process,
+    parameters: open.parameters,
+    body,
+    span: node.span,
+  };
+
+  return entry.define;
+}
+
+function lowerBody(
+  context: Context,
+  names: Names,
+  { entry, parameters, result, usage }: Pick<OpenDefine, "entry" | "parameters" | "result" | "usage">,
+): Expr {
+  const { node } = entry;
   let scope: Scope = {
     names: names.outer ?? names,
     self: entry.process,
@@ -36,51 +80,11 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
     literalMembers: false,
     usage,
   };
-  const parameters: Local[] = [];
-  for (const parameter of node.parameters ?? []) {
-    const local = context.local(
-      parameter.name.text,
-      widen(resolveType(context, names, parameter.type, parameter.name.text)),
-    );
-    parameters.push(local);
-    scope = declareLocal(context, scope, parameter.name, local);
-  }
-  const result = node.result && resolveType(context, names, node.result, node.name.text);
-  const position = openDefines.length;
-  const open: OpenDefine = {
-    entry,
-    parameters: [...parameters, ...names.indices],
-    result,
-    usage,
-    calls: [],
-    lowest: position,
-  };
-  openDefines.push(open);
-  const value = result
-    ? typed(context, scope, node.value, result, `the value of \`${node.name.text}\``)
-    : expression(context, scope, node.value);
-  const body =
-    result && result.kind !== "int"
-      ? coerce(context, value, result, "the result", includes(result, value.type))
-      : value;
-  open.body = body;
-  if (open.lowest < position) return open;
-  const group = openDefines.splice(position);
-  if (open.calls.length > 0) {
-    closeGroup(context, group);
-    return entry.define!;
-  }
-  entry.usage = usage;
-  entry.define = {
-    id: context.number(),
-    name: node.name.text,
-    process: entry.process,
-    parameters: open.parameters,
-    body,
-    span: node.span,
-  };
-
-  return entry.define;
+  for (const [at, { name }] of (node.parameters ?? []).entries())
+    scope = declareLocal(context, scope, name, parameters[at]!);
+  if (!result) return expression(context, scope, node.value);
+  const value = typed(context, scope, node.value, result, `the value of \`${node.name.text}\``);
+  return result.kind === "int" ? value : coerce(context, value, result, "the result", includes(result, value.type));
 }
 
 /** `name(arguments)` or `owner.name(arguments)`. `home` holds the names that the definition sees. */
@@ -119,7 +123,10 @@ export function defineExpression(
   // free variables.
   const extraArguments = indices.map((local): Expr => ({ kind: "local", local, type: local.type, span }));
   const values = [...nodes.map((node, i) => argument(context, scope, node, parameters[i])), ...extraArguments];
-  return { ...call, arguments: values };
+  if (call.kind === "recurse") return { ...call, arguments: values };
+  return withConditionsByName(context, { ...call, arguments: values }, nodes.length, (locals) =>
+    lowerBody(context, home, { entry, parameters: locals, result: entry.result, usage: noUsage() }),
+  );
 }
 
 /** Lowers an argument. Integers are passed unchecked; values with a capacity are checked as in an assignment. */

@@ -66,7 +66,9 @@ export function mismatchKind(context: Context, found: Expr, expected: string, gu
   });
 }
 
-const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 57)}…` : text).replace(/\s+/g, " ");
+/** Source text on one line and of limited length, for quoting in a message. */
+export const shorten = (text: string): string =>
+  (text.length > 60 ? `${text.slice(0, 57)}…` : text).replace(/\s+/g, " ");
 
 /** Checks that two expressions have a common type, and reports an error if not. */
 export function checkCommonType(

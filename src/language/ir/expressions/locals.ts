@@ -42,7 +42,15 @@ export function letExpression(
   if (!isTemporal(body) || isTemporal(value)) return { kind: "letIn", local, value, body, type: body.type, span };
   // Like a quantified name, the local keeps its value in later states.
   const domain: Expr = { kind: "set", items: [value], type: { kind: "set", item: value.type }, span: value.span };
-  return { kind: "quantifier", quantifier: "forall", binders: [{ local, domain }], body, type: body.type, span };
+  return {
+    kind: "quantifier",
+    quantifier: "forall",
+    isLet: true,
+    binders: [{ local, domain }],
+    body,
+    type: body.type,
+    span,
+  };
 }
 
 /** Lowers the code at `span` in a scope that infers types. Nested code shares the passes of the outermost. */

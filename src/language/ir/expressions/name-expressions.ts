@@ -24,7 +24,11 @@ import { howToShare } from "./sharing.ts";
 
 export function nameExpression(context: Context, scope: Scope, name: string, span: Span, expected?: Type): Expr {
   const local = findLocal(scope, name);
-  if (local) return local.standsFor ? { ...local.standsFor, type: local.type, span } : localOf(local, span);
+  if (local) {
+    context.readLocals.add(local);
+    const { standsFor, isCondition, type } = local;
+    return standsFor ? { ...standsFor, type, span: isCondition ? standsFor.span : span } : localOf(local, span);
+  }
   if (name === "self") return selfExpression(context, scope, span);
   const { names } = scope;
   const field = names.fieldOf(scope.self, name);

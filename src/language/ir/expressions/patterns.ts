@@ -13,6 +13,7 @@ import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
 import { capitalizedName, isUnnested, redundantArm, type Arm as WrittenArm } from "../program/legacy.ts";
+import { isCapitalized, rejectCaseName } from "./case-names.ts";
 import { expression, mismatchKind } from "./expected.ts";
 
 /** The subject, or a constructor argument nested in it. All arms share one local for it, whatever name they bind. */
@@ -117,11 +118,12 @@ function readPattern(context: Context, scope: Scope, subject: Part, arm: Written
     context.listener?.case(name.span, type);
     const cases = caseIndicesOf(type);
     const isNew = !pattern.arguments && !cases?.has(name.text);
-    const isCapitalized = /^\p{Lu}/u.test(name.text);
-    const legacy = isNew && isCapitalized && mayBeLegacy && capitalizedName(name, arm, cases?.keys() ?? []);
+    const legacy = isNew && isCapitalized(name) && mayBeLegacy && capitalizedName(name, arm, cases?.keys() ?? []);
     if (legacy) context.deprecate(legacy);
-    if (isNew && (!isCapitalized || legacy)) {
-      inner = declareLocal(context, inner, name, { ...part.local, name: name.text });
+    if (isNew && (!isCapitalized(name) || legacy)) {
+      const local = { ...part.local, name: name.text };
+      rejectCaseName(context, inner, name, local, "pattern");
+      inner = declareLocal(context, inner, name, local);
       return;
     }
     if (cases?.has(name.text)) {

@@ -37,6 +37,7 @@ export const objectsIn = (units: readonly Unit[]): readonly DeclaredObject[] =>
 export function lowerObject({ unit, node }: DeclaredObject, types: ReadonlyMap<string, Type>): Phase<TypedObject> {
   const context = new Context(lowerExpression, true);
   const value = typeObject(context, namesOf(context, unit, types, new Map()), node);
+  context.runPostponed();
   return context.diagnostics.length > 0 ? { diagnostics: context.diagnostics } : { value, diagnostics: [] };
 }
 

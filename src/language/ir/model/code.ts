@@ -135,6 +135,8 @@ export type Connective = Typed &
     | {
         readonly kind: "quantifier";
         readonly quantifier: "forall" | "exists";
+        /** Set for `let x = e in φ` with a temporal φ, which is lowered to `forall x in {e}: φ`. */
+        readonly isLet?: true;
         readonly binders: readonly Binder[];
         readonly body: Expr;
       }

@@ -149,10 +149,12 @@ export interface Local {
   /** Set for a `var`, whose value `setLocal` statements change. */
   readonly isMutable?: true;
   /**
-   * For a name in a tuple pattern, or a `let` whose set is too large to build: the expression that replaces every use.
-   * The local itself is never bound.
+   * For a name in a tuple pattern, a `let` whose set is too large to build, or a condition that is passed by name: the
+   * expression that replaces every use. The local itself is never bound.
    */
   readonly standsFor?: Expr;
+  /** Set for a condition that is passed by name. It keeps its own location, so that reports quote the caller's text. */
+  readonly isCondition?: true;
 }
 
 /** A pure function. No chain of `apply` leads back to it (see `recurse`). If `process` is set, its body may use `self`. */

@@ -2,7 +2,7 @@
  * Queries on what an expression depends on (locals, the state, behaviours), including through the definitions that it
  * calls.
  */
-import type { Define, Expr, StateRead, TemporalFormula } from "./model.ts";
+import type { Define, Expr, StateRead, Stmt, TemporalFormula } from "./model.ts";
 import { partsOf } from "./parts.ts";
 
 const temporalDefines = new WeakMap<Define, boolean>();
@@ -22,21 +22,22 @@ export function isTemporal(expr: Expr): boolean {
 
 const readingDefines = new WeakMap<Define, boolean>();
 
+const stateReads: Record<StateRead["kind"], true> = {
+  read: true,
+  sent: true,
+  inbox: true,
+  enabled: true,
+  urgent: true,
+};
+
+/** Whether a node reads the state itself, and not only through its parts. */
+export const isStateRead = ({ kind }: Expr | Stmt): boolean => kind in stateReads;
+
 /** Whether `expr` reads the state. */
-export function readsState(expr: Expr): boolean {
-  switch (expr.kind) {
-    case "read":
-    case "sent":
-    case "inbox":
-    case "enabled":
-    case "urgent":
-      return true;
-    case "apply":
-      return inDefine(expr.define, readingDefines, readsState) || partsOf(expr).some(readsState);
-    default:
-      return partsOf(expr satisfies Exclude<Expr, StateRead>).some(readsState);
-  }
-}
+export const readsState = (expr: Expr): boolean =>
+  isStateRead(expr) ||
+  (expr.kind === "apply" && inDefine(expr.define, readingDefines, readsState)) ||
+  partsOf(expr).some(readsState);
 
 /** Evaluates a predicate on the body of a definition, with memoization. */
 function inDefine(define: Define, known: WeakMap<Define, boolean>, predicate: (expr: Expr) => boolean): boolean {

@@ -121,6 +121,35 @@ export const partsOfSetLocal = ({ value, path }: Extract<Stmt, { kind: "setLocal
   ...indices(path),
 ];
 
+/** The expressions that a statement evaluates itself, outside its blocks. */
+export function expressionsOf(statement: Stmt): readonly Expr[] {
+  switch (statement.kind) {
+    case "assign":
+      return present([statement.place.root.owner, ...indices(statement.place.path), statement.value]);
+    case "let":
+      return [statement.value];
+    case "setLocal":
+      return partsOfSetLocal(statement);
+    case "if":
+    case "require":
+    case "assert":
+      return [statement.condition];
+    case "match":
+      return [statement.subject];
+    case "for":
+    case "pick":
+      return present([...domains(statement.binders), statement.where]);
+    case "send":
+      return [...statement.fields, statement.from, statement.to];
+    case "discard":
+      return [statement.from, statement.to];
+    case "call":
+      return statement.arguments;
+    case "leave":
+      return [];
+  }
+}
+
 /** The `var`s that `block` assigns but does not declare. */
 export function outerLocalsSetBy(block: readonly Stmt[]): readonly Local[] {
   const isOuter = new Map<Local, boolean>();

@@ -26,6 +26,8 @@ export class Context extends Reporter {
   readonly openDefines: OpenDefine[] = [];
   /** The symbol tables of the theories from which names were imported. */
   readonly imported = new Map<Unit, Names>();
+  /** The locals that some expression has referred to. */
+  readonly readLocals = new Set<Local>();
   readonly #postponed: (() => void)[] = [];
   #locals = 0;
   #numbers = 0;

@@ -26,6 +26,8 @@ export interface DefineEntry {
   readonly process?: ProcessKind;
   define?: Define;
   usage?: Usage;
+  /** The declared result type of a definition that is not recursive. */
+  result?: Type;
 }
 
 /** A definition that is being lowered, or that calls one that is. */
@@ -116,6 +118,8 @@ export interface Imports {
   homeOf(name: string, span: Span): Names | undefined;
   /** The symbol tables of what the theory with this name exports. */
   theory(name: string): Names | undefined;
+  /** Whether a visible theory declares a case with this name. */
+  hasCase(name: string): boolean;
   /** Says why a name of another unit, or of the unit `from`, was not imported. */
   advice(name: string, from?: string): Guidance | undefined;
 }
@@ -234,6 +238,11 @@ export class Names implements ConstantNames {
   caseOf(name: string): string | undefined {
     const type = this.cases.get(name)?.find((candidate) => !this.borrowed.has(candidate));
     return type && `a case of ${type.name}`;
+  }
+
+  /** Whether `name` is a case of an option, or of a declared or imported type. */
+  isCase(name: string): boolean {
+    return name === "None" || name === "Some" || this.cases.has(name) || this.imports.hasCase(name);
   }
 
   /** Describes the constructor, type or `self` that a value with this name would shadow. */

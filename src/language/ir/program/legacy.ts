@@ -165,6 +165,11 @@ export function isUnnested(arms: readonly Arm[]): boolean {
  */
 export function capitalizedName(name: Name, arm: Arm, cases: Iterable<string>): Deprecation | undefined {
   if (!namesIn(arm).includes(name.text) && closest(name.text, cases) !== undefined) return undefined;
+  return capitalizedVariable(name);
+}
+
+/** The warning for a capitalized name that a pattern binds. */
+export function capitalizedVariable(name: Name): Deprecation {
   const message = `\`${name.text}\` is not a case, so it matches any value; capitalized variable names in patterns are deprecated`;
   const rename = name.text.replace(/^\p{Lu}/u, (letter) => letter.toLowerCase());
   return { ...deprecation(name.span, message, `write \`${rename}\``), rename };

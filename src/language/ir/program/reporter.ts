@@ -27,6 +27,11 @@ export class Reporter {
 
   /** Reports a deprecation warning, which does not make the model invalid. */
   deprecate(warning: Deprecation): void {
+    this.warn(warning);
+  }
+
+  /** Reports a likely mistake in a valid model. It is listed with the deprecations, so every command shows it. */
+  warn(warning: Diagnostic): void {
     if (this.#reported.has(keyOf(warning))) return;
     this.#reported.add(keyOf(warning));
     this.deprecations.push(warning);

@@ -6,6 +6,7 @@ import { declare } from "../declarations/declare.ts";
 import { importedTypesOf } from "../declarations/imports.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { condition, typed } from "../expressions/expected.ts";
+import { checkFrozenNames } from "../expressions/frozen-names.ts";
 import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Binder, Citation, Define, Expr, Property } from "../model/model.ts";
@@ -35,7 +36,9 @@ function formulaOf(
   node: Expression,
 ): { formula: Expr; temporal: boolean; reaching: boolean } {
   const usage = noUsage();
+  const errorsBefore = context.diagnostics.length;
   const formula = condition(context, { ...scope, usage }, node);
+  if (context.diagnostics.length === errorsBefore) checkFrozenNames(context, formula);
   return { formula, temporal: usage.temporal, reaching: usage.reaching };
 }
 

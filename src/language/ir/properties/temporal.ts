@@ -9,6 +9,8 @@ import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } f
 import { isIn, localOf } from "../model/builders.ts";
 import { isFixed, isTemporal, readsState } from "../model/mentions.ts";
 import type { Action, ActionReference, Binder, Connective, Expr, Local, TemporalFormula } from "../model/model.ts";
+import { type Code, reaches } from "../model/other-states.ts";
+import { partsOf } from "../model/parts.ts";
 import { valuesOf } from "../model/type-values.ts";
 import { bool } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -158,6 +160,8 @@ export class TemporalTranslator {
         return { kind: "always", operand: this.#implication(left, negatedLeft, later) };
       }
       case "canReach":
+        // A temporal formula can get here as the argument of a definition.
+        if (left && reaches(left, dependsOnBehaviour)) return this.#misplaced(left.span);
         return left ? this.#reach(this.#lower(left, names, { under: "nothing", positive: true })) : constant(true);
     }
   }
@@ -196,6 +200,7 @@ export class TemporalTranslator {
     const [binder, ...rest] = binders;
     if (!binder) return body(names, position);
     const { local, domain } = binder;
+    if (isTemporal(domain)) return this.#misplaced(domain.span);
     const values = valuesOf(local.type, domain.span);
     if (!values) {
       this.#context.report(
@@ -219,9 +224,14 @@ export class TemporalTranslator {
     return all ? conjunction(parts) : disjunction(parts);
   }
 
-  /** Inlines a temporal definition. Its arguments are evaluated in the current state and keep those values. */
+  /**
+   * Inlines a temporal definition. Its arguments are evaluated in the current state and keep those values. Conditions that
+   * it reads in later states are already part of its body (see `condition-arguments.ts`).
+   */
   #apply(expr: Extract<Expr, { kind: "apply" }>, names: Substitution, position: Position): Formula {
     const { define } = expr;
+    const nested = partsOf(expr).find(isTemporal);
+    if (nested) return this.#misplaced(nested.span);
     let inner: Substitution = { locals: names.locals, bound: names.bound, self: names.self };
     const guards: { readonly local: Local; readonly argument: Expr }[] = [];
     for (const [at, local] of define.parameters.entries()) {
@@ -317,6 +327,9 @@ const bind = (names: Substitution, local: Local, value: Expr): Substitution => (
   locals: new Map([...names.locals, [local.id, value]]),
   bound: [...names.bound.filter(({ id }) => id !== local.id), local],
 });
+
+const dependsOnBehaviour = (code: Code): boolean =>
+  code.kind === "taken" || (code.kind === "temporal" && code.operator !== "canReach");
 
 const flipped = ({ under, positive }: Position): Position => ({ under, positive: !positive });
 const constant = (value: boolean): Formula => ({ kind: "constant", value });

@@ -1,0 +1,44 @@
+/** Tests that a case name never silently binds a variable, wherever a pattern can occur. */
+import { describe, expect, it } from "vitest";
+import { diagnose, modelOf } from "./program.ts";
+
+const types = "type Vote = Yes | No | maybe  type Other = Left | Right";
+
+describe.each([
+  ["declared", `model M ${types}`],
+  ["imported", `theory T ${types} model M`],
+])("a %s case", (_how, head) => {
+  const text = (body: string) => `${head} state votes: Set<(1..2, Vote)> = {} state last: Option<Vote> = None ${body}`;
+
+  it.each([
+    "invariant I: exists (_, Yes) in votes: True",
+    "invariant I: exists (_, Yes) in votes: last = Some(Yes)",
+    "invariant I: exists (_, maybe) in votes: True",
+    "invariant I: exists (Yes, _) in votes: True",
+    "invariant I: exists (_, None) in {(1, last)}: True",
+    "invariant I: exists (_, Yes) in {(1, last)}: True",
+    "invariant I: forall (_, (_, No)) in { (1, v) for v in votes }: False",
+    "invariant I: { k for (k, Yes) in votes } = {}",
+    "invariant I: count(k for (k, Yes) in votes) = 0",
+    "invariant I: fold(t = 0 for (k, Yes) in votes: t + k) = 0",
+    "invariant I: (choose (_, Yes) in votes) in votes",
+    "invariant I: exists Yes in { v for (_, v) in votes }: True",
+    "invariant I: match last { Some(Left): True, _: False }",
+    "action a((k, Yes) in votes) { last := None }",
+    "action a { for (_, Yes) in votes { last := None } }",
+    "action a { pick (_, Yes) in votes { last := None } }",
+  ])("is refused in %s", (body) => {
+    expect(diagnose(text(body))).toMatchObject([
+      { rule: "shadowed-name", message: expect.stringContaining("is a case") },
+    ]);
+  });
+
+  it("can still name a variable of another type", () => {
+    expect(diagnose(text("invariant I: forall (Left, _) in votes: Left > 0"))).toEqual([]);
+  });
+
+  it("gets a warning if it is misspelled", () => {
+    const { deprecations } = modelOf(text("invariant I: exists (_, Yess) in votes: True"));
+    expect(deprecations).toMatchObject([{ message: expect.stringContaining("matches any value") }]);
+  });
+});
