@@ -24,6 +24,7 @@ import { fuzzNetworks, fuzzWalk } from "../walks/walk.ts";
 import { compare, differences as differing, type Examiner, interpreted } from "./compare.ts";
 import { exact, evaluators as usual, withWorkers } from "./evaluators.ts";
 import { type Limits, limitsOf, modelIn } from "./examine.ts";
+import { fuzzNames } from "./named-subformulas.ts";
 import { shrink } from "./shrink.ts";
 import { modelOf } from "./whole-model.ts";
 
@@ -162,11 +163,12 @@ async function fuzzLoops(seed: number, run: number, print = false): Promise<Find
 
 /** See docs/internals/testing.md for what each one tests. */
 export const examinations: readonly Examination[] = [
-  { name: "walks", share: 18, batchSize: 30, look: fuzzWalk },
+  { name: "walks", share: 16, batchSize: 30, look: fuzzWalk },
   { name: "networks", share: 8, batchSize: 40, look: fuzzNetworks },
   { name: "twins", share: 12, batchSize: 40, look: fuzzTwin },
   { name: "mazes", share: 12, batchSize: 40, look: fuzzMaze },
   { name: "formulas", share: 4, batchSize: 300, look: checkRandomFormulas },
+  { name: "names", share: 2, batchSize: 80, look: fuzzNames },
   { name: "sums", share: 3, batchSize: 15, look: fuzzSums },
   { name: "stores", share: 7, batchSize: 15, look: fuzzStores },
   { name: "values", share: 1, batchSize: 10, look: fuzzEachValue },
