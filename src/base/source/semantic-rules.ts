@@ -213,6 +213,11 @@ export const semanticRules = {
     explanation:
       "A `let`, and an argument that is not a condition, is evaluated once. `old` and temporal operators do not evaluate it again, so `let t = x in t >= old(t)` would hold for every model. It is an error if an operand reads the state only through such names, and a warning if a part of it does. A `define`, and a Bool argument of one, is read where it is used.\n\n    define waiting = phase = Waiting\n    property Served: waiting leadsto phase = Done\n    property Copied: always forall v in {x}: eventually y = v   // keeps a value on purpose",
   },
+  "hidden-parameter": {
+    title: "Two parameters with the same name have different values",
+    explanation:
+      "A model's own `param MaxTerm` hides that of a theory, but the theory's types and defines still use the theory's. A setting changes both only if they have the same default. Declare the parameter once, in the theory; `--set` and checks can set it there. If the two are unrelated, rename one.",
+  },
   "taken-position": {
     title: "This use of `taken` is not invariant under stuttering",
     explanation:
@@ -298,7 +303,7 @@ export const semanticRules = {
   "unknown-parameter": {
     title: "Unknown parameter or fault setting",
     explanation:
-      "`--set N=5` sets a `param` of the model, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart; the attacker has of, secrets, hashes, knows, memory and active.",
+      "`--set N=5` sets a `param` of the model or one that it uses from a theory, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart; the attacker has of, secrets, hashes, knows, memory and active.",
   },
   unordered: {
     title: "An expression breaks the symmetry of interchangeable members",

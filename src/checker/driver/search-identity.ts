@@ -23,7 +23,8 @@ export function identityOf(job: Job, request: JobRequest): SearchIdentity {
     sources,
     parameters: Object.fromEntries([
       ...settings.map((setting) => [settingName(setting), spanText(setting.value.span)]),
-      ...model.parameters.map(({ name, shown }) => [name, shown]),
+      // The sources and the settings determine imported parameters, and stored identities do not list them.
+      ...model.parameters.filter(({ isImported }) => !isImported).map(({ name, shown }) => [name, shown]),
     ]),
     properties: checksProperty("deadlock", job) ? [...declared, "deadlock"] : declared,
     symmetry: planSymmetry(job, request).sorts.map(({ name }) => name),

@@ -16,7 +16,10 @@ export function traceHeaderOf(
   bounding: ReadonlySet<string>,
   { order, faults, source }: Pick<HeaderLine, "order" | "source"> & Pick<HeaderLine["logged"], "faults">,
 ): HeaderLine {
-  const constants = model.parameters.filter(({ name }) => !bounding.has(name));
+  // A header holds only integers, booleans and names, and a library's records must not make it invalid.
+  const constants = model.parameters.filter(
+    ({ name, shown, isImported }) => !bounding.has(name) && (!isImported || /^-?[\p{L}\p{N}_]+$/u.test(shown)),
+  );
   const variables = model.processes.flatMap(({ name: kind, members }) => {
     const names = comparedVariables(model, kind, uncomparedOf(model, processes, kind)).map(({ name }) => name);
     return members.map((member) => [member, names] as const);

@@ -9,6 +9,7 @@ import { codeActions, roundAction } from "./code/actions.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
 import { checkBounded } from "./declarations/bounded.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
+import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
 import { initializers } from "./declarations/initial-values.ts";
 import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
@@ -24,18 +25,20 @@ import { checkFrozenNamesOfAction } from "./expressions/frozen-names.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
 import { unusedHistories } from "./histories/usage.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
-import { Context } from "./names/context.ts";
+import { Context, type TheorySettings } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames } from "./program/configurations.ts";
 import { evaluateConstant } from "./program/constants.ts";
+import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
 import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { type Claims, citations } from "./properties/properties.ts";
+import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { TemporalTranslator } from "./properties/temporal.ts";
 import { lowerQuery } from "./query.ts";
@@ -45,6 +48,10 @@ interface Options {
   readonly largeSets?: boolean;
   /** Set when lowering the abstract model of a refinement: the types that it takes from the refining model. */
   readonly given?: TypeSubstitution;
+  /** Set with `given`: the refining model's settings of imported parameters, which both models must agree on. */
+  readonly theorySettings?: TheorySettings;
+  /** Set if the settings are incomplete, as while the members of a family are enumerated. */
+  readonly skipsImportedAssumptions?: boolean;
   /**
    * Whether a property will be checked. In unchecked properties, `linearizable` may have no monitor and evaluate to
    * false.
@@ -66,13 +73,17 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given, listener, observesResets }: Options,
+  { largeSets = false, given, theorySettings, skipsImportedAssumptions, listener, observesResets }: Options,
   unmonitored: readonly string[],
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener);
   for (const warning of program.deprecations) context.deprecate(warning);
-  const adjustableSettings = adjustable(context, unit.declarations);
+  // `unit` may be only a part of a model, whose parameters must keep their names and values.
+  const whole = (unit.kind === "model" && program.models.get(unit.name.text)) || unit;
+  const adjustableSettings = adjustable(context, unit.declarations, parameterNamesOf(whole));
   const chosen = applySettings(context, adjustableSettings, settings);
+  const importedValues = new ImportedValues(context, whole, chosen);
+  context.theorySettings = theorySettings ?? importedValues.theorySettings();
   const declared = declare(context, unit, chosen, given);
   if (observesResets) observeResets(declared.names);
   lowerStructured(context, declared.names, declared.structured);
@@ -81,6 +92,8 @@ function lowerUnit(
     checkBounded(context, stored, declared.names.messages.values());
   }
   checkAssumptions(context, unit, declared.names);
+  const ownParameters = shownParameters(unit, declared.names, chosen);
+  const parameters = given ? ownParameters : importedValues.shownWith(ownParameters, chosen);
   const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
   const firstId = declared.variables.length + environment.hidden.length;
   const hidden = [
@@ -96,8 +109,14 @@ function lowerUnit(
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
   else {
     lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) => {
-      const lowered = lower(program, abstract, own, { largeSets, given: types, listener });
+      const lowered = lower(program, abstract, own, {
+        largeSets,
+        given: types,
+        theorySettings: context.theorySettings,
+        listener,
+      });
       for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
+      if (lowered.value) warnOfUnmappedParameters(context, parameters, lowered.value, own);
       return lowered;
     });
   }
@@ -112,7 +131,7 @@ function lowerUnit(
     path: program.path,
     doc: unit.doc,
     cites: citations(unit.cites),
-    parameters: shownParameters(unit, declared.names, chosen),
+    parameters,
     processes: [...declared.names.kinds.values()],
     messages: [...declared.names.messages.values()],
     networks: networks(declared, environment),
@@ -136,6 +155,7 @@ function lowerUnit(
   };
   elaborateUnused(context, declared);
   reportClashingMembers(context, declared.names);
+  if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);
   if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
   context.runPostponed();
   return context.diagnostics.length > 0

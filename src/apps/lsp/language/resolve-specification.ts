@@ -147,7 +147,7 @@ export class SpecificationResolver extends StatementResolver {
   }
 
   protected check({ family, settings, checks = [], outcomes }: CheckDeclaration): void {
-    const parameters = withRole(this.symbols, "param");
+    const parameters = withRole(this.top.values, "param");
     for (const { name, domain } of family?.binders ?? []) {
       this.refer(name, parameters);
       this.expressions(this.top, domain);
@@ -155,7 +155,11 @@ export class SpecificationResolver extends StatementResolver {
     this.expressions(this.top, family?.where);
     for (const setting of settings) {
       const [first, second] = namesOf(setting);
-      if (first && second) this.fault(first, [setting]);
+      const theories = withRole(this.top.values, "theory");
+      if (first && second && theories.some(({ name }) => name === first.text)) {
+        this.#set(this.refer(second, withRole(this.refer(first, theories)?.parts, "param")), setting);
+        this.expressions(this.top, setting.value);
+      } else if (first && second) this.fault(first, [setting]);
       else if (first) {
         this.#set(this.refer(first, [...parameters, ...builtIn.faults]), setting);
         this.expressions(this.top, setting.value);

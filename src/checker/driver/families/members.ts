@@ -5,7 +5,14 @@
  */
 
 import { assert, type Diagnostic, type Phase, type Span } from "../../../base/source/index.ts";
-import { type Configuration, cardinality, lower, type Program, settingName } from "../../../language/ir/index.ts";
+import {
+  type Configuration,
+  cardinality,
+  lower,
+  type Program,
+  parameterNamesOf,
+  settingName,
+} from "../../../language/ir/index.ts";
 import { type Binder, type Expression, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
 import { literalFormatter } from "../../counterexample/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
@@ -136,10 +143,14 @@ function conditionEvaluator(
       return () =>
         familyError(span, `\`${node.name.text}\` is not a parameter, and a family cannot depend on the state`);
   const slice: Unit = { ...unit, declarations: [...declarations, { kind: "terminal", condition, span }] };
+  const parameters = parameterNamesOf(unit);
   return (choice) => {
     const refuse = (all: readonly Diagnostic[]) => ({ diagnostics: all.map((one) => inMember(one, choice, span)) });
-    const own = [...settings, ...settingsOfMember(choice)].filter((setting) => mentioned.has(settingName(setting)));
-    const { value: model, diagnostics } = lower({ ...program, variants: new Map() }, slice, own, { largeSets: true });
+    const own = [...settings, ...settingsOfMember(choice)].filter((setting) => parameters.has(settingName(setting)));
+    const { value: model, diagnostics } = lower({ ...program, variants: new Map() }, slice, own, {
+      largeSets: true,
+      skipsImportedAssumptions: true,
+    });
     const formula = model?.terminal[0];
     if (!model || !formula) return refuse(diagnostics);
     const binder = formula.kind === "quantifier" ? formula.binders[0] : undefined;

@@ -3,13 +3,19 @@
  * slice only, because the rest of the model may be invalid for an incomplete combination, or for one that `where`
  * rejects.
  */
-import { declaredBy, mentionedIn, settingName } from "../../../language/ir/index.ts";
+import {
+  collectImports,
+  declaredBy,
+  importedParameters,
+  mentionedIn,
+  settingName,
+} from "../../../language/ir/index.ts";
 import type { Declaration, Expression, Setting, Unit } from "../../../language/syntax/index.ts";
 
 interface Slice {
   /** Parameters, types, definitions, and processes without their bodies. */
   readonly declarations: readonly Declaration[];
-  /** The names that the expression mentions, directly or through these declarations. */
+  /** The names that the expression mentions, directly or through these declarations, and the imported parameters that it needs. */
   readonly mentioned: ReadonlySet<string>;
 }
 
@@ -27,7 +33,11 @@ export function sliceFor(expression: Expression, unit: Unit, settings: readonly 
       for (const other of mentionedIn([node, values])) mentioned.add(other);
     }
   }
-  return { declarations: all.map(({ node }) => node).filter((node) => needed.has(node)), mentioned };
+  const declarations = all.map(({ node }) => node).filter((node) => needed.has(node));
+  const question: Declaration = { kind: "terminal", condition: expression, span: expression.span };
+  const imported = collectImports({ ...unit, declarations: [...declarations, question] }, { withAssumptions: false });
+  for (const { name, node } of importedParameters(unit)) if (imported.has(node)) mentioned.add(name);
+  return { declarations, mentioned };
 }
 
 type Stateless = Extract<Declaration, { kind: "param" | "type" | "define" | "process" }>;

@@ -4,6 +4,7 @@
  * runs that are model checked, so these parameters grow to fit it. All other parameters belong to the system and appear
  * in the log's header.
  */
+import { importedParameters, usedImports } from "../../../language/ir/index.ts";
 import {
   type Binder,
   type Declaration,
@@ -33,7 +34,8 @@ export function fittedParameters(unit: Unit): FittedParameters {
       domain?.kind === "binary" && domain.operator === ".." && domain.right.kind === "name" ? [domain.right] : [],
     );
   });
-  const sizes = nodes.filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
+  const importedNodes = importedParameters(unit).length > 0 ? nodesIn([...usedImports(unit).keys()]) : [];
+  const sizes = [...nodes, ...importedNodes].filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
   return {
     raised: boundingParameters(unit, new Set(ends.filter(({ name }) => sizes.includes(name)))),
     limiting: boundingParameters(unit, new Set(ends)),
@@ -42,21 +44,28 @@ export function fittedParameters(unit: Unit): FittedParameters {
 
 /** `ignored` has syntax nodes that do not count as behaviour. */
 export function boundingParameters(unit: Unit, ignored: ReadonlySet<unknown> = new Set()): ReadonlySet<string> {
-  const parameters = unit.declarations.flatMap((node) => (node.kind === "param" ? [node] : []));
-  const bounding = new Set(parameters.map(({ name }) => name.text));
+  const own = unit.declarations.filter((node) => node.kind === "param").map((node) => ({ name: node.name.text, node }));
+  const imported = importedParameters(unit);
+  const parameters = [...own, ...imported];
+  // A parameter that only its qualified name can set always belongs to the system.
+  const bounding = new Set(parameters.flatMap(({ name, node }) => (name === node.name.text ? name : [])));
+  const uses = (part: unknown, name: string) =>
+    mentions(part, name, ignored) ||
+    imported.some((one) => one.name === name && mentions(part, one.qualifiedName, ignored));
   const lengths = lengthsOfTimers(unit.declarations);
   for (const name of bounding)
     if (
       lengths.some((type) => namesIn(type).includes(name)) ||
-      unit.declarations.some((node) => mentions(behaviourOf(node), name, ignored))
+      unit.declarations.some((node) => uses(behaviourOf(node), name))
     )
       bounding.delete(name);
+  for (const { name } of imported)
+    if ([...usedImports(unit).keys()].some((node) => uses(behaviourOf(node), name))) bounding.delete(name);
   // A parameter from which a system parameter is computed is a system parameter too.
   for (let before = -1; before !== bounding.size; ) {
     before = bounding.size;
-    for (const { name, value } of parameters)
-      if (!bounding.has(name.text))
-        for (const other of bounding) if (mentions(value, other, ignored)) bounding.delete(other);
+    for (const { name, node } of parameters)
+      if (!bounding.has(name)) for (const other of bounding) if (uses(node.value, other)) bounding.delete(other);
   }
   return bounding;
 }
@@ -96,12 +105,14 @@ function lengthsOfTimers(declarations: readonly Declaration[]): readonly unknown
   );
 }
 
-/** Whether an expression mentions the name. Occurrences in types do not count. */
+/** Whether an expression mentions the name, which may be qualified. Occurrences in types do not count. */
 function mentions(part: unknown, name: string, ignored: ReadonlySet<unknown>): boolean {
   if (Array.isArray(part)) return part.some((item) => mentions(item, name, ignored));
   if (typeof part !== "object" || part === null || "text" in part || ignored.has(part)) return false;
   if ("kind" in part && typeof part.kind === "string") {
     if (part.kind === "name" && "name" in part) return part.name === name;
+    if (part.kind === "field" && "field" in part && `${namesIn(part)[0]}.${(part.field as Name).text}` === name)
+      return true;
     if (part.kind.endsWith("Type")) return false;
   }
   return Object.values(part).some((inner) => mentions(inner, name, ignored));

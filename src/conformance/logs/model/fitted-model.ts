@@ -11,6 +11,7 @@ import {
   type Model,
   type Program,
   type Property,
+  parameterNamesOf,
   propertyUsesHistory,
   settingName,
   type TemporalProperty,
@@ -158,7 +159,7 @@ const parsed = (settings: readonly string[]) => readSettings("the log's header",
 
 /** Converts the header's constants to settings. */
 function constants(unit: Unit, { header }: Survey) {
-  const names = unit.declarations.flatMap((node) => (node.kind === "param" ? [node.name.text] : []));
+  const names = [...parameterNamesOf(unit)];
   const diagnostics: Diagnostic[] = [];
   const settings: string[] = [];
   for (const [name, value] of Object.entries(header.constants)) {

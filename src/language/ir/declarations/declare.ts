@@ -57,12 +57,7 @@ export function declare(
   given: TypeSubstitution = { types: new Map(), kinds: new Map() },
 ): Declared {
   const imports = importsOf(context, unit, (theory, types) => {
-    const exported = declare(
-      context,
-      theory,
-      { parameters: new Map(), faults: new Map() },
-      { types, kinds: new Map() },
-    );
+    const exported = declare(context, theory, context.settingsOf(theory), { types, kinds: new Map() });
     lowerStructured(context, exported.names, exported.structured);
     return exported.names;
   });

@@ -5,15 +5,21 @@
 import { cached, type Span } from "../../../base/source/index.ts";
 import { nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
 import type { Type } from "../model/types.ts";
-import type { Context } from "../names/context.ts";
+import type { Context, TheorySettings } from "../names/context.ts";
 import type { Imports, Names } from "../names/names.ts";
 import { declares, exportersOf, exportsOf, visibleTheories, whyNotImported } from "../program/exports.ts";
 
 /** Builds the symbol tables of a unit, in which `types` replace the declarations with those names. */
 type DeclareUnit = (unit: Unit, types: ReadonlyMap<string, Type>) => Names;
 
-/** The nominal types that each theory exports. Models that are lowered separately, as for `refines`, share them. */
-const sharedTypes = new WeakMap<Unit, ReadonlyMap<string, Type>>();
+/**
+ * The nominal types that each theory exports, for each combination of imported settings. Models that are lowered
+ * separately, as for `refines`, share them.
+ */
+const sharedTypes = new WeakMap<Unit, Map<string, ReadonlyMap<string, Type>>>();
+
+const keyOf = (settings: TheorySettings): string =>
+  JSON.stringify(settings, (key, part) => (key === "span" ? undefined : part instanceof Map ? [...part] : part));
 
 /** Empty if nothing was imported from the theory. */
 export const importedTypesOf = ({ imported }: Context, theory: Unit): ReadonlyMap<string, Type> =>
@@ -26,8 +32,10 @@ export const importedTypesOf = ({ imported }: Context, theory: Unit): ReadonlyMa
 export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): Imports {
   const namesOf = (theory: Unit): Names => {
     if (!context.imported.has(theory)) {
-      context.imported.set(theory, declare(exportsOf(theory), sharedTypes.get(theory) ?? new Map()));
-      if (context.diagnostics.length === 0) sharedTypes.set(theory, importedTypesOf(context, theory));
+      const shared = cached(sharedTypes, theory, () => new Map());
+      const key = keyOf(context.theorySettings);
+      context.imported.set(theory, declare(exportsOf(theory), shared.get(key) ?? new Map()));
+      if (context.diagnostics.length === 0) shared.set(key, importedTypesOf(context, theory));
     }
     return context.imported.get(theory)!;
   };

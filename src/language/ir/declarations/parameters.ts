@@ -1,6 +1,6 @@
 /** Evaluates parameters under the given settings, and checks their types and the model's assumptions. */
 import { type Span, spanText } from "../../../base/source/index.ts";
-import type { ParamDeclaration, Unit } from "../../syntax/tree.ts";
+import { type Expression, namesIn, type ParamDeclaration, type Unit } from "../../syntax/tree.ts";
 import { coerce, expression, typed } from "../expressions/expected.ts";
 import type { Parameter } from "../model/model.ts";
 import { compatible, includes, showType } from "../model/relations.ts";
@@ -9,8 +9,9 @@ import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
-import { evaluateConstant } from "../program/constants.ts";
-import { reportDuplicate } from "../program/reporter.ts";
+import { type Constant, type ConstantNames, evaluateConstant } from "../program/constants.ts";
+import { ownParameters } from "../program/imported-parameters.ts";
+import { type Reporter, reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { orderParameters } from "./parameter-order.ts";
 
@@ -20,7 +21,7 @@ import { orderParameters } from "./parameter-order.ts";
 export function declareParameters(context: Context, unit: Unit, settings: Settings, names: Names): ParamDeclaration[] {
   const structured: ParamDeclaration[] = [];
   const seen = new Map<string, Span>();
-  const declared = unit.declarations.filter((node) => node.kind === "param");
+  const declared = ownParameters(unit);
   for (const { name } of declared) {
     if (seen.has(name.text)) reportDuplicate(context, name, seen.get(name.text));
     seen.set(name.text, name.span);
@@ -102,32 +103,36 @@ export function lowerStructured(context: Context, names: Names, structured: read
   }
 }
 
+/** The value of a parameter for display. A structured value is shown as it was `written`. */
+export const shownValue = (constant: Constant | undefined, written: Expression): string =>
+  constant === undefined ? spanText(written.span).replace(/\s+/g, " ") : formatConstant(constant);
+
 /** The parameters with their current values, formatted for display. */
 export function shownParameters(unit: Unit, names: Names, settings: Settings): Parameter[] {
   return unit.declarations.flatMap((node) => {
     if (node.kind !== "param") return [];
     const name = node.name.text;
-    const constant = names.constants.get(name);
-    const shown =
-      constant === undefined
-        ? spanText((settings.parameters.get(name) ?? node.value).span).replace(/\s+/g, " ")
-        : formatConstant(constant);
+    const shown = shownValue(names.constants.get(name), settings.parameters.get(name) ?? node.value);
     return [{ name, shown, span: node.span }];
   });
 }
 
-export function checkAssumptions(context: Context, unit: Unit, names: Names): void {
+export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantNames): void {
   for (const node of unit.declarations) {
     if (node.kind !== "assume") continue;
     const value = evaluateConstant(node.condition, names);
     if (value === false) {
+      // The condition may also mention imported parameters.
+      const shown = new Set([...ownParameters(unit).map(({ name }) => name.text), ...namesIn(node.condition)]);
+      const values = [...shown].flatMap((name) => {
+        const constant = names.constant(name, node.span);
+        return constant === undefined || typeof constant === "object" ? [] : `${name} = ${formatConstant(constant)}`;
+      });
       context.report(
         "assumption",
         node.span,
         `the assumption \`${spanText(node.condition.span)}\` is false for these parameters`,
-        {
-          found: [...names.constants].map(([name, constant]) => `${name} = ${formatConstant(constant)}`).join(", "),
-        },
+        { found: values.join(", ") },
       );
     } else if (value !== true) {
       context.report("constant-expected", node.condition.span, "an assumption can refer only to parameters", {

@@ -19,7 +19,7 @@ import type { TypedObject } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
 import { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { evaluateConstant } from "../program/constants.ts";
+import { foldConstant } from "../program/constants.ts";
 import type { Program } from "../program/program.ts";
 import { mappedType } from "../properties/properties.ts";
 import { typeObject } from "./object.ts";
@@ -89,7 +89,7 @@ export function objectOfHistory(
       });
 
   const types = new Map<string, Type>();
-  const parameters = new Map<string, Expression>();
+  const parameters = context.settingsOf(unit).parameters;
   for (const one of outer) {
     const { text } = one.name;
     const setting = settings.get(text);
@@ -139,13 +139,4 @@ const isAbstract = ({ definition }: TypeDeclaration): boolean =>
 function namesake(type: TypeDeclaration, names: Names, { by }: HistoryDeclaration): Type | undefined {
   if (!isAbstract(type)) return undefined;
   return type.name.text === "Client" ? names.resolve(by) : names.resolveOwn(type.name);
-}
-
-/** Folds a constant expression to a literal, because the model's parameters are not in scope in the theory. */
-function foldConstant(node: Expression, names: Names): Expression {
-  const value = evaluateConstant(node, names);
-  if (value === undefined) return node;
-  return typeof value === "number"
-    ? { kind: "integer", value, span: node.span }
-    : { kind: "boolean", value, span: node.span };
 }

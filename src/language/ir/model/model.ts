@@ -115,6 +115,8 @@ export interface Parameter {
   readonly name: string;
   /** The value for display: `3`, `True`, or the source text of a structured value. */
   readonly shown: string;
+  /** Set if a theory declares it. Its name may then be qualified, as in `Terms.MaxTerm`. */
+  readonly isImported?: true;
   readonly span: Span;
 }
 

@@ -9,12 +9,16 @@ import type { Expr, Local } from "../model/model.ts";
 import { compatible } from "../model/relations.ts";
 import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
+import type { Settings } from "../program/settings.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names, OpenDefine } from "./names.ts";
 import type { Scope } from "./scope.ts";
 
 /** Lowers an expression of any form. `expected` is a hint for type inference. */
 type LowerExpression = (context: Context, scope: Scope, node: Expression, expected?: Type) => Expr;
+
+/** The values that replace the defaults of imported parameters, by the names of the theory and of the parameter. */
+export type TheorySettings = ReadonlyMap<string, ReadonlyMap<string, Expression>>;
 
 export class Context extends Reporter {
   /** Injected so that each expression form can lower its operands without importing all the other forms. */
@@ -26,6 +30,8 @@ export class Context extends Reporter {
   readonly openDefines: OpenDefine[] = [];
   /** The symbol tables of the theories from which names were imported. */
   readonly imported = new Map<Unit, Names>();
+  /** Set before any unit is declared. */
+  theorySettings: TheorySettings = new Map();
   /** The locals that some expression has referred to. */
   readonly readLocals = new Set<Local>();
   readonly #postponed: (() => void)[] = [];
@@ -37,6 +43,11 @@ export class Context extends Reporter {
     this.lowerExpression = lowerExpression;
     this.largeSets = largeSets;
     this.listener = listener;
+  }
+
+  /** A new copy of the settings with which to declare `theory`. */
+  settingsOf(theory: Unit): Settings {
+    return { parameters: new Map(this.theorySettings.get(theory.name.text)), faults: new Map() };
   }
 
   /** Whether the types are compatible. If so, tells the listener that they were unified. */

@@ -1,6 +1,13 @@
 /** Determines, from the syntax alone, which declarations of a theory other units can use. */
 import { cached } from "../../../base/source/index.ts";
-import { type Declaration, type Expression, nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
+import {
+  type Declaration,
+  type Expression,
+  type FairAtom,
+  nodesIn,
+  type TypeNode,
+  type Unit,
+} from "../../syntax/tree.ts";
 
 const declaredNames = new WeakMap<Declaration, readonly string[]>();
 
@@ -25,9 +32,11 @@ export function declares(nodes: readonly Declaration[], name: string): boolean {
 
 /** The values and types that a part of the syntax tree refers to. */
 export const mentionedIn = (node: unknown): readonly string[] =>
-  (nodesIn(node) as readonly (Expression | TypeNode)[]).flatMap((part) =>
-    part.kind === "name" ? part.name : part.kind === "namedType" ? part.name.text : [],
-  );
+  (nodesIn(node) as readonly (Expression | TypeNode | FairAtom)[]).flatMap((part) => {
+    if (part.kind === "namedType") return part.name.text;
+    // A target of `fair` has the same kind, but names an action.
+    return part.kind === "name" && typeof part.name === "string" ? part.name : [];
+  });
 
 const known = new WeakMap<Unit, Unit>();
 

@@ -46,6 +46,7 @@ export function linkFiles(path: string, library: Library): Phase<Program> {
     // A theory sees only the earlier theories of its file, so that imports have no cycles.
     const own: readonly Unit[] = file.units.map((unit, position) => ({
       ...unit,
+      programUnits: () => [...theories.values(), ...models.values()],
       visibleUnits: () => [
         ...used,
         ...own.filter(({ kind }, other) => kind === "theory" && (other < position || unit.kind === "model")),

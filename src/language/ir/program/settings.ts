@@ -28,6 +28,7 @@ export interface FaultSettings {
 }
 
 export interface Settings {
+  /** In the order in which they were last set. */
   readonly parameters: Map<string, Expression>;
   /** The settings of each fault that is declared or set, in the order of `faultKinds`. */
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
@@ -39,14 +40,17 @@ const isFault = (name: string): name is FaultKind => (faultKinds as readonly str
 export const settingName = ({ target }: Setting): string =>
   target.kind === "path" ? target.names.map(({ text }) => text).join(".") : "";
 
-/** The parameters and faults that a model declares, which settings may override. */
+/** The parameters and faults that a model declares or imports, which settings may override. */
 export interface Adjustable {
   readonly parameterNames: ReadonlySet<string>;
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
 }
 
-export function adjustable(reporter: Reporter, declarations: readonly Declaration[]): Adjustable {
-  const parameterNames = new Set(declarations.flatMap((node) => (node.kind === "param" ? [node.name.text] : [])));
+export function adjustable(
+  reporter: Reporter,
+  declarations: readonly Declaration[],
+  parameterNames: ReadonlySet<string>,
+): Adjustable {
   const faults = new Map<FaultKind, FaultSettings>();
   for (const node of declarations) {
     if (node.kind !== "fault") continue;
@@ -78,16 +82,18 @@ export function applySettings(
   for (const setting of settings) {
     const path = setting.target.kind === "path" ? setting.target.names.map((name) => name.text) : [];
     const [first, second] = path;
+    const name = path.join(".");
     if (first !== undefined && path.length === 2 && isFault(first)) {
       const known = faults.get(first) ?? { span: setting.span, values: new Map<FaultSetting, Expression>() };
       faults.set(first, known);
       setFault(reporter, known.values, first, setting, second);
-    } else if (first !== undefined && path.length === 1 && parameterNames.has(first)) {
-      parameters.set(first, setting.value);
+    } else if (parameterNames.has(name)) {
+      parameters.delete(name);
+      parameters.set(name, setting.value);
     } else {
-      const name = path.join(".");
-      // In a two-part name such as `crsh.total`, the first part must be a fault.
-      const isForFault = path.length === 2;
+      // In a two-part name such as `crsh.total`, the first part must be a fault or a theory.
+      const known = [...parameterNames];
+      const isForFault = path.length === 2 && !known.some((one) => one.startsWith(`${first}.`));
       const kind = isForFault ? closest(first ?? "", faultKinds) : undefined;
       const near = isForFault ? kind && `${kind}.${second}` : closest(name, [...parameterNames, ...faultKinds]);
       reporter.report(
@@ -98,7 +104,7 @@ export function applySettings(
           expected: isForFault
             ? faultKinds.join(", ")
             : parameterNames.size > 0
-              ? [...parameterNames].join(", ")
+              ? known.join(", ")
               : "a fault setting such as crash.total (the model has no parameters)",
           ...didYouMean(near, setting.span, name),
         },

@@ -173,7 +173,7 @@ function mapSymbols(
     }
   }
   for (const [name, type] of importedTypesOf(context, theory)) if (!types.has(name)) types.set(name, type);
-  const { names } = declare(context, theory, { parameters: new Map(), faults: new Map() }, { types, kinds: new Map() });
+  const { names } = declare(context, theory, context.settingsOf(theory), { types, kinds: new Map() });
   names.indices = binders.map((binder) => binder.local);
   for (const item of theory.declarations) {
     if (item.kind !== "field") continue;

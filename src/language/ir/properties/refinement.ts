@@ -7,15 +7,16 @@ import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } fr
 import type { Expression, MappingDeclaration, Setting, TypeNode, Unit } from "../../syntax/tree.ts";
 import type { TypeSubstitution } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
-import type { Define, Expr, Model, Variable } from "../model/model.ts";
+import type { Define, Expr, Model, Parameter, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import type { ProcessKind, Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
-import { evaluateConstant } from "../program/constants.ts";
+import { type Constant, evaluateConstant } from "../program/constants.ts";
 import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
+import { settingName } from "../program/settings.ts";
 import { type Claims, mappedType, reportMissingMapping } from "./properties.ts";
 
 /** Lowers a model under `settings`, with types substituted from another model. */
@@ -55,6 +56,25 @@ export function lowerRefinement(
   const formula = mapping.image(model);
   const { text: name } = node.target;
   claims.properties.push({ name, kind: "refinement", formula, abstraction: { model }, cites: [], span: node.span });
+}
+
+/** Warns if the abstract model kept its default for a parameter whose namesake in the verdict has another value. */
+export function warnOfUnmappedParameters(
+  context: Context,
+  parameters: readonly Parameter[],
+  abstract: Model,
+  mapped: readonly Setting[],
+): void {
+  for (const { name, shown, span } of abstract.parameters) {
+    const namesake = parameters.find((one) => one.name === name);
+    if (!namesake || namesake.shown === shown || mapped.map(settingName).includes(name)) continue;
+    context.warn({
+      rule: "hidden-parameter",
+      span,
+      message: `the abstract model ${abstract.name} has \`${name}\` = ${shown}, but the model that refines it has ${namesake.shown}`,
+      hint: "if they mean the same, declare the parameter once, in a theory that both use; otherwise rename one",
+    });
+  }
 }
 
 /** Rejects the clauses that are valid only for `satisfies`. */
@@ -152,7 +172,7 @@ class Mapping {
       if (item.kind !== "param") return [];
       const entry = this.#entry(item.name.text);
       const { span } = entry?.value ?? item;
-      const own = this.#names.constants.get(item.name.text);
+      const own = this.#names.constants.get(item.name.text) ?? this.#importedSetting(item.name.text);
       const value = entry ? evaluateConstant(entry.value, this.#names) : own;
       if (entry && value === undefined)
         this.#context.report(
@@ -169,6 +189,13 @@ class Mapping {
         typeof value === "number" ? { kind: "integer", value, span } : { kind: "boolean", value, span };
       return [{ target: { kind: "path", names: [item.name] }, separator: "=", value: literal, span }];
     });
+  }
+
+  /** The value of the only imported parameter with this name that a setting has changed. */
+  #importedSetting(name: string): Constant | undefined {
+    const given = [...this.#context.theorySettings.values()].flatMap((settings) => settings.get(name) ?? []);
+    const [value, ...others] = new Set(given.map((one) => evaluateConstant(one, this.#names)));
+    return others.length === 0 ? value : undefined;
   }
 
   /** The abstract state as a tuple. Each value is checked against its variable's type. */

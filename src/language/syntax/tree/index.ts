@@ -37,6 +37,8 @@ export interface Unit {
   readonly variant?: VariantEdits;
   /** Set by linking: the other units whose names it can see. It is a function, so that traversals do not enter them. */
   readonly visibleUnits?: () => readonly Unit[];
+  /** Set by linking: all units of the program, which `satisfies`, `refines` and `history` can name. */
+  readonly programUnits?: () => readonly Unit[];
   readonly cites: readonly Cites[];
   readonly declarations: readonly Declaration[];
   /** The preceding `///` lines, joined by newlines. */

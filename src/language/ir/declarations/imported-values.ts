@@ -1,0 +1,139 @@
+/**
+ * Evaluates the parameters of theories under a model's settings, and checks the theories' assumptions. This happens before
+ * any unit is declared, because a setting may use the model's parameters, whose defaults may use those of a theory.
+ */
+import { cached } from "../../../base/source/index.ts";
+import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
+import type { Parameter } from "../model/model.ts";
+import type { TheorySettings } from "../names/context.ts";
+import { type Constant, type ConstantNames, evaluateConstant, foldConstant } from "../program/constants.ts";
+import { exportersOf, visibleTheories } from "../program/exports.ts";
+import { importedParameters, ownParameters } from "../program/imported-parameters.ts";
+import type { Reporter } from "../program/reporter.ts";
+import type { Settings } from "../program/settings.ts";
+import { usedImports } from "../program/used-imports.ts";
+import { checkAssumptions, shownValue } from "./parameters.ts";
+
+export class ImportedValues {
+  readonly #reporter: Reporter;
+  readonly #root: Unit;
+  /** The expressions that replace defaults. They are written in the scope of the root. */
+  readonly #overrides = new Map<ParamDeclaration, Expression | undefined>();
+  readonly #values = new Map<ParamDeclaration, Constant | undefined>();
+  /** The expressions that are being evaluated, to detect cycles. */
+  readonly #open = new Set<Expression>();
+
+  constructor(reporter: Reporter, root: Unit, { parameters }: Settings) {
+    this.#reporter = reporter;
+    this.#root = root;
+    for (const node of ownParameters(root)) this.#overrides.set(node, parameters.get(node.name.text));
+    const imported = importedParameters(root);
+    const names = [...ownParameters(root).map(({ name }) => name.text), ...imported.map(({ name }) => name)];
+    for (const { node, name, qualifiedName } of imported) {
+      // If `name` sets several declarations, the qualified name is an exception to it. Otherwise the later setting wins.
+      const isShared = names.filter((one) => one === name).length > 1;
+      const last = [...parameters].findLast(([one]) => one === name || one === qualifiedName)?.[1];
+      this.#overrides.set(node, (isShared && parameters.get(qualifiedName)) || last);
+    }
+  }
+
+  /** The settings of each theory, with the model's constants replaced by their values. */
+  theorySettings(): TheorySettings {
+    const settings = new Map<string, Map<string, Expression>>();
+    for (const { theory, node } of importedParameters(this.#root)) {
+      const override = this.#overrides.get(node);
+      if (!override) continue;
+      const own = cached(settings, theory.name.text, () => new Map<string, Expression>());
+      own.set(node.name.text, foldConstant(override, this.#namesOf(this.#root)));
+    }
+    return settings;
+  }
+
+  /**
+   * Checks the assumptions of the theories that the root sees or uses. A `history` may give the theory of its object other
+   * values, and checks them itself. So such a theory is checked here only if it is among those `importedByName`.
+   */
+  checkAssumptions(importedByName: ReadonlyMap<Unit, unknown>): void {
+    const root = this.#root;
+    for (const theory of root.programUnits?.() ?? []) {
+      const has = (kind: string) => theory.declarations.some((node) => node.kind === kind);
+      if (theory.kind !== "theory" || !has("assume")) continue;
+      const isChecked = has("object")
+        ? importedByName.has(theory)
+        : visibleTheories(root).includes(theory) || [...usedImports(root).values()].includes(theory);
+      if (isChecked) checkAssumptions(this.#reporter, theory, this.#namesOf(theory));
+    }
+  }
+
+  /**
+   * Appends the imported parameters to the model's `own`. If two with one name have different values, both are listed, and
+   * there is a warning unless a setting asked for that.
+   */
+  shownWith(own: readonly Parameter[], { parameters }: Settings): readonly Parameter[] {
+    const listed = [...own];
+    // These come last, so that the others have the same positions under all settings.
+    const differing: Parameter[] = [];
+    for (const { theory, node, name, qualifiedName } of importedParameters(this.#root)) {
+      const shown = shownValue(this.#valueOf(theory, node), this.#overrides.get(node) ?? node.value);
+      const parameter: Parameter = { name, shown, span: node.span, isImported: true };
+      const namesake = listed.find((one) => one.name === node.name.text);
+      if (namesake?.name !== name) listed.push(parameter);
+      else if (namesake.shown !== shown) differing.push({ ...parameter, name: qualifiedName });
+      if (!namesake || namesake.isImported || namesake.shown === shown || parameters.has(qualifiedName)) continue;
+      this.#reporter.warn({
+        rule: "hidden-parameter",
+        span: namesake.span,
+        message: `\`${namesake.name}\` is ${namesake.shown} here, but what the model imports from ${theory.name.text} uses its own \`${namesake.name}\`, which is ${shown}`,
+        hint: `if they mean the same, remove this declaration and set \`${namesake.name}\` in a check or with \`--set\`; otherwise rename it`,
+        related: [{ span: node.span, message: `\`${qualifiedName}\` is declared here` }],
+      });
+    }
+    return [...listed, ...differing];
+  }
+
+  #valueOf(unit: Unit, node: ParamDeclaration): Constant | undefined {
+    const override = this.#overrides.get(node);
+    return cached(this.#values, node, () => this.#evaluate(override ? this.#root : unit, override ?? node.value));
+  }
+
+  /** Undefined if the expression is not constant or depends on itself, which declaring its unit reports. */
+  #evaluate(unit: Unit, expression: Expression): Constant | undefined {
+    if (this.#open.has(expression)) return undefined;
+    this.#open.add(expression);
+    const value = evaluateConstant(expression, this.#namesOf(unit));
+    this.#open.delete(expression);
+    return value;
+  }
+
+  #namesOf(unit: Unit): ConstantNames {
+    const find = (name: string) => {
+      const [home = unit] = exportersOf(unit, name);
+      const node = home.declarations.find(
+        (one) => (one.kind === "param" || one.kind === "define" || one.kind === "process") && one.name.text === name,
+      );
+      return { home, node };
+    };
+    return {
+      constant: (name) => {
+        const { home, node } = find(name);
+        if (node?.kind === "param") return this.#valueOf(home, node);
+        return node?.kind === "define" && !node.parameters ? this.#evaluate(home, node.value) : undefined;
+      },
+      callee: (name) => {
+        const { home, node } = find(name);
+        return node?.kind === "define" && node.parameters ? { node, names: this.#namesOf(home) } : undefined;
+      },
+      theory: (name) => {
+        const theory = visibleTheories(unit).find((one) => one.name.text === name);
+        return theory && this.#namesOf(theory);
+      },
+      size: (name) => {
+        const { node } = find(name);
+        if (node?.kind !== "process") return undefined;
+        if (node.range?.kind !== "binary") return node.range ? undefined : 1;
+        const [low, high] = [this.#evaluate(unit, node.range.left), this.#evaluate(unit, node.range.right)];
+        return typeof low === "number" && typeof high === "number" ? high - low + 1 : undefined;
+      },
+    };
+  }
+}

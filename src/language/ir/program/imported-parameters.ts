@@ -1,0 +1,51 @@
+/**
+ * Names the parameters of theories that a unit depends on. Parameters with the same name and the same default count as
+ * one, so `--set MaxTerm=5` sets both a model's `param MaxTerm = 2` and that of its theory.
+ */
+import { cached, spanText } from "../../../base/source/index.ts";
+import type { ParamDeclaration, Unit } from "../../syntax/tree.ts";
+import { declares } from "./exports.ts";
+import { usedImports } from "./used-imports.ts";
+
+export interface ImportedParameter {
+  readonly theory: Unit;
+  readonly node: ParamDeclaration;
+  /** Its name in settings and verdicts: `MaxTerm`, or `qualifiedName` if `MaxTerm` also means something else. */
+  readonly name: string;
+  /** `Terms.MaxTerm`, which sets only this declaration. */
+  readonly qualifiedName: string;
+}
+
+export const ownParameters = (unit: Unit): readonly ParamDeclaration[] =>
+  unit.declarations.filter((node) => node.kind === "param");
+
+const known = new WeakMap<Unit, readonly ImportedParameter[]>();
+
+export const importedParameters = (unit: Unit): readonly ImportedParameter[] =>
+  cached(known, unit, () => {
+    // Most programs have none, and need no traversal.
+    if (!unit.programUnits?.().some((one) => one.kind === "theory" && ownParameters(one).length > 0)) return [];
+    const used = usedImports(unit);
+    const all = [...new Set(used.values())].flatMap((theory) =>
+      ownParameters(theory).flatMap((node) => (used.has(node) ? { theory, node } : [])),
+    );
+    return all.map(({ theory, node }) => {
+      const { text } = node.name;
+      const qualifiedName = `${theory.name.text}.${text}`;
+      const own = ownParameters(unit).find(({ name }) => name.text === text);
+      const isPlain = own
+        ? [defaultOf(node), qualifiedName].includes(defaultOf(own))
+        : !declares(unit.declarations, text) &&
+          all.every((other) => other.node.name.text !== text || defaultOf(other.node) === defaultOf(node));
+      return { theory, node, name: isPlain ? text : qualifiedName, qualifiedName };
+    });
+  });
+
+const defaultOf = ({ value }: ParamDeclaration): string => spanText(value.span).replace(/\s+/g, "");
+
+/** Every name by which a setting can refer to a parameter of `unit`. */
+export const parameterNamesOf = (unit: Unit): ReadonlySet<string> =>
+  new Set([
+    ...ownParameters(unit).map(({ name }) => name.text),
+    ...importedParameters(unit).flatMap(({ name, qualifiedName }) => [name, qualifiedName]),
+  ]);
