@@ -30,13 +30,13 @@ import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames } from "./program/configurations.ts";
-import { evaluateConstant } from "./program/constants.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
 import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
+import { fairnessApplies } from "./properties/fairness-condition.ts";
 import { type Claims, citations } from "./properties/properties.ts";
 import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
@@ -215,7 +215,7 @@ function lowerActions(
   const code = codeActions(context, declared);
   const fair = new Set(
     unit.declarations.flatMap((node) => {
-      if (node.kind !== "fair" || (node.when && evaluateConstant(node.when, names) === false)) return [];
+      if (node.kind !== "fair" || !fairnessApplies(context, names, node)) return [];
       return node.targets.flatMap((target) =>
         target.atoms.flatMap((atom) => (atom.kind === "name" ? [atom.name.text] : [])),
       );

@@ -14,7 +14,7 @@ import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
-import { evaluateConstant } from "../program/constants.ts";
+import { fairnessApplies } from "./fairness-condition.ts";
 
 const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
   tick: "tick",
@@ -42,7 +42,7 @@ const canBeFair = ({ kind, repairs }: Action): boolean =>
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
   const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
-  if (node.when && evaluateConstant(node.when, names) === false) return [];
+  if (!fairnessApplies(context, names, node)) return [];
   for (const atom of node.targets.flatMap(({ atoms }) => atoms))
     if (atom.kind !== "name")
       rejectHandshakeDelivery(context, names, names.messages.get(atom.message.text), atom.message.span);
