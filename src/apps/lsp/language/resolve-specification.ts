@@ -1,4 +1,5 @@
 /** Resolves the names in a model's specification: fairness, mappings, histories, faults, checks and scenarios. */
+import { importedParameters } from "../../../language/ir/index.ts";
 import {
   type CheckDeclaration,
   type Expression,
@@ -148,6 +149,11 @@ export class SpecificationResolver extends StatementResolver {
 
   protected check({ family, settings, checks = [], outcomes }: CheckDeclaration): void {
     const parameters = withRole(this.top.values, "param");
+    // Parameters that a check sets together must be renamed together.
+    for (const { name, node } of importedParameters(this.whole)) {
+      const first = parameters.find((one) => one.name === name);
+      if (first) this.tie(node.name.span, first);
+    }
     for (const { name, domain } of family?.binders ?? []) {
       this.refer(name, parameters);
       this.expressions(this.top, domain);

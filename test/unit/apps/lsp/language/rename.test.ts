@@ -26,6 +26,8 @@ it.each([
   "model M process P as $[1..2] { action a { } } run r { $1.a; expect $1 ≠ $2 }",
   "model M process P as p { task t { step $ { goto $ } } } invariant I: p at $ fair weak P.$ run r { p.$ }",
   "model M procedure f() { pick $ in Bool } action a { f() } action b { pick x in Bool } run r { a with { $: True } }",
+  "theory T param $ = 1 type S = 0..$ model M state s: S = 0 check a { $ = 2 } expect holds check b { T.$ = 3 } expect holds",
+  "theory T param $ = 1 type S = 0..$ model M param $ = 1 state s: S = $ check a { $ = 2 } expect holds",
   "model M action a($ in Bool) { } fair weak a for each $",
   'model M define $ = True invariant I: $ ¶ use "test" model V from M replace state $: Bool = True',
   'theory T state s: Bool axiom $: s ¶ use "test" model M satisfies T only { $ } with { s = True } check c { } expect violates $',
