@@ -86,7 +86,7 @@ it.each([
   [reader, "Size=4", "`Size < 4` is false"],
 ])("%s, with the settings `%s`, is refused", async (body, settings, message) => {
   const { code, text } = await run(body, settings);
-  expect([150, 151], text).toContain(code);
+  expect(message.endsWith("is false") ? [10] : [150, 151], text).toContain(code);
   expect(text).toContain(message);
 });
 
@@ -102,4 +102,22 @@ it("gives each configuration its own imported types", async () => {
 it("refuses a family whose set depends on an imported parameter that comes later", async () => {
   const session = sessionWith("param K = 0 check each for K in Term, MaxTerm in 1..3 { } expect holds");
   expect((await session.run(["m.spec", "--all"])).text).toContain("put `MaxTerm` before `K`");
+});
+
+it("takes an imported parameter from a log's header, or raises it if it is only a bound", async () => {
+  const conform = async (guard: string, constants: object, ...flags: string[]) => {
+    const session = sessionWith(`process P as p { durable term: Epoch = 0 action elect ${guard} { term += 1 } }`);
+    const events = [1, 2, 3, 4].map((term) => ({ node: "p", i: term, action: "elect", set: { term } }));
+    const logged = { variables: ["term"], args: false, msg: false, pre: false, faults: true };
+    const lines = [{ trace: "lockstep/1", model: "M", constants, nodes: ["p"], logged, order: ["lines"] }, ...events];
+    session.files.set("log.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+    return session.run(["conform", "m.spec", "log.jsonl", ...flags]);
+  };
+  const bounded = await conform("bound term < MaxTerm", {});
+  expect(bounded.code, bounded.text).toBe(0);
+  for (const guard of ["when not isLast(term)", "when term < Terms.MaxTerm"]) {
+    expect(await conform(guard, {})).toMatchObject({ code: 12 });
+    expect(await conform(guard, { MaxTerm: 4 })).toMatchObject({ code: 0 });
+    expect(await conform(guard, {}, "--set", "MaxTerm=4")).toMatchObject({ code: 0 });
+  }
 });
