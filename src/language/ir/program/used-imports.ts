@@ -1,6 +1,6 @@
 /** Determines, from the syntax alone, which declarations of theories a unit depends on, directly or not. */
 import { cached } from "../../../base/source/index.ts";
-import { type Declaration, type Expression, nodesIn, type Unit } from "../../syntax/tree.ts";
+import { type Declaration, type Expression, type MessageValue, nodesIn, type Unit } from "../../syntax/tree.ts";
 import { declares, exportersOf, mentionedIn, visibleTheories } from "./exports.ts";
 import { settingName } from "./settings.ts";
 
@@ -37,7 +37,7 @@ export function collectImports(
   const declaring = (name: string) => (node: Declaration) => declares([node], name);
 
   const followNames = (unit: Unit, node: Declaration, replaced: readonly string[]): void => {
-    for (const name of new Set([...mentionedIn(node), ...(node.kind === "history" ? [node.by.text] : [])])) {
+    for (const name of namesUsedBy(node)) {
       if (unit.kind === "theory") use(unit, declaring(name), replaced);
       for (const theory of exportersOf(unit, name)) use(theory, declaring(name));
     }
@@ -66,4 +66,11 @@ export function collectImports(
 
   use(root, () => true);
   return used;
+}
+
+/** Adds the names that are neither expressions nor types: a history's clients, and shorthand as in `send Vote { term }`. */
+function namesUsedBy(node: Declaration): ReadonlySet<string> {
+  const fields = nodesIn(node).flatMap(({ message }) => (message as Partial<MessageValue> | undefined)?.fields ?? []);
+  const shorthand = fields.flatMap(({ name, value }) => (value ? [] : name.text));
+  return new Set([...mentionedIn(node), ...shorthand, ...(node.kind === "history" ? [node.by.text] : [])]);
 }

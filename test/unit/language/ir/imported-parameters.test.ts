@@ -66,6 +66,12 @@ it.each([
     0,
     "[hidden-parameter]",
   ],
+  [
+    "network set message A { MaxTerm: 0..9 } process P as p { action a { send A { MaxTerm } to p } on A { } }",
+    "MaxTerm=3",
+    0,
+    "for MaxTerm=3",
+  ],
   [reader, "", 0, "for Size=1"],
   [reader, "Size=2", 12, ""],
 ])("%s, with the settings `%s`, exits with %i %s", async (body, settings, expected, message) => {
@@ -109,7 +115,11 @@ it("takes an imported parameter from a log's header, or raises it if it is only 
     const session = sessionWith(`process P as p { durable term: Epoch = 0 action elect ${guard} { term += 1 } }`);
     const events = [1, 2, 3, 4].map((term) => ({ node: "p", i: term, action: "elect", set: { term } }));
     const logged = { variables: ["term"], args: false, msg: false, pre: false, faults: true };
-    const lines = [{ trace: "lockstep/1", model: "M", constants, nodes: ["p"], logged, order: ["lines"] }, ...events];
+    const lines = [
+      { trace: "lockstep/1", model: "M", constants, nodes: ["p"], logged, order: ["lines"] },
+      ...events,
+      { end: { p: 4 } },
+    ];
     session.files.set("log.jsonl", lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
     return session.run(["conform", "m.spec", "log.jsonl", ...flags]);
   };
