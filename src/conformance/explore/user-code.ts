@@ -1,12 +1,17 @@
 /** Prepares the user's functions for a search: their modules, their imports, and the state that they must not share. */
 import path from "node:path";
 import { serverOf } from "../databases/index.ts";
-import { isModule } from "../interception/index.ts";
+import { isModule, PropertyPatches } from "../interception/index.ts";
 import type { ModuleSystem, ModuleTools, ScenarioCopies, ScenarioSource } from "./modules/index.ts";
 import type { Settings } from "./options.ts";
 import { type NodeOptions, Restart, type Runtime, restart } from "./runtime/index.ts";
 import { ServerSearch } from "./servers/index.ts";
-import { hookCompiledImports, preloadNativeImports, preloadRequiredFiles } from "./sharing/dynamic-imports.ts";
+import {
+  hookCompiledImports,
+  hookRequire,
+  preloadNativeImports,
+  preloadRequiredFiles,
+} from "./sharing/dynamic-imports.ts";
 import { OuterClasses } from "./sharing/outer-classes.ts";
 import { SharedState } from "./sharing/shared-state.ts";
 import { AtomicCalls, StoreScope } from "./stores/index.ts";
@@ -35,6 +40,7 @@ export class UserCode {
   readonly #source: CodeSource;
   #scenario: ScenarioCopies | undefined;
   #tools: Promise<ModuleTools> | undefined;
+  readonly #patches = new PropertyPatches();
   #scannedScopes = 0;
 
   constructor(runtime: Runtime, settings: Settings, source: CodeSource) {
@@ -140,6 +146,7 @@ export class UserCode {
   }
 
   async close(): Promise<void> {
+    this.#patches.restore();
     this.classes?.close();
     this.modules?.packages.close();
     for (const server of this.servers.values()) await server.end();
@@ -150,6 +157,7 @@ export class UserCode {
     const { nodes, shows } = this.#settings;
     const shown = Array.from(shows, ([name, show]) => [`shows.${name}`, show] as const);
     this.#share(Object.fromEntries([...nodes, ...shown]), outer);
+    hookRequire(this.#patches, this.#onImport);
     // The first scope has the conditions.
     for (const scope of this.runtime.outerScopes.slice(0, 1)) this.sharedState.watch(scope, []);
   }

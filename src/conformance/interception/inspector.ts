@@ -3,6 +3,7 @@
  * fields.
  */
 import type { Debugger, Runtime, Session } from "node:inspector";
+import { cached } from "../../base/source/index.ts";
 import { builtin } from "./builtins.ts";
 import type { AnyFunction } from "./interception.ts";
 
@@ -42,6 +43,7 @@ interface Breakpoint {
 const scriptUrls = new Map<string, string>();
 
 const boxName = "lockstep.inspector";
+const receiversName = "lockstep.receivers";
 
 /** A session in this thread, where every request is answered before `post` returns. */
 export class Inspector {
@@ -50,6 +52,8 @@ export class Inspector {
   readonly #box: { value?: unknown } = {};
   readonly #boxId: string;
   readonly #breakpoints = new Map<string, Breakpoint>();
+  /** By the location of a function's code: whether a breakpoint reports its `this`. */
+  readonly #reportsReceiver = new Map<string, boolean>();
   #isDebugging = false;
 
   /** Undefined where there is no inspector, as under Node's permission model. */
@@ -144,15 +148,48 @@ export class Inspector {
       known.handlers.push(handler);
       return;
     }
+    // If V8 cannot stop in it, the caller sees that `handler` was never called.
+    const breakpointId = this.#setBreakpoint(fn);
+    const { realm = globalThis } = this.internalsOf(fn);
+    if (breakpointId !== undefined) this.#breakpoints.set(breakpointId, { fn, realm, handlers: [handler] });
+  }
+
+  /**
+   * Calls `run`, and returns the `this` of each call of these arrow functions, and of other closures of the same code.
+   * `receivers` is undefined if they cannot be observed. The breakpoints never pause, and stay for later calls.
+   */
+  withReceivers<Result>(
+    arrows: readonly AnyFunction[],
+    realm: object,
+    run: () => Result,
+  ): { readonly result: Result; readonly receivers: ReadonlySet<unknown> | undefined } {
+    const receivers = new Set<unknown>();
+    if (arrows.length === 0) return { result: run(), receivers };
+    const condition = `void globalThis[Symbol.for("${receiversName}")]?.add(this)`;
+    const isObserved = arrows.every((fn) =>
+      cached(
+        this.#reportsReceiver,
+        JSON.stringify(this.locationOf(fn)),
+        () => this.#setBreakpoint(fn, condition) !== undefined,
+      ),
+    );
+    Reflect.set(realm, Symbol.for(receiversName), receivers);
+    try {
+      return { result: run(), receivers: isObserved ? receivers : undefined };
+    } finally {
+      Reflect.deleteProperty(realm, Symbol.for(receiversName));
+    }
+  }
+
+  /** Returns the id of a breakpoint at the start of a function, or undefined if V8 refuses to set one. */
+  #setBreakpoint(fn: AnyFunction, condition?: string): string | undefined {
     if (!this.#isDebugging) this.#post("Debugger.enable", {});
     this.#isDebugging = true;
     try {
-      const request = { objectId: this.#idOf(fn) };
-      const { breakpointId } = this.#post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request);
-      const { realm = globalThis } = this.internalsOf(fn);
-      this.#breakpoints.set(breakpointId, { fn, realm, handlers: [handler] });
+      const request = { objectId: this.#idOf(fn), condition };
+      return this.#post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request).breakpointId;
     } catch {
-      // V8 cannot stop in it: the caller sees that `handler` was never called.
+      return undefined;
     }
   }
 

@@ -5,10 +5,11 @@
  */
 
 import { cached } from "../../base/source/index.ts";
-import { factsOf, globalObjectNames, isNative, sourceOf } from "../javascript/index.ts";
+import { factsOf, globalObjectNames, isNative, mentions, sourceOf } from "../javascript/index.ts";
 import { effectsOf, ruleHelpers } from "../protocol/definition/index.ts";
 import { isSame, pageOf, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
+import { packageOf } from "./call-site.ts";
 import { type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
 import type { Inspector, Internals, Scope } from "./inspector.ts";
 import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
@@ -266,8 +267,11 @@ export class Reachable {
       if (platformVariable.test(variable.name) || variable.value === realm) continue;
       this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
-      if (isModule(target)) this.#visitModule(target, facts.namesProperty);
-      else this.#follow(variable.value, variable.name, fn, true);
+      if (!isModule(target)) this.#follow(variable.value, variable.name, fn, true);
+      else {
+        this.#visitModule(target, facts.namesProperty);
+        if (facts.variables?.get(variable.name)?.escapes) this.#visitWholeModule(target);
+      }
     }
     this.#visitGlobalsOf(fn, variables, realm);
     this.#from = { holder: fn };
@@ -276,6 +280,7 @@ export class Reachable {
     for (let child: object | null = fn; child; child = Object.getPrototypeOf(child)) {
       const parent: unknown = Object.getPrototypeOf(child);
       if (this.#sources.has(parent)) this.#follow(parent, "__proto__", child, false);
+      else if (typeof parent === "function" && !isNative(parent)) this.#add(parent, name);
     }
     this.#keep(fn, name);
   }
@@ -306,7 +311,18 @@ export class Reachable {
       if (this.#sources.has(value)) this.mayImportSources = true;
       else if (!isNamespace(module)) this.#trackProperty(module, name);
       this.#follow(value, name, module, false);
+      // After `export { n as count }`, only the getter connects the two names.
+      const getter = isNamespace(module) ? undefined : Reflect.getOwnPropertyDescriptor(module, name)?.get;
+      if (getter && typeof value !== "function" && !mentions(getter, name)) this.#add(getter, name);
     }
+  }
+
+  /** Follows all exports of a module that is used as a value, as in `handlers[type]`, unless it is a package or Node's. */
+  #visitWholeModule(module: object): void {
+    const first = Object.keys(module).find((key) => typeof valueIn(module, key) === "function");
+    const file = first === undefined ? "" : this.#inspector.fileOf(valueIn(module, first) as AnyFunction);
+    if (file !== undefined && !file.startsWith("node:") && packageOf(file) === undefined)
+      this.#visitModule(module, () => true);
   }
 
   #trackProperty(owner: object, key: string): void {
@@ -315,6 +331,7 @@ export class Reachable {
   }
 
   #visitObject(object: object, name: string): void {
+    if (isModule(object)) this.#visitWholeModule(object);
     if (isModule(object) || isImmutable(object) || isRuntimeObject(object)) return;
     const prototype = Object.getPrototypeOf(object) as object | null;
     if (prototype && isUserClass(prototype)) {
@@ -343,11 +360,13 @@ export class Reachable {
     this.#size += 1 + snapshot.size;
     for (const [key, value] of snapshot.properties)
       if (typeof key === "string") this.#follow(value, key, object, false, `${name}.${key}`);
+      else if (!isAsyncResource(object)) this.#add(value, name);
     for (const entry of snapshot.entries) for (const part of entry) this.#add(part, name);
     for (const [, value] of snapshot.entries) this.#noteUnreplaceable(value, name);
     if (Object.isFrozen(object)) for (const value of snapshot.properties.values()) this.#noteUnreplaceable(value, name);
     if (ArrayBuffer.isView(object) || Array.isArray(object)) return;
-    for (const { get } of Object.values(Object.getOwnPropertyDescriptors(object))) this.#add(get, name);
+    for (const { get, set } of Object.values(Object.getOwnPropertyDescriptors(object)))
+      for (const accessor of [get, set]) this.#add(accessor, name);
   }
 
   #follow(value: unknown, name: string, holder: object, isVariable: boolean, path = name): void {
@@ -420,6 +439,9 @@ const isImmutable = (object: object): boolean => "@@__IMMUTABLE_ITERABLE__@@" in
 /** Whether this is a stream, a socket or a similar object of the runtime. */
 const isRuntimeObject = (object: object): boolean =>
   object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object);
+
+/** Whether this is a promise or a timer. Node keeps the async context, such as a test's, in their symbol-keyed properties. */
+const isAsyncResource = (object: object): boolean => "then" in object || "hasRef" in object || "asyncId" in object;
 
 function isUserClass(prototype: object): boolean {
   const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;

@@ -9,7 +9,7 @@ export class Snapshot {
   readonly object: object;
   /** Data properties only: a getter is never called. */
   readonly properties = new Map<string | symbol, unknown>();
-  /** The entries of a `Map`, `Set`, `WeakMap` or `WeakSet`. */
+  /** The entries of a `Map`, `Set`, `WeakMap` or `WeakSet`. A `Date` has one entry, with its time. */
   readonly entries: readonly (readonly [unknown, unknown])[];
   readonly #bytes: Uint8Array | undefined;
   readonly #inspector: Inspector;
@@ -21,7 +21,7 @@ export class Snapshot {
     this.#inspector = inspector;
     this.only = only;
     this.#bytes = bytesOf(object)?.slice();
-    this.entries = isCollection(object) ? [...object.entries()] : this.isWeak ? inspector.weakEntriesOf(object) : [];
+    this.entries = this.isWeak ? inspector.weakEntriesOf(object) : entriesOf(object);
     if (this.#bytes) return;
     for (const key of only ?? Reflect.ownKeys(object)) {
       const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
@@ -45,7 +45,7 @@ export class Snapshot {
   /** Whether the object is known to be unchanged. It is faster than `retake`, and false for collections and bytes. */
   isCurrent(): boolean {
     const { object, properties } = this;
-    if (this.#bytes || this.isWeak || isCollection(object)) return false;
+    if (this.#bytes || this.isWeak || isCollection(object) || isDate(object)) return false;
     let count = 0;
     for (const key of this.only ?? Reflect.ownKeys(object)) {
       const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
@@ -77,7 +77,8 @@ export class Snapshot {
     const now = this.retake();
     for (const key of now.properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
     for (const [key, value] of properties) Reflect.set(object, key, value);
-    if (isMap(object)) {
+    if (isDate(object)) object.setTime(entries[0]![1] as number);
+    else if (isMap(object)) {
       Map.prototype.clear.call(object);
       for (const [key, value] of entries) Map.prototype.set.call(object, key, value);
     } else if (isSet(object)) {
@@ -99,9 +100,17 @@ const isSet = (object: object): object is Set<unknown> => types?.isSet(object) ?
 const isWeakMap = (object: object): object is WeakMap<object, unknown> => types?.isWeakMap(object) ?? false;
 const isWeakSet = (object: object): object is WeakSet<object> => types?.isWeakSet(object) ?? false;
 const isCollection = (object: object): object is Collection => isMap(object) || isSet(object);
+const isDate = (object: object): object is Date => types?.isDate(object) ?? false;
 
-const bytesOf = (object: object): Uint8Array | undefined =>
-  ArrayBuffer.isView(object) ? new Uint8Array(object.buffer, object.byteOffset, object.byteLength) : undefined;
+function entriesOf(object: object): Snapshot["entries"] {
+  if (isDate(object)) return [["time", object.getTime()]];
+  return isCollection(object) ? [...object.entries()] : [];
+}
+
+function bytesOf(object: object): Uint8Array | undefined {
+  if (types?.isAnyArrayBuffer(object) && object.byteLength > 0) return new Uint8Array(object);
+  return ArrayBuffer.isView(object) ? new Uint8Array(object.buffer, object.byteOffset, object.byteLength) : undefined;
+}
 
 const isSameList = (one: Snapshot["entries"], other: Snapshot["entries"]): boolean =>
   one.length === other.length &&

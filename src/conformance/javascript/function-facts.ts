@@ -51,6 +51,10 @@ export function factsOf(fn: object): FunctionFacts {
   });
 }
 
+/** Whether a function may use a variable from outside, or a property, of this name. */
+export const mentions = (fn: object, name: string): boolean =>
+  factsOf(fn).variables?.has(name) || factsOf(fn).namesProperty(name);
+
 function unknownFacts(fn: object): FunctionFacts {
   const prototype = Reflect.getOwnPropertyDescriptor(fn, "prototype");
   const isClass = prototype?.writable === false;

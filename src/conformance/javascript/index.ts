@@ -2,8 +2,16 @@
 
 export type { ExportDefaultDeclaration, ExportNamedDeclaration, Node } from "@babel/types";
 export { assignedGlobals, globalObjectNames } from "./assigned-globals.ts";
-export { factsOf, isNative, sourceOf } from "./function-facts.ts";
+export { factsOf, isNative, mentions, sourceOf } from "./function-facts.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";
 export { childrenOf, contains, nameOf, type Range, type SyntaxNode, stringOf, targetsIn } from "./tree.ts";
-export { propertyNamed, type Selector, type Use, usesIn, usesResultOf, variableNamed } from "./variable-uses.ts";
+export {
+  changedFieldsIn,
+  propertyNamed,
+  type Selector,
+  type Use,
+  usesIn,
+  usesResultOf,
+  variableNamed,
+} from "./variable-uses.ts";

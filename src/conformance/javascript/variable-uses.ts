@@ -59,6 +59,17 @@ export function usesIn(fn: object, select: Selector, isResultUsed: () => boolean
   });
 }
 
+/** The fields of its surroundings' `this` that an arrow function visibly changes, as in `this.users.add(user)`. */
+export function changedFieldsIn(fn: object): readonly string[] {
+  const parsed = parseFunction(sourceOf(fn));
+  const isChanged = (path: Path): boolean =>
+    parsed!.syntax.assigned.has(path.node) ||
+    (isObjectOfMember(path) && (writingMethods.test(keyOf(path.parent.node) ?? "") || isChanged(path.parent)));
+  return (parsed?.outer ?? []).flatMap(({ name, member, parent }) =>
+    name === "this" && member && isChanged(parent) ? member : [],
+  );
+}
+
 /** Whether `fn` may use the result of calling a variable or a method of this name. */
 export function usesResultOf(fn: object, name: string): boolean {
   const parsed = parseFunction(sourceOf(fn));

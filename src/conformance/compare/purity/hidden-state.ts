@@ -14,6 +14,7 @@ import {
   type PrivateField,
   type Reachable,
   type Snapshot,
+  unwatchedFields,
   variablesIn,
 } from "../../interception/index.ts";
 import { factsOf } from "../../javascript/index.ts";
@@ -68,6 +69,12 @@ export class HiddenState {
     this.#reachable = reachable;
     this.#observer = observer;
     this.constants = new Map([...reachable.objects.keys()].map(({ object }, at) => [object, at]));
+    const fields = unwatchedFields(inspector, reachable);
+    if (fields.length > 0) this.#warn(fields);
+    else if (reachable.isPartial) {
+      const message = "the code reaches too many functions or values to inspect; the rest are assumed to keep no state";
+      observer.warnings.set("hidden state", { message, call: "inspector" });
+    }
   }
 
   record(call: RepeatableCall): void {

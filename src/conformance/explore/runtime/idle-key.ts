@@ -4,6 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { cached } from "../../../base/source/index.ts";
+import { arrowsWithHiddenThis } from "../../interception/index.ts";
 import { type EntryOrder, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import type { NodeInstance } from "./node-instance.ts";
 import type { Runtime } from "./runtime.ts";
@@ -38,7 +39,7 @@ export const holdDifferentData = (runtime: Runtime, one: unknown, other: unknown
 
 export interface DataKey {
   readonly key: string;
-  /** False if the data includes a pending promise or its resolver, so that a suspended function may hold more. */
+  /** False if the data includes a pending promise, its resolver or an arrow function with a hidden `this`, which may hold more. */
   readonly isComplete: boolean;
 }
 
@@ -86,6 +87,7 @@ function keyOf(
   } finally {
     runtime.inspector?.releaseObjects();
   }
+  isComplete &&= arrowsWithHiddenThis([...seen.keys()]).length === 0;
   return { key: hash.digest("base64"), isComplete };
 }
 

@@ -4,7 +4,7 @@ export type { CallSite } from "../../interception/index.ts";
 export { atSite, NodeError, Restart } from "./errors/node-error.ts";
 export { errorSite, isOwn } from "./errors/source-lines.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
-export { type AnyFunction, hookOf } from "./globals/patches.ts";
+export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";

@@ -9,11 +9,13 @@
  *     lanes  lane → the number of its sequence of steps; lanes that may share other data have the same number
  */
 import { cached } from "../../../base/source/index.ts";
-import { factsOf } from "../../javascript/index.ts";
+import { arrowsWithHiddenThis, arrowsWithThis } from "../../interception/index.ts";
+import { isNative, sourceOf } from "../../javascript/index.ts";
 import { heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import { type NodeInstance, openLanesOf } from "./node-instance.ts";
 import { laneOf } from "./step/numbered.ts";
 import type { NodeEffect, StepResult } from "./step/steps.ts";
+import { userRealm } from "./values/realm.ts";
 
 export interface RequestOrder {
   readonly base: number;
@@ -51,10 +53,15 @@ export class RequestOrders {
   ): { readonly result: StepResult; readonly order: RequestOrder } {
     const { randomPosition } = instance;
     const old = this.#budget > 0 && instance.describe().hasMethods ? this.#read(instance) : undefined;
-    const result = run();
+    const { inspector } = instance.runtime;
+    const { result, receivers } = inspector?.withReceivers(arrowsWithThis(old?.objects ?? []), userRealm(), run) ?? {
+      result: run(),
+    };
+    // An arrow function whose `this` turns out to be outside the common data has used data that was not compared.
+    const staysInData = receivers && [...receivers].every((one) => old?.objects.has(one));
     const { lane } = instance;
     const staysInLane = result.effects.every((effect) => (laneOfEffect(effect) ?? lane) === lane);
-    const data = old && staysInLane ? this.#read(instance) : undefined;
+    const data = old && staysInLane && staysInData ? this.#read(instance) : undefined;
     const facts = instance.describe();
     // Two requests may hold an object that has left the common data, and its later changes would go unnoticed.
     const isSeparate = before && old && data && [...old.objects].every((object) => data.objects.has(object));
@@ -96,31 +103,15 @@ export class RequestOrders {
     }
     runtime.inspector?.releaseObjects();
     this.#budget -= objects.size;
-    return isReadable && !hasHiddenReceiver(objects) ? { objects, parts } : undefined;
+    return isReadable && arrowsWithHiddenThis([...objects]).length === 0 ? { objects, parts } : undefined;
   }
-}
-
-/**
- * The inspector does not show the `this` of an arrow function. It counts as visible only if an instance of the class that
- * contains the function is among the objects.
- */
-function hasHiddenReceiver(objects: ReadonlySet<unknown>): boolean {
-  const textOf = (fn: unknown) => (typeof fn === "function" ? Function.prototype.toString.call(fn) : "");
-  const arrows = [...objects].filter((fn) => typeof fn === "function" && factsOf(fn).capturesThis);
-  if (arrows.length === 0) return false;
-  const classes = new Set<unknown>();
-  for (const object of objects)
-    if (typeof object === "object" && !Object.hasOwn(object!, "constructor"))
-      for (let parent = Object.getPrototypeOf(object); parent; parent = Object.getPrototypeOf(parent))
-        classes.add(parent.constructor);
-  return arrows.some((arrow) => ![...classes].some((made) => textOf(made).includes(textOf(arrow))));
 }
 
 /** Built-in functions and their prototypes. The resolvers of a promise are native too, but have no name. */
 function isPlatformObject(object: object): boolean {
   const made = Reflect.getOwnPropertyDescriptor(object, "constructor")?.value ?? object;
   if (typeof made !== "function" || (made !== object && made.prototype !== object)) return false;
-  return /^function [^(]+\(\) \{ \[native code\] \}$/.test(Function.prototype.toString.call(made));
+  return isNative(made) && !sourceOf(made).startsWith("function ()");
 }
 
 function laneOfEffect(effect: NodeEffect): number | undefined {

@@ -77,11 +77,16 @@ export class ScopeChanges {
   sample(): readonly Change[] {
     this.#budget += sampleBudget.perCall;
     if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
-    this.#trackNewGlobals();
-    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
-    const changes = this.#changesOf(this.#findWriters(), this.#dataObjects);
+    const changes = this.findInData();
     this.#budget = Math.max(this.#budget, 0) - this.#cost;
     return changes;
+  }
+
+  /** Like `find`, but faster: it leaves out the properties of functions and prototypes that had no data. */
+  findInData(): readonly Change[] {
+    this.#trackNewGlobals();
+    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
+    return this.#changesOf(this.#findWriters(), this.#dataObjects);
   }
 
   find(): readonly Change[] {
@@ -155,6 +160,7 @@ export class ScopeChanges {
   *#changedObjects(objects: Snapshots): Generator<Change> {
     for (const [before, name] of objects) {
       const { object, only, properties } = before;
+      if (before.isWeak) yield* this.#changedWeakEntries(before, name);
       // A search with a global pattern moves its `lastIndex`.
       if (before.isWeak || types.isRegExp(object)) continue;
       this.#cost += 5 + before.size;
@@ -177,6 +183,24 @@ export class ScopeChanges {
         numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
         assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
       };
+    }
+  }
+
+  /**
+   * An entry is shared state only if its key is shared too. It counts as a change of the key as well, since that is how
+   * compilers store `#private` fields.
+   */
+  *#changedWeakEntries({ object, entries }: Snapshot, name: string): Generator<Change> {
+    const [before, collection] = [new Map(entries), object as WeakMap<object, unknown>];
+    const { references, realms } = this.#reachable;
+    this.#cost += references.size / 10;
+    for (const key of [...references.keys(), ...realms] as object[]) {
+      if (!before.has(key) && !collection.has(key)) continue;
+      const now = types.isWeakMap(object) ? collection.get(key) : collection.has(key) ? key : undefined;
+      if (isSame(before.get(key), now)) continue;
+      const assignments = [[before.get(key), now]] as const;
+      yield { name, object, references: this.#referencesTo(object), assignments };
+      if (before.has(key)) yield { name, object: key, references: this.#referencesTo(key), assignments };
     }
   }
 

@@ -8,10 +8,12 @@ import {
   packageOf,
   type Reachable,
   type Reference,
+  unwatchedFields,
 } from "../../interception/index.ts";
 import {
   factsOf,
   globalObjectNames,
+  mentions,
   propertyNamed,
   type Selector,
   type Use,
@@ -48,6 +50,15 @@ export class ChangedVariables {
     for (const holder of this.#reached) for (const target of targets.get(holder) ?? []) this.#reached.add(target);
     this.#functions = [...reachable.variables.keys()].filter((fn) => this.#reached.has(fn));
     for (const change of changes) this.#trace(change);
+  }
+
+  /** The fields that the code writes and reads where no change can be seen. */
+  get unwatched(): readonly string[] {
+    return unwatchedFields(
+      this.#inspector,
+      this.#reachable,
+      (fn) => this.#reached.has(fn) && this.#packageOf(fn) === undefined,
+    );
   }
 
   /** Follows references backwards to the nearest variables. Those inside a package's closures belong to their object. */
@@ -104,8 +115,7 @@ export class ChangedVariables {
 
   #usesOfVariable(name: string): readonly Use[] {
     return this.#functions.flatMap((fn) => {
-      const { variables, namesProperty } = factsOf(fn);
-      if (!(variables?.has(name) || namesProperty(name)) || this.#packageOf(fn) !== undefined) return [];
+      if (!mentions(fn, name) || this.#packageOf(fn) !== undefined) return [];
       const namespaces = this.#reachable.variables.get(fn)!.flatMap((one) => (isNamespace(one.value) ? one.name : []));
       return this.#usesIn(fn, variableNamed(name, [...namespaces, ...globalObjectNames]));
     });
@@ -123,8 +133,7 @@ export class ChangedVariables {
       fn.name,
       ...(this.#reachable.references.get(fn) ?? []).flatMap(({ variable }) => variable ?? []),
     ]);
-    const isUsedBy = (caller: AnyFunction, name: string) =>
-      (factsOf(caller).variables?.has(name) || factsOf(caller).namesProperty(name)) && usesResultOf(caller, name);
+    const isUsedBy = (caller: AnyFunction, name: string) => mentions(caller, name) && usesResultOf(caller, name);
     return usesIn(fn, select, () =>
       this.#functions.some((caller) => [...names].some((name) => isUsedBy(caller, name))),
     );

@@ -2,9 +2,9 @@
  * Makes `import()` work in code that Node or a test runner has loaded. Their loaders do real I/O, so the module is
  * imported between two attempts of the search, and the node then gets it without waiting. All nodes share it.
  */
-import { isBuiltin } from "node:module";
+import { createRequire, isBuiltin, Module } from "node:module";
 import { cached } from "../../../base/source/index.ts";
-import { isRequire, packageOf, shortPath } from "../../interception/index.ts";
+import { isRequire, type PropertyPatches, packageOf, shortPath } from "../../interception/index.ts";
 import { factsOf } from "../../javascript/index.ts";
 import {
   type AnyFunction,
@@ -12,7 +12,9 @@ import {
   attempt,
   hookOf,
   isCompiledImport,
+  isOwn,
   type OuterScope,
+  outsideActivity,
   type Runtime,
   restart,
   userRealm,
@@ -89,7 +91,25 @@ export async function preloadNativeImports(
     }
 }
 
-/** `require` works in a step, but a file of the user's that it loads there would not be watched for shared state. */
+/** Restarts the search when a node first uses Node's `require` for a file of the user's, so that its state is watched. */
+export function hookRequire(patches: PropertyPatches, onImport: OnImport): void {
+  const known = new Set<string>();
+  const isUsers = (file: string) => !isBuiltin(file) && packageOf(file) === undefined && !isOwn(file);
+  const hook = hookOf(Module.prototype.require, ({ activity, self, original }, specifier: string) => {
+    const { filename } = self as Module;
+    if (!activity.node || !filename || isBuiltin(specifier)) return original();
+    const file = outsideActivity(() => attempt(() => createRequire(filename).resolve(specifier)));
+    if (!file.ok || known.has(file.value) || !outsideActivity(() => isUsers(file.value))) return original();
+    known.add(file.value);
+    throw restart(() => {
+      const loaded = attempt(original);
+      if (loaded.ok) onImport(specifier, loaded.value);
+    });
+  });
+  patches.replace(Module.prototype, "require", hook);
+}
+
+/** Jest has its own `require`, which cannot be hooked, so the files that the code names are watched in advance. */
 export function preloadRequiredFiles({ inspector }: Runtime, { reachable }: OuterScope, onImport: OnImport): void {
   for (const [fn, variables] of reachable.variables)
     for (const { name, value: require } of variables) {

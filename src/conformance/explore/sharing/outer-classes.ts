@@ -4,6 +4,7 @@
  */
 import { cached } from "../../../base/source/index.ts";
 import { PropertyPatches } from "../../interception/index.ts";
+import { factsOf } from "../../javascript/index.ts";
 import { classNameOf, keyOfClass, type OuterScope, prototypeOf } from "../runtime/index.ts";
 
 export class OuterClasses {
@@ -14,13 +15,13 @@ export class OuterClasses {
   /** Until `close`, an instance of a node's copy of a class is also an instance of the class itself. */
   constructor(scopes: readonly OuterScope[]) {
     const functions = new Set(scopes.flatMap(({ reachable }) => [...reachable.variables.keys()]));
-    this.#classes = [...functions].filter((fn) => fn.prototype && /^[A-Z]/.test(fn.name));
+    this.#classes = [...functions].filter((fn) => fn.prototype && isConstructor(fn));
     const own = new Set<unknown>(this.#classes.map(({ prototype }) => prototype));
     const ordinary = Function.prototype[Symbol.hasInstance];
     function hasInstance(this: { readonly name: string; readonly prototype: object }, value: unknown): boolean {
       if (Object(value) !== value) return false;
       for (let parent = Object.getPrototypeOf(value); parent; parent = Object.getPrototypeOf(parent))
-        if (parent === this.prototype || (!own.has(parent) && parent.constructor?.name === this.name)) return true;
+        if (parent === this.prototype || (!own.has(parent) && isCopyOf(parent, this.prototype))) return true;
       return false;
     }
     for (const made of this.#classes)
@@ -39,4 +40,17 @@ export class OuterClasses {
   close(): void {
     this.#patches.restore();
   }
+}
+
+/** A minifier gives classes lower-case names. */
+const isConstructor = (fn: { readonly name: string }): boolean => factsOf(fn).isClass || /^[A-Z]/.test(fn.name);
+
+/** A test runner compiles a class to another text, so the name decides, unless it is one that a minifier gives to many. */
+function isCopyOf(prototype: object, original: object): boolean {
+  const name = original.constructor?.name ?? "";
+  return (
+    name !== "Object" &&
+    prototype.constructor?.name === name &&
+    (name.length > 2 || keyOfClass(prototype) === keyOfClass(original))
+  );
 }

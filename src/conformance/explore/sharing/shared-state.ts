@@ -53,14 +53,18 @@ export class SharedState {
 
   /** The changes that have been seen, as far as they concern the watched code, or else `reader`. */
   variables(reader?: object): SharedVariables {
-    const all = [...this.#watched].flatMap(([{ reachable }, { roots, changes }]) => {
+    const all = [...this.#watched].map(([{ reachable }, { roots, changes }]) => {
       const found = [...changes.values()].flat();
       for (const key of reader ? this.nodeGlobals : [])
         found.push({ name: String(key), references: reachable.referencesToGlobal(key), assignments: undefined });
       const readers = reader ? [reader] : [...roots, ...reachable.realms];
-      return found.length > 0 ? new ChangedVariables(this.#runtime.inspector!, reachable, readers, found) : [];
+      return new ChangedVariables(this.#runtime.inspector!, reachable, readers, found);
     });
-    const union = (key: keyof SharedVariables) => [...new Set(all.flatMap((one) => [...one[key]]))];
-    return { written: union("written"), read: union("read"), packages: union("packages") };
+    const union = (key: keyof ChangedVariables) => [...new Set(all.flatMap((one) => [...one[key]]))];
+    return {
+      written: union("written"),
+      read: [...union("read"), ...(reader ? [] : union("unwatched"))],
+      packages: union("packages"),
+    };
   }
 }

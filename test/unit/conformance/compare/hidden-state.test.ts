@@ -4,7 +4,7 @@
  */
 import { runInNewContext } from "node:vm";
 import { lockstep, type Process, program, rules } from "lockstep";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
@@ -140,6 +140,33 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
     () => {
       const stats = { count: 1 };
       return serverThat(() => stats.count++ % 1_000_000 === 0);
+    },
+  ],
+  "a counter behind an alias of the global object": [
+    "globalThis.requestCount",
+    () => {
+      const holder = globalThis;
+      onTestFinished(() => void Reflect.deleteProperty(holder, "requestCount"));
+      return serverThat(() => {
+        holder.requestCount = (holder.requestCount ?? 0) + 1;
+        return holder.requestCount > 1e6;
+      });
+    },
+  ],
+  "a set in a global that no text names": [
+    "metClients",
+    () => {
+      globalThis.metClients = new Set();
+      onTestFinished(() => void Reflect.deleteProperty(globalThis, "metClients"));
+      const met = () => Function("return metClients")();
+      return serverThat((client) => met().size < met().add(client).size);
+    },
+  ],
+  "a set behind a proxy": [
+    "box.met",
+    () => {
+      const box = new Proxy({ met: new Set() }, {});
+      return serverThat((client) => box.met.size < box.met.add(client).size);
     },
   ],
   "a countdown": [

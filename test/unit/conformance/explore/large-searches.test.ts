@@ -95,6 +95,42 @@ describe("the orders of a service's requests", () => {
     expect(assumptions).toEqual([]);
   });
 
+  class Slot {
+    set = (value) => {
+      this.value = value;
+    };
+    get = () => this.value;
+  }
+
+  it.each([
+    ["beside another instance", () => ({ ...new Slot(), other: new Slot() })],
+    ["in the fields of another instance", () => Object.assign(new Slot(), new Slot())],
+  ])("are kept apart if arrow functions hide their instance %s", async (_, create) => {
+    const options = system(({ db }) => {
+      const slot = create();
+      return {
+        async run(key) {
+          await db.has(1);
+          slot.set(key);
+          await db.has(2);
+          const seen = slot.get();
+          await db.has(3);
+          return seen;
+        },
+      };
+    });
+    await counterexampleOf({ ...options, reduce: true, atEnd: ({ a, b }) => a !== b });
+  });
+
+  it("are merged if the `this` of an arrow function is the service", async () => {
+    class Service {
+      constructor(readonly db) {}
+      run = (key) => this.db.add(key);
+    }
+    const { assumptions } = await explore({ ...system(({ db }) => new Service(db)), reduce: true });
+    expect(assumptions).toEqual([expect.stringContaining("independent requests")]);
+  });
+
   it("are kept apart if two requests hold an object that no field leads to", async () => {
     const options = system(({ db }) => {
       let waiting: string[] | undefined;

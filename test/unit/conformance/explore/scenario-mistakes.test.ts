@@ -41,6 +41,21 @@ it("a condition may not read an unknown name, unless it has a default", async ()
   await explore({ stores, nodes, always: ({ app, spare = 0 }) => !(app && spare) });
 });
 
+it("a field or a default elsewhere in the file does not excuse an unknown name", async () => {
+  class Bank {
+    charges = 0;
+    charge({ charges = 1 }) {
+      this.charges += charges;
+    }
+  }
+  const { message } = await outcomeOf({
+    stores: { bank: new Bank() },
+    nodes: { app: ({ bank }) => bank.charge({ charges: 2 }) },
+    atEnd: ({ app, charges }) => !app && !(charges > 1),
+  });
+  expect(message).toContain("`atEnd` reads `charges`");
+});
+
 describe("a condition that returns", () => {
   const options = { stores, nodes: { app: ({ db }) => db.orders.add(true) } };
 

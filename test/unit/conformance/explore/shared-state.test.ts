@@ -1,8 +1,12 @@
 /** State that nodes share through the variables of a test never gives a silent pass. */
+
+import { createRequire } from "node:module";
+import { promisify } from "node:util";
 import { Mutex } from "async-mutex";
 import { expect, it, vi } from "vitest";
 import { z } from "zod";
 import { Log, outcomeOf } from "./outcomes.ts";
+import { project } from "./project.ts";
 
 const outcomeWith = (node: unknown) =>
   outcomeOf({ stores: { log: new Log() }, nodes: { a: node, b: node }, faults: { crash: 1 } });
@@ -70,6 +74,50 @@ it.each([
       ({ log }) =>
         state.runExclusive(() => log.add(1)),
   ],
+  [
+    "a date",
+    (state = new Date(0)) =>
+      ({ log }) =>
+        log.add(state.setTime(1)),
+  ],
+  [
+    "a WeakMap",
+    (state = new WeakMap(), key = {}) =>
+      ({ log }) =>
+        log.add(state.set(key, 1).get(key)),
+  ],
+  [
+    "a field under a symbol",
+    (key = Symbol(), state = { [key]: new Set() }) =>
+      ({ log }) =>
+        log.add(state[key].add(1).size),
+  ],
+  [
+    "a counter that is read by a computed key",
+    (state = { calls: 0 }, key = "calls") =>
+      ({ log }) => {
+        state.calls++;
+        return log.add(state[key] > 1e6);
+      },
+  ],
+  [
+    "a counter that a helper returns",
+    (state = 0, next = () => state++) =>
+      ({ log }) =>
+        log.add(next() > 1e6),
+  ],
+  [
+    "a set behind `promisify`",
+    (state = new Set(), add = promisify((done) => done(null, state.add(1).size))) =>
+      async ({ log }) =>
+        log.add(await add()),
+  ],
+  [
+    "a set behind a module that is used as a value",
+    (state = new Set(), module = { __esModule: true, remember: () => state.add(1).size }) =>
+      ({ log }) =>
+        log.add(Object.values(module)[1]()),
+  ],
 ])("%s makes the result inconclusive, also in a second search", async (_, create) => {
   const node = create();
   for (const outcome of [await outcomeWith(node), await outcomeWith(node)])
@@ -129,4 +177,21 @@ it.each([
 ])("%s does not change the verdict", async (_, create) => {
   const outcome = await outcomeWith(create());
   expect(outcome.reason ?? outcome.message ?? outcome.verdict).toBe("holds");
+});
+
+it("does not pass if arrow functions write and read an instance that nothing else leads to", async () => {
+  class Slot {
+    set = (value) => {
+      this.value = value;
+    };
+    get = () => this.value;
+  }
+  const { set, get } = new Slot();
+  expect((await outcomeWith(({ log }) => log.add(set(1) ?? get()))).cause).toBe("sharedState");
+});
+
+it("watches a file that a node requires by a computed name", async () => {
+  const require = createRequire(project({ "a.cjs": "const seen = new Set(); exports.add = () => seen.add(1).size" }));
+  const name = "./a.cjs";
+  expect((await outcomeWith(({ log }) => log.add(require(name).add()))).cause).toBe("sharedState");
 });

@@ -62,6 +62,11 @@ class Lock {
   }
 }
 
+class ArrowCounter {
+  count = 0;
+  add = () => ++this.count === 8;
+}
+
 function closure() {
   let count = 0;
   return {
@@ -97,6 +102,13 @@ describe("merged idle states give the replies of the exact table", () => {
     ["a lock with a mutex", ({ db }) => new Lock(db), ["acquire", "release"], 5, 2],
     ["a generator, which is never merged", generator, ["add"], 9, 10],
     ["a suspended function, which is never merged", suspended, ["add"], 9, 10],
+    [
+      "the hidden `this` of an arrow function, which is never merged",
+      () => ({ add: new ArrowCounter().add }),
+      ["add"],
+      9,
+      10,
+    ],
     ["random values, which never repeat", () => ({ add: () => Math.random() }), ["add"], 4, 5],
   ])("for %s", async (_, main, methods, depth, states) => {
     const exact = await repliesOf(main, methods, depth, false);
@@ -124,7 +136,9 @@ describe("merging", () => {
         return { add: () => ++this.count === 3 };
       }
     }
-    await expect(repliesOf(() => new Hidden().methods(), ["add"], 4, true)).rejects.toThrow(
+    await expect(
+      repliesOf(() => ({ other: new Hidden(), ...new Hidden().methods() }), ["add"], 4, true),
+    ).rejects.toThrow(
       /cannot be merged.*\n {2}after its start, it replies false\n {2}after its start; a call of add\(\); a call of add\(\), it replies true/,
     );
   });
