@@ -113,6 +113,7 @@ class Exploration {
         ...(strict ? [] : conditionWarnings(this.#plan)),
         ...this.#code.warnings,
         ...(verdict.verdict === "holds" ? this.#code.unusedStandIns : []),
+        ...(this.#code.modules?.packages.warnings ?? []),
         ...[...this.#code.servers.values()].flatMap(({ name, unmergeable }) =>
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
         ),

@@ -78,7 +78,9 @@ export class SearchAttempt {
 
   async decide(runner: Runner): Promise<Verdict> {
     const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem));
-    this.#input.code.modules?.packages.check("find");
+    // The error may come from state in a shared package.
+    if (verdict.verdict === "error") this.#input.code.modules?.packages.stop();
+    this.#input.code.modules?.packages.check();
     for (const system of [this.#reduced, this.#exact]) if (system) this.activity.add(system);
     const vacuity = verdict.verdict === "holds" && this.activity.vacuity(this.search!.counts);
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;

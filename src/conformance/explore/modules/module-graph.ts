@@ -59,8 +59,8 @@ export class ModuleGraph {
     this.#beforeCompile = beforeCompile;
   }
 
-  recordOf(file: string): ModuleRecord {
-    return cached(this.#records, file, () => {
+  recordOf(file: string, suffix?: string): ModuleRecord {
+    return cached(this.#records, suffix ? `${file}\0${suffix}` : file, () => {
       const name = packageOf(file) === this.#ownPackage ? undefined : packageOf(file);
       const isExternal =
         !path.isAbsolute(file) ||
@@ -69,6 +69,7 @@ export class ModuleGraph {
         (name !== undefined && (testTools.test(name) || this.#external.includes(name)));
       return {
         file,
+        suffix,
         package: name,
         kind: isExternal ? "external" : file.endsWith(".json") ? "json" : "code",
         resolved: new Map(),
@@ -79,6 +80,11 @@ export class ModuleGraph {
   /** Throws an error with Node's `code` if there is no such module. */
   resolve(from: ModuleRecord, specifier: string, how: "import" | "require" = "import"): ModuleRecord {
     return cached(from.resolved, `${how} ${specifier}`, () => {
+      const [, plain, suffix] = (how === "import" && /^((?:\.{0,2}\/|file:)[^?#]*)([?#].+)$/.exec(specifier)) || [];
+      if (plain !== undefined) {
+        const target = this.resolve(from, plain);
+        return target.kind === "json" || this.compile(target)?.syntax ? this.recordOf(target.file, suffix) : target;
+      }
       const record = this.standIns.resolve(from, specifier, () => this.#resolveReal(from, specifier, how));
       if (from.package === undefined && record.package !== undefined) this.directPackages.add(record.package);
       return record;

@@ -4,6 +4,8 @@ import type { CompiledFile, Factory } from "./compiled-file.ts";
 export interface ModuleRecord {
   /** A path, the name of a built-in module, or `lockstep`. */
   readonly file: string;
+  /** The query and fragment of the URL. Each gives a separate instance of an ES module. */
+  readonly suffix?: string | undefined;
   /** Undefined for the user's own files. */
   readonly package: string | undefined;
   /** Node itself loads an `external` module, once for all nodes. */

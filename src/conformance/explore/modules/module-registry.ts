@@ -19,9 +19,11 @@ import {
   restart,
   userRealm,
 } from "../runtime/index.ts";
+import { type CommonJsModule, createModule } from "./common-js-module.ts";
 import type { CompiledFile } from "./compiled-file.ts";
 import type { ModuleGraph } from "./module-graph.ts";
 import type { Export, ModuleRecord } from "./module-record.ts";
+import { defaultVariable } from "./module-syntax.ts";
 import { NodeGlobals } from "./node-globals.ts";
 
 /** What the registries of one search have in common. */
@@ -37,6 +39,8 @@ export interface RegistryHost {
   readonly packages: {
     /** The registry that holds a module for all nodes, if its package is shared. */
     registryOf(record: ModuleRecord): ModuleRegistry | undefined;
+    /** Gives every node its own packages from now on. Throws `Restart` if any was shared. */
+    stop(): void;
     noteImport(record: ModuleRecord): void;
     evaluate<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
   };
@@ -51,7 +55,9 @@ class ModuleCopy {
   /** Set while the module or one of its dependencies awaits. */
   pending: Promise<void> | undefined;
   /** Node's `module`, unless this is an ES module. */
-  module: { exports: unknown; loaded?: boolean } = { exports: undefined };
+  module: CommonJsModule = { exports: undefined };
+  /** The CommonJS module that `import` has seen first. */
+  imported: CommonJsModule | undefined;
   getVariable: Accessor | undefined;
   /** By whether `__esModule` is honoured. */
   readonly namespaces: object[] = [];
@@ -68,6 +74,13 @@ function outside<Result>(work: () => Result): Result {
   }
 }
 
+/** An anonymous default export has taken the name of the variable that holds it. In Node, its name is `default`. */
+function nameDefaultExport({ variables }: CompiledFile, { getVariable }: ModuleCopy): void {
+  const value = getVariable?.(variables.get(defaultVariable)!);
+  if (typeof value === "function" && value.name === defaultVariable)
+    Reflect.defineProperty(value, "name", { value: "default" });
+}
+
 export class ModuleRegistry implements NodeModules {
   size = 0;
   /** Replaces the exports of `lockstep`. */
@@ -75,6 +88,9 @@ export class ModuleRegistry implements NodeModules {
   readonly #host: RegistryHost;
   readonly #graph: ModuleGraph;
   readonly #copies = new Map<ModuleRecord, ModuleCopy>();
+  /** `require.cache`, by file. The code may delete or replace its entries. */
+  readonly #cache: Record<string, CommonJsModule | undefined> = Object.create(null);
+  #isCacheExposed = false;
   /** The modules that are being evaluated. */
   readonly #loading = new Set<ModuleRecord>();
   readonly #globals: NodeGlobals;
@@ -142,8 +158,10 @@ export class ModuleRegistry implements NodeModules {
     return this.#globals.values;
   }
 
-  readonly allExports = (): readonly unknown[] =>
-    [...this.#copies.keys()].flatMap((record) => [record.file, ...this.valuesOf(record)]);
+  readonly allExports = (): readonly unknown[] => [
+    ...[...this.#copies.keys()].flatMap((record) => [record.file, ...this.valuesOf(record)]),
+    this.#isCacheExposed && this.#cache,
+  ];
 
   /** The exported values of a module. */
   valuesOf(record: ModuleRecord): readonly unknown[] {
@@ -197,6 +215,7 @@ export class ModuleRegistry implements NodeModules {
       for (const listener of copy.listeners.splice(0)) listener();
     };
     const fail = (error: unknown): never => {
+      delete this.#cache[record.file];
       this.#loading.delete(record);
       // `require` tries a module again that has thrown.
       Object.assign(copy, { status: compiled?.syntax ? "failed" : "new", error });
@@ -205,6 +224,12 @@ export class ModuleRegistry implements NodeModules {
     for (const key of this.#host.globalsClaimedBy(record)) this.#globals.claim(key);
     copy.status = "evaluating";
     this.#loading.add(record);
+    const stub = compiled?.syntax || record.suffix || record.create ? undefined : this.#cache[record.file];
+    if (stub) {
+      copy.module = stub;
+      finish();
+      return undefined;
+    }
     const run = () => (compiled ? this.#runCode(record, compiled, copy) : this.#loadData(record, copy));
     const isPackage = record.package !== undefined && record.kind !== "external";
     const result = attempt(() => (isPackage ? this.#host.packages.evaluate(record, this, run) : run()));
@@ -220,11 +245,14 @@ export class ModuleRegistry implements NodeModules {
       module.exports = userRealm().JSON.parse(readFileSync(record.file, "utf8").trimStart());
     else if (record.file === "lockstep") module.exports = this.library ?? this.#graph.tools.library;
     else module.exports = outside(() => this.#host.externalExportsOf(record));
+    if (record.kind === "json" && !record.suffix)
+      this.#cache[record.file] = { ...createModule(record.file, undefined), exports: module.exports, loaded: true };
     if (record.file !== "node:module") return;
     const create = this.#loader((from: string | URL) =>
       this.#requireOf(this.#graph.recordOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from))),
     );
-    const get = (real: object, key: string | symbol) => (key === "createRequire" ? create : Reflect.get(real, key));
+    const get = (real: object, key: string | symbol) =>
+      key === "createRequire" ? create : key === "_cache" ? this.#exposeCache() : Reflect.get(real, key);
     module.exports = this.#loader(new Proxy(module.exports as object, { get }));
   }
 
@@ -235,8 +263,9 @@ export class ModuleRegistry implements NodeModules {
     const require = compiled.isNativeModule ? undefined : this.#requireOf(record);
     const given = [importer, require, file, path.dirname(file)];
     if (!compiled.syntax) {
-      const exports = new (userRealm().Object)();
-      const module = { exports, id: file, filename: file, require, loaded: false, parent: {}, children: [], paths: [] };
+      const module = createModule(file, require);
+      const { exports } = module;
+      this.#cache[file] = module;
       copy.module = module;
       outside(() => compiled.commonJsFactory()).call(exports, ...given, module, exports);
       module.loaded = true;
@@ -248,6 +277,7 @@ export class ModuleRegistry implements NodeModules {
     const start = factory(...given) as () => Generator & Promise<void>;
     const steps = compiled.syntax.hasAwait ? undefined : start();
     steps?.next();
+    if (compiled.variables.has(defaultVariable)) copy.listeners.unshift(() => nameDefaultExport(compiled, copy));
     const run = () => (steps ? void steps.next() : start());
     const pending = dependencies.flatMap((dependency) => this.#evaluate(dependency) ?? []);
     return pending.length > 0 ? Promise.all(pending).then(run) : run();
@@ -279,7 +309,7 @@ export class ModuleRegistry implements NodeModules {
   #metaOf(record: ModuleRecord, isNativeModule: boolean): object {
     return {
       get url() {
-        return pathToFileURL(record.file).href;
+        return pathToFileURL(record.file).href + (record.suffix ?? "");
       },
       get env() {
         return isNativeModule ? undefined : userRealm().process.env;
@@ -297,19 +327,39 @@ export class ModuleRegistry implements NodeModules {
   #requireOf(record: ModuleRecord): object {
     const require = (specifier: string) => {
       const target = outside(() => this.#graph.resolve(record, specifier, "require"));
-      if (this.#evaluate(target))
+      // As in Node, an entry such as `fs` replaces a built-in module, unless the specifier is `node:fs`.
+      const key = target.file === `node:${specifier}` ? specifier : target.file;
+      if (!this.#cache[key]) this.#forget(target);
+      if (!this.#cache[key] && this.#evaluate(target))
         throw Object.assign(new Error(`require() cannot load '${specifier}', which has top-level await`), {
           code: "ERR_REQUIRE_ASYNC_MODULE",
         });
+      const [entry, siblings] = [this.#cache[key], this.#cache[record.file]?.children];
+      if (entry && siblings && !siblings.includes(entry)) siblings.push(entry);
+      if (entry) return entry.exports;
       if (!target.compiled?.syntax) return this.#copyOf(target).module.exports;
       const namespace = this.#namespaceOf(target, false);
       return Reflect.get(namespace, "module.exports") ?? namespace;
     };
     require.resolve = (specifier: string, options?: object) =>
       outside(() => createRequire(record.file).resolve(specifier, options));
-    require.cache = {};
+    Object.defineProperty(require, "cache", { get: this.#exposeCache, enumerable: true });
     require.extensions = {};
     return this.#loader(require);
+  }
+
+  /** The modules of shared packages are not in the cache, and could not be reloaded for one node. */
+  readonly #exposeCache = (): object => {
+    this.#host.packages.stop();
+    this.#isCacheExposed = true;
+    return this.#cache;
+  };
+
+  /** Lets a module that the code has deleted from the cache be evaluated again. `import` keeps giving the old exports. */
+  #forget(record: ModuleRecord): void {
+    const old = this.#isCacheExposed ? this.#copies.get(record) : undefined;
+    if (!old || old.status === "new" || record.kind === "external" || record.create || record.compiled?.syntax) return;
+    this.#copies.set(record, Object.assign(new ModuleCopy(), { imported: old.imported }));
   }
 
   #read({ owner, name, variable }: Export, honoursMarker: boolean): unknown {
@@ -317,13 +367,13 @@ export class ModuleRegistry implements NodeModules {
     if (variable !== undefined) return copy.getVariable?.(variable);
     if (name === "*") return this.#namespaceOf(owner, honoursMarker);
     if (owner.compiled?.syntax) return Reflect.get(this.#namespaceOf(owner, false), name);
-    const exports = Object(copy.module.exports);
+    if (copy.status === "evaluated") copy.imported ??= copy.module;
+    const module = copy.imported ?? copy.module;
+    const exports = Object(module.exports);
     const hasDefault = owner.create
       ? exports.__esModule
       : exports[Symbol.toStringTag] === "Module" && owner.kind === "external";
-    return name !== "default" || hasDefault || (honoursMarker && exports.__esModule)
-      ? exports[name]
-      : copy.module.exports;
+    return name !== "default" || hasDefault || (honoursMarker && exports.__esModule) ? exports[name] : module.exports;
   }
 
   #namespaceOf(record: ModuleRecord, honoursMarker: boolean): object {

@@ -20,8 +20,6 @@ export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenG
   onExternal(name: string, exports: unknown): void;
 }
 
-/** Inspecting a package takes about as long as evaluating it this many times. */
-const copiesBeforeSharing = 100;
 /** Compiling counts towards the time limit of a turn, so a large program is compiled over several attempts. */
 const maxCompileMilliseconds = 3000;
 
@@ -37,7 +35,6 @@ export class ModuleSystem implements RegistryHost {
     (key) =>
       (typeof key === "string" ? key.startsWith("__") : Symbol.keyFor(key)) && !isPlatformGlobal(userRealm(), key),
   );
-  #copies = 0;
   /** When the latest registry began to compile. */
   #compileStart: number | undefined;
 
@@ -72,7 +69,6 @@ export class ModuleSystem implements RegistryHost {
   }
 
   createRegistry(): ModuleRegistry {
-    this.#copies++;
     this.#compileStart = undefined;
     return new ModuleRegistry(this);
   }
@@ -96,8 +92,7 @@ export class ModuleSystem implements RegistryHost {
   afterStep(readsHeap: boolean): void {
     const { packages } = this;
     // Inspecting a node would take longer with its own copies than sharing them does.
-    if ((readsHeap || this.#copies > copiesBeforeSharing) && packages.canStart)
-      throw restart(() => packages.start(this.createRegistry(), this.#settings.env));
-    packages.check("sample");
+    if (readsHeap && packages.canStart) throw restart(() => packages.start(this.createRegistry(), this.#settings.env));
+    packages.check();
   }
 }

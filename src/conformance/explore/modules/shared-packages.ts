@@ -1,27 +1,26 @@
 /**
  * Decides which packages the instances of nodes share (decision 0059).
  *
- * At first, every instance evaluates its own copy of every package, which is exact. Once that becomes expensive, the
- * packages that look stateless are evaluated once and watched. If one of them changes, the search starts again without
- * sharing it, or any package that imports it.
+ * Every instance evaluates its own copy of every package, which is exact. But a search that merges states must inspect
+ * all that an instance holds, which is too slow with those copies. It then evaluates the packages without state once, and
+ * compares their data after every new step. If one changes in any way, the search starts again without sharing it, or any
+ * package that imports it.
  */
 import { cached } from "../../../base/source/index.ts";
-import { isModule, PropertyPatches, packageOf } from "../../interception/index.ts";
+import { PropertyPatches } from "../../interception/index.ts";
 import {
-  type AnyFunction,
   attempt,
-  type Change,
   clockReadCount,
   currentActivity,
   NodeInstance,
   type NodeOptions,
-  OuterScope,
   type Runtime,
   restart,
   userRealm,
 } from "../runtime/index.ts";
 import type { ModuleRecord } from "./module-record.ts";
 import type { ModuleRegistry } from "./module-registry.ts";
+import { PackageState } from "./package-state.ts";
 
 class Package {
   /** The modules that have been evaluated, in the order of their starts. */
@@ -33,12 +32,14 @@ class Package {
   isStateful = false;
   /** The length of the source text that instances have evaluated. */
   evaluatedLength = 0;
-  /** What the exports of the shared copy reach. */
-  scope: OuterScope | undefined;
+  /** The data of the shared copy. */
+  state: PackageState | undefined;
 }
 
 /** Evaluating this much source text takes about a second. */
 const costlyLength = 200_000_000;
+/** Inspecting this many functions takes about a tenth of a second, for each state that might be merged. */
+const costlyFunctions = 300;
 
 export class SharedPackages {
   readonly #runtime: Runtime;
@@ -47,6 +48,7 @@ export class SharedPackages {
   readonly #globals = new PropertyPatches();
   #registry: ModuleRegistry | undefined;
   #isWatching = false;
+  #isStopped = false;
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
@@ -56,16 +58,29 @@ export class SharedPackages {
     return [...this.#shared.keys()].sort();
   }
 
-  /** The packages that are not shared, and whose copies take noticeable time. */
+  /** The packages that are not shared, and whose copies take noticeable time to evaluate or to inspect. */
   get costly(): readonly string[] {
     return [...this.#packages].flatMap(([name, one]) =>
-      !this.#shared.has(name) && one.evaluatedLength > costlyLength ? name : [],
+      !this.#shared.has(name) &&
+      (one.evaluatedLength > costlyLength || (one.state?.scope.reachable.variables.size ?? 0) > costlyFunctions)
+        ? name
+        : [],
+    );
+  }
+
+  /** Tells why a search that merges states is slow. */
+  get warnings(): readonly string[] {
+    const names = this.costly.filter((name) => this.#packages.get(name)!.state);
+    return names.map(
+      (name) =>
+        `merging states is slow, because ${name} has state and each node's copy of it is inspected; if that state does not matter, set \`share: ["${name}"]\``,
     );
   }
 
   get canStart(): boolean {
     return (
       !this.#registry &&
+      !this.#isStopped &&
       this.#runtime.inspector !== undefined &&
       [...this.#packages.values()].some((one) => !one.isStateful)
     );
@@ -156,43 +171,25 @@ export class SharedPackages {
     for (const one of this.#shared.values()) this.#watch(one);
   }
 
-  /** Throws `Restart` if a shared package has changed. A sample is cheap enough to take after every step. */
-  check(how: "sample" | "find"): void {
-    for (const one of this.#shared.values()) {
-      // It may also have imported a stateful package since it was shared.
-      if (how === "find" && this.#hasState(one)) this.#abandon(one);
-      const scope = one.scope!;
-      if (scope.changes[how]().every((change) => isIdentityMarker(change, scope))) continue;
-      if (!scope.changes.find().every((change) => isIdentityMarker(change, scope) || this.#isLazyCode(change)))
-        this.#abandon(one);
-      throw restart(() => this.#watch(one));
-    }
+  /** Throws `Restart` if a shared package has changed, or has imported a stateful one since it was shared. */
+  check(): void {
+    const changed = [...this.#shared.values()].filter((one) => one.state!.hasChanged || this.#hasState(one));
+    if (changed.length > 0) this.#abandon(...changed);
+  }
+
+  /** Gives every node its own packages from now on. Throws `Restart` if any was shared. */
+  stop(): void {
+    this.#isStopped = true;
+    if (this.#shared.size > 0) this.#abandon(...this.#shared.values());
   }
 
   close(): void {
     this.#globals.restore();
   }
 
-  #abandon(one: Package): never {
-    one.isStateful = true;
+  #abandon(...packages: readonly Package[]): never {
+    for (const one of packages) one.isStateful = true;
     throw restart(() => this.#dropStateful());
-  }
-
-  /** Whether a change only installs functions of a package where there were none, or replaces a thunk with its result. */
-  #isLazyCode({ assignments }: Change): boolean {
-    const isFunction = (value: unknown) =>
-      typeof value === "function" &&
-      packageOf(this.#runtime.inspector!.fileOf(value as AnyFunction) ?? "") !== undefined;
-    const isCode = (value: unknown) => {
-      const parts = typeof value === "object" && value !== null ? Object.values(value) : [value];
-      return parts.length > 0 && parts.every(isFunction);
-    };
-    const rest = assignments?.filter(([before, now]) => before !== undefined || !isCode(now));
-    const isThunk =
-      rest?.length === 2 &&
-      rest.some(([before, now]) => isFunction(before) && now === undefined) &&
-      rest.some(([before, now]) => before === undefined && typeof now === "boolean");
-    return rest?.length === 0 || isThunk;
   }
 
   /** The package itself, and all that it has imported, directly or not. The user's own files count as `undefined`. */
@@ -220,34 +217,10 @@ export class SharedPackages {
 
   #watch(one: Package): void {
     const values = [...one.modules].flatMap((record) => this.#registry!.valuesOf(record));
-    const roots = [
-      ...values,
-      ...values.flatMap((value) => (isModule(value) ? Object.values(value) : [])),
-      ...one.globals.values(),
-    ];
-    const others = [...this.#dependenciesOf(one)].flatMap((other) => (other !== one && other?.scope) || []);
-    const isExcluded = (value: object) => others.some((other) => other.reaches(value));
-    one.scope = new OuterScope(this.#runtime.inspector!, roots, { isExcluded });
-    this.#runtime.addSharedScope(one.scope);
-    one.isStateful ||= one.scope.reachable.isPartial;
+    const others = [...this.#dependenciesOf(one)].flatMap((other) => (other !== one && other?.state) || []);
+    one.state = new PackageState(this.#runtime.inspector!, [...values, ...one.globals.values()], others);
+    this.#runtime.addSharedScope(one.state.scope);
+    one.isStateful ||= !one.state.isReadable;
     this.#dropStateful();
   }
-}
-
-/**
- * Whether a changed variable only remembers an object to compare it with another, as in `last !== node.schema`. The
- * objects of two instances are never identical, so it tells one instance nothing about another.
- */
-function isIdentityMarker({ name, object, assignments }: Change, { reachable }: OuterScope): boolean {
-  if (
-    object ||
-    !/^\w+$/.test(name) ||
-    !assignments![0]!.every((value) => value === undefined || typeof value === "object")
-  )
-    return false;
-  const otherUse = new RegExp(String.raw`(?<![\w$.])${name}\b(?! = | [!=]== \w+\.)`);
-  return [...reachable.variables].every(
-    ([fn, variables]) =>
-      !variables.some((one) => one.name === name) || !otherUse.test(Function.prototype.toString.call(fn)),
-  );
 }

@@ -156,6 +156,54 @@ it.each([
       "b.txt": "text",
     },
   ],
+  [
+    "modules that are deleted from `require.cache`",
+    {
+      "a.mjs":
+        'import b from "./b.cjs"; import * as c from "./c.cjs"; export const run = () => [c.default(), b(), c.default()]',
+      "b.cjs": `module.exports = () => {
+        const use = () => [require("./c.cjs")(), ++require("./d.json").n];
+        const before = [use(), use(), module.children.length];
+        for (const file of Object.keys(require.cache)) delete require("module")._cache[file];
+        return [before, use(), use()];
+      }`,
+      "c.cjs": "let n = 0; module.exports = () => ++n",
+      "d.json": '{ "n": 0 }',
+    },
+  ],
+  [
+    "stubs in `require.cache`",
+    {
+      "a.cjs": `require.cache[require.resolve("./b.cjs")] = { exports: "stub", loaded: true };
+        require("./c.cjs");
+        require.cache[require.resolve("./c.cjs")].exports = "replaced";
+        exports.run = () => [require("./b.cjs"), require("./c.cjs"), require.cache[__filename] === module, module.path, module.paths]`,
+      "b.cjs": "throw new Error()",
+      "c.cjs": "",
+    },
+  ],
+  [
+    "imports with a query or a fragment",
+    {
+      "a.mjs": `export async function run() {
+        const all = [];
+        for (const file of ["b.mjs", "b.mjs?1", "b.mjs?1", "b.mjs#2", "c.cjs", "c.cjs?1"]) all.push((await import/**/("./" + file)).default());
+        return all;
+      }`,
+      "b.mjs": "let n = 0; export default () => [++n, import.meta.url]",
+      "c.cjs": "let n = 0; module.exports = () => ++n",
+    },
+  ],
+  [
+    "the names of anonymous default exports",
+    {
+      "a.mjs":
+        'import b from "./b.mjs"; import c from "./c.mjs"; import d from "./d.mjs"; export const run = () => [b.name, c.name, d.name, b(1)]',
+      "b.mjs": "export default function /* ( */ (n) { return n }",
+      "c.mjs": "export default class {}",
+      "d.mjs": "export /* default */ default ((() => {}))",
+    },
+  ],
 ])("gives Node's result for %s", async (_, files) => {
   const file = project(files);
   const script = `console.log(JSON.stringify(await (await import("${pathToFileURL(file)}")).run()))`;
@@ -278,14 +326,33 @@ describe("a package", () => {
       ({ a }) => a === "1",
     ],
     ["a random id", "const id = Math.random(); module.exports = () => id", ({ a, b }) => a !== b],
+    ...Object.entries({
+      "a lazily created client": "let client; module.exports = (n) => (client ??= { get: () => n }).get()",
+      "a lazily chosen function": "const all = [0, () => 1, () => 2]; let f; module.exports = (n) => (f ??= all[n])()",
+      "a WeakMap":
+        "const [map, key] = [new WeakMap(), {}]; module.exports = (n) => map.get(key) ?? map.set(key, n).get(key)",
+      "a regular expression": 'const word = /a/g; module.exports = (n) => word.exec("aaaa").index + n',
+      "a generator":
+        "const ids = (function* () { for (let n = 0; ; ) yield n++ })(); module.exports = (n) => ids.next().value + n",
+      "an arrow function's `this`": "module.exports = new (class { first = (n) => (this.n ??= n) })().first",
+      "a date": "const date = new Date(0); module.exports = (n) => date.getTime() || date.setTime(n)",
+      "a symbol-keyed field":
+        "const [key, box] = [Symbol(), {}]; box[key] = {}; module.exports = (n) => (box[key].n ??= n)",
+      "a proxy":
+        "let first; const box = new Proxy({}, { get: (_, n) => (first ??= +n) }); module.exports = (n) => box[n]",
+      "a new getter":
+        'const box = {}; module.exports = (n) => box.n ?? Object.defineProperty(box, "n", { get: () => n }).n',
+    }).map(([name, text]) => [name, text, ({ a, b }) => a + b === 3]),
   ])("is not shared if it has %s", async (_, text, atEnd) => {
     expect((await explore(using(text, { atEnd }))).assumptions).toEqual([]);
   });
 
-  it("is shared if it only creates a global table and fills in code on first use", async () => {
-    const text = "globalThis.table ??= {}; module.exports = (n) => (globalThis.table.double ??= (x) => 2 * x)(n)";
-    const { assumptions } = await explore(using(text, { atEnd: ({ a, b }) => a + b === 6 }));
-    expect([assumptions.length, globalThis.table]).toEqual([1, undefined]);
+  it.each([
+    "module.exports = (n) => (globalThis.table ??= n)",
+    "globalThis.table ??= {}; module.exports = (n) => (table.first ??= n)",
+  ])("keeps its global variable for each node: %s", async (text) => {
+    await explore(using(text, { atEnd: ({ a, b }) => a + b === 3 }));
+    expect(globalThis.table).toBeUndefined();
   });
 
   it("that reads the clock has the time at which its node loads it", async () => {
