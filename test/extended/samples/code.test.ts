@@ -10,6 +10,7 @@ import { replicatedServiceTests } from "../../integration/conformance/explore/ad
 import { realNodeTests } from "../../integration/conformance/explore/real-node.suite.ts";
 import { reductionTests } from "../../integration/conformance/explore/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/conformance/explore/reference.suite.ts";
+import { respellingTests } from "../../integration/conformance/explore/respelling.suite.ts";
 import { extendedSample } from "../../sample.ts";
 import { stepMatchingTests } from "../../unit/conformance/compare/matching-reference.suite.ts";
 
@@ -21,6 +22,7 @@ describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));
 describe("async/real-node", () => realNodeTests(extendedSample));
 describe("async/reductions", () => reductionTests(extendedSample));
+describe("async/respelling", () => respellingTests(extendedSample));
 describe("adapter/timed-services", () => replicatedServiceTests(extendedSample));
 describe("databases/redis-merging", () => redisMergingTests(extendedSample));
 describe("cluster/handshake-model", () => handshakeConformanceTests(extendedSample));
