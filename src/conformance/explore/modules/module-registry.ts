@@ -19,9 +19,9 @@ import {
   restart,
   userRealm,
 } from "../runtime/index.ts";
-import { type CommonJsModule, createModule } from "./common-js-module.ts";
 import type { CompiledFile } from "./compiled-file.ts";
 import type { ModuleGraph } from "./module-graph.ts";
+import { type CommonJsModule, createModule } from "./module-object.ts";
 import type { Export, ModuleRecord } from "./module-record.ts";
 import { defaultVariable } from "./module-syntax.ts";
 import { NodeGlobals } from "./node-globals.ts";
@@ -224,7 +224,7 @@ export class ModuleRegistry implements NodeModules {
     for (const key of this.#host.globalsClaimedBy(record)) this.#globals.claim(key);
     copy.status = "evaluating";
     this.#loading.add(record);
-    const stub = compiled?.syntax || record.suffix || record.create ? undefined : this.#cache[record.file];
+    const stub = compiled?.syntax || record.suffix ? undefined : this.#cache[record.file];
     if (stub) {
       copy.module = stub;
       finish();

@@ -4,13 +4,11 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { platformFilter } from "../../../../../src/conformance/explore/runtime/platform-code.ts";
-import { Inspector } from "../../../../../src/conformance/interception/inspector.ts";
+import { Inspector, isNodeScope } from "../../../../../src/conformance/interception/inspector.ts";
 
 it("inspects the user's functions, and not Node's", () => {
   const inspector = Inspector.open()!;
   onTestFinished(() => inspector.close());
-  const { skipsScopes } = platformFilter();
   const own = () => sleep(1);
   const functions = {
     own,
@@ -23,6 +21,6 @@ it("inspects the user's functions, and not Node's", () => {
     randomBytes,
     readFileSync,
   };
-  const inspected = Object.entries(functions).filter(([, fn]) => !skipsScopes(inspector.internalsOf(fn).scopes));
+  const inspected = Object.entries(functions).filter(([, fn]) => !isNodeScope(inspector.internalsOf(fn).scopes));
   expect(inspected.map(([name]) => name)).toEqual(["own"]);
 });
