@@ -3,8 +3,8 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
-import { equal } from "../../checker/interpreter/index.ts";
+import type { Envelope, Machine, MapValue, State, Step, Value } from "../../checker/interpreter/index.ts";
+import { equal, mapValue } from "../../checker/interpreter/index.ts";
 import type { Type, Variable } from "../../language/ir/index.ts";
 import type { TargetValue } from "../matching/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
@@ -26,6 +26,8 @@ export interface Difference {
 export interface IgnoredVariables {
   readonly variables: ReadonlySet<string>;
 }
+
+const maxEntriesShown = 8;
 
 /** Compares the logged variables of one process with their values in the model. */
 export class Comparison {
@@ -64,15 +66,8 @@ export class Comparison {
       const logged = this.#values.readChange(variable.type, json, before.get(variable, this.#self));
       if (equal(logged, model)) return [];
       const keyTypes = this.#isExplained && furtherKeyTypes(variable.type, model, logged);
-      return [
-        {
-          name: variable.name,
-          when,
-          logged: this.#show(logged),
-          model: this.#show(model),
-          ...(keyTypes && { keyTypes }),
-        },
-      ];
+      const [loggedText, modelText] = this.#showBoth(variable, logged, model);
+      return [{ name: variable.name, when, logged: loggedText, model: modelText, ...(keyTypes && { keyTypes }) }];
     });
   }
 
@@ -105,10 +100,21 @@ export class Comparison {
       const was = before.get(variable, this.#self);
       const is = after.get(variable, this.#self);
       if (equal(was, is) || this.#ignored.has(variable.name)) continue;
-      const logged = `${this.#show(was)} (unchanged)`;
-      differences.push({ name: variable.name, when: "after", logged, model: this.#show(is) });
+      const [logged, model] = this.#showBoth(variable, was, is);
+      differences.push({ name: variable.name, when: "after", logged: `${logged} (unchanged)`, model });
     }
     return differences;
+  }
+
+  /** Formats two values of a variable. Of large maps, only the entries that differ are shown. */
+  #showBoth({ type }: Variable, one: Value, other: Value): readonly [string, string] {
+    if (!this.#isExplained || type.kind !== "map" || (other as MapValue).entries.size <= maxEntriesShown)
+      return [this.#show(one), this.#show(other)];
+    const show = (own: MapValue, { entries }: MapValue) => {
+      const differing = own.entries.filter((value, key) => !entries.has(key) || !equal(value, entries.get(key)!));
+      return `${this.#show(mapValue(differing))} and ${own.entries.size - differing.size} equal entries`;
+    };
+    return [show(one as MapValue, other as MapValue), show(other as MapValue, one as MapValue)];
   }
 }
 

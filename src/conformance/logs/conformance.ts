@@ -62,6 +62,7 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   const unexpected = checkModelName(request, survey);
   const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
   fitter.anticipate(survey, request.mapping);
+  fitter.keepLogged(survey, request.mapping);
   fitter.startWith(request.mapping);
   const diagnostics = [...unexpected, ...fitter.diagnostics];
   if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...diagnostics] };

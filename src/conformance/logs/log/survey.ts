@@ -271,9 +271,10 @@ class Surveyor {
     node.events.add(event.i);
     node.known.add(event.i);
     this.#events += 1;
+    for (const name in event.pre) if (!this.#extents.has(name)) this.#extents.set(name, 0);
     for (const name in event.set) {
       const extent = extentOf(event.set[name]);
-      if (extent > (this.#extents.get(name) ?? 0)) this.#extents.set(name, extent);
+      this.#extents.set(name, Math.max(extent, this.#extents.get(name) ?? 0));
     }
     for (const name of typeof event.action === "string" || event.action === null ? [event.action] : event.action) {
       node.lastOf.set(name, Math.max(event.i, node.lastOf.get(name) ?? 0));

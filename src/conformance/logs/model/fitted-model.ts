@@ -56,6 +56,8 @@ export class ModelFitter {
   readonly #original: Model | undefined;
   readonly #declaredFaults: Model["faults"];
   readonly #observesResets: boolean;
+  /** The names of the variables that the log mentions. */
+  readonly #logged = new Set<string>();
   /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
@@ -89,6 +91,14 @@ export class ModelFitter {
           if (bound.from === limit)
             this.bounds.set(bound.name, Math.max(bound.to, Math.min(Math.ceil(margin * extent), largestBound)));
       }
+  }
+
+  /** Keeps the variables that the log mentions in the searched model, even if no step depends on them. */
+  keepLogged({ extents }: Survey, { variables = {} }: Mapping): void {
+    for (const logged of extents.keys()) {
+      const name = variables[logged] ?? logged;
+      if (typeof name === "string") this.#logged.add(name);
+    }
   }
 
   /** Uses the mapping's bounds as the initial values. */
@@ -132,7 +142,16 @@ export class ModelFitter {
     const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {
-      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, bounding, lifted, widened },
+      value: {
+        whole,
+        lean: leanModel(whole, this.#logged),
+        unevaluated,
+        declaredFaults,
+        budgets,
+        bounding,
+        lifted,
+        widened,
+      },
       diagnostics,
     };
   }

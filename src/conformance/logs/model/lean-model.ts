@@ -21,8 +21,12 @@ export function withoutBounds(model: Model): Model {
   };
 }
 
-/** Removes the variables that no step depends on. `model` must already be without bounds. */
-export const leanModel = (model: Model): Model => without(model, unneeded(model));
+/**
+ * Removes the variables that no step depends on, except the global ones that are `logged`. `model` must already be
+ * without bounds.
+ */
+export const leanModel = (model: Model, logged: ReadonlySet<string> = new Set()): Model =>
+  without(model, unneeded(model, logged));
 
 /** Returns the actions of `lean` from which nothing was removed. They have the same effect in `model`. */
 export function unchangedActions(model: Model, lean: Model): ReadonlySet<Action> {
@@ -112,10 +116,11 @@ const isBudget = ({ kind }: Action, condition: Expr): boolean =>
  * Finds the variables that no step depends on: ghosts, budgets, and global variables that are read only by their own
  * updates, by bounds, or by other such variables. Process fields are kept because the log may mention them.
  */
-function unneeded(model: Model): ReadonlySet<Variable> {
+function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variable> {
   const dropped = new Set(
     model.variables.filter(
-      ({ storage, role, process }) => storage === "ghost" || role === "budget" || (!process && role === "field"),
+      ({ name, storage, role, process }) =>
+        storage === "ghost" || role === "budget" || (!process && role === "field" && !logged.has(name)),
     ),
   );
   eachRead(model.initially, { read: (variable) => dropped.delete(variable), peek: () => {} });
