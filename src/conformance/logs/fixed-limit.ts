@@ -8,12 +8,15 @@ import { withWidenedTypes } from "./model/widened-types.ts";
 import type { LogSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
 
-/** Returns the type, domain or unobserved choice that stops the log, if any. `searchWith` repeats the search with another model. */
+/**
+ * Returns the type, domain or unobserved choice that stops the log, if any. `searchWith` repeats the search with another
+ * model. It is undefined if the log records every choice.
+ */
 export function fixedLimitOf(
   search: LogSearch,
   { prefixes }: Rejection,
   bounding: ReadonlySet<string>,
-  searchWith: (model: Model) => LogSearch,
+  searchWith: ((model: Model) => LogSearch) | undefined,
 ): Type | Expr | Doubt | undefined {
   const { machine, result } = search;
   const { model } = machine;
@@ -39,7 +42,7 @@ export function fixedLimitOf(
   const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
   const observed = (machine as ObservingMachine).choices;
   const doubt = observed.reconsider(stuck.map(({ state }) => state));
-  if (doubt) return doubt;
+  if (doubt || !searchWith) return doubt;
   const choices = new Set<Expr>();
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain), bounding);
   const getsFurther = (domains: readonly Expr[]) => {

@@ -73,6 +73,13 @@ const isOpen = ({ sequence, sent, args }: ParsedEvent): boolean =>
       ),
     ));
 
+/** Whether an event records one action with all its arguments, and nothing else. Most lines of a service do. */
+function isPlainCall({ sequence, args, set, pre, unchanged, sent, received, followUps, asked }: ParsedEvent): boolean {
+  const action = sequence.length === 1 && sequence[0]!.length === 1 ? sequence[0]![0] : undefined;
+  if (action?.kind !== "action" || sent || received || followUps || asked) return false;
+  return set.length + pre.length + unchanged.length === 0 && action.parameters.every(({ local }) => local.name in args);
+}
+
 export class Matcher {
   readonly machine: Machine;
   readonly #model: Model;
@@ -119,6 +126,7 @@ export class Matcher {
     if ("problem" in parsed) return { explanations: [], mismatches: [], refusals: [], problem: parsed.problem };
     const self = this.member(item.kind === "event" ? item.event.node : item.fault.node);
     try {
+      if (!explained && isPlainCall(parsed)) return this.#matchCall(parsed, self, state);
       return this.#explain(parsed, self, state, received, explained, ignored);
     } catch (problem) {
       if (!(problem instanceof ConversionError)) throw problem;
@@ -150,6 +158,26 @@ export class Matcher {
     if (parsed.held) return envelopesOf(parsed.held).length > 0;
     const receives = parsed.sequence.some((actions) => actions.some((action) => action.receives));
     return receives && !(parsed.received && this.views.isComplete(parsed.received));
+  }
+
+  /** The short way for an event with nothing to compare: every step of its action explains it. */
+  #matchCall({ sequence, args }: ParsedEvent, self: string, state: State): Matches {
+    const action = sequence[0]![0]!;
+    const parameters = loggedParameters(this.#values, action, args);
+    const { steps, refusals } = this.machine.take(state, {
+      action,
+      self: action.process ? self : undefined,
+      parameters,
+      observe: () => ({ extent: "whole", targets: [] }),
+    });
+    return {
+      explanations: steps.map((step) => ({ steps: [step], target: step.target })),
+      mismatches: [],
+      refusals:
+        steps.length > 0
+          ? refusals
+          : [...outOfRangeParameters(action, self, { name: action.name, parameters }), ...refusals],
+    };
   }
 
   #explain(

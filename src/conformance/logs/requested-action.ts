@@ -64,11 +64,12 @@ export function* outOfRangeParameters(
 
 /** Reads the arguments that are named after the action's parameters. Throws `ConversionError` if a value has the wrong type. */
 export function loggedParameters(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
-  const logged = action.parameters.flatMap(({ local: { name, type } }) => {
-    const given = args[name];
-    return given === undefined ? [] : [[name, values.read(type, given)] as const];
-  });
-  return new Map(logged);
+  const logged = new Map<string, Value>();
+  for (const { local } of action.parameters) {
+    const given = args[local.name];
+    if (given !== undefined) logged.set(local.name, values.read(local.type, given));
+  }
+  return logged;
 }
 
 /**

@@ -180,7 +180,7 @@ export class Search {
       this.#restarts = 0;
     }
     this.#roots = [searchNode];
-    this.#visited.clear();
+    if (this.#visited.size > 0) this.#visited.clear();
     this.#hasBacktracked = false;
   }
 
@@ -217,7 +217,7 @@ export class Search {
     const ready = this.#moves.ready(searchNode);
     const preference = preferences[this.#restarts % preferences.length];
     const explain = (node: number) => this.#moves.explain(searchNode, node, preference);
-    const all = (nodes: readonly number[]) => nodes.flatMap(explain);
+    const all = (nodes: readonly number[]) => (nodes.length === 1 ? explain(nodes[0]!) : nodes.flatMap(explain));
     const { local } = this.#settings;
     if (!local) return { successors: all(ready), node: undefined };
     const open: number[] = [];
