@@ -194,7 +194,7 @@ export interface ConformResult {
   readonly events: number;
   /** Present if the mapping has `read`, and all logs were read. */
   readonly keys?: KeyTotals;
-  /** The failing keys by cause, largest group first. This and the next three lists are empty without `read`. */
+  /** The failing keys by cause, largest group first. This and the other lists of keys are empty without `read`. */
   readonly failures: readonly KeyFailures[];
   readonly undecided: readonly {
     readonly reason: string;
@@ -207,6 +207,10 @@ export interface ConformResult {
   }[];
   /** The conforming keys that have not reached a `terminal` state. */
   readonly unfinished: readonly string[];
+  /** The keys that conform only if their identical lines are copies. The mapping's `repeats: false` makes them fail. */
+  readonly assumedCopies: readonly string[];
+  /** The conforming keys in which different lines have the same version, as after a lost update. */
+  readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
   /** Every requested check, with its verdict. */

@@ -56,13 +56,17 @@ export interface ConformResult {
   readonly events: number;
   /** Present if the mapping has `read`, and all logs were read. */
   readonly keys?: KeyTotals;
-  /** The failing keys by cause, largest group first. This and the next three lists are empty without `read`. */
+  /** The failing keys by cause, largest group first. This and the other lists of keys are empty without `read`. */
   readonly failures: readonly KeyFailures[];
   readonly undecided: readonly { readonly reason: string; readonly keys: readonly string[] }[];
   /** The keys that the mapping's `window` or `lost` excuses. */
   readonly unchecked: readonly { readonly reason: string; readonly keys: readonly string[] }[];
   /** The conforming keys that have not reached a `terminal` state. */
   readonly unfinished: readonly string[];
+  /** The keys that conform only if their identical lines are copies. The mapping's `repeats: false` makes them fail. */
+  readonly assumedCopies: readonly string[];
+  /** The conforming keys in which different lines have the same version, as after a lost update. */
+  readonly sharedVersions: readonly string[];
   /** The actions of the model that the log never exercised. */
   readonly neverTaken: readonly string[];
   /** Every requested check, with its verdict. */
@@ -132,7 +136,7 @@ function resultOf(report: LogReport): ConformResult {
   ];
   const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
-  const { unfinished = [], neverTaken = [] } = json;
+  const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
   return {
     model,
     verdict,
@@ -142,6 +146,8 @@ function resultOf(report: LogReport): ConformResult {
     undecided,
     unchecked,
     unfinished,
+    assumedCopies,
+    sharedVersions,
     neverTaken,
     checks: checkItems(checks),
     report: allHold(checks) ? "" : printableLines(text().join("\n")),

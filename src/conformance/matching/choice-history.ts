@@ -53,6 +53,11 @@ export class ChoiceHistory {
     return this.#entries.has(state);
   }
 
+  /** The slots of a state that depend on an undetermined choice. */
+  sampledIn(state: State): readonly Slot[] {
+    return this.#entries.get(state)?.after ?? [];
+  }
+
   /** Records an attempt and its steps. `isPartial` says that not all values of its own choices were tried. */
   record(tried: ObservedStep, steps: readonly Step[], isPartial: boolean): void {
     const { state, observation } = tried;

@@ -187,6 +187,11 @@ export class ObservedChoices {
     );
   }
 
+  /** The slots of a state for which only a sample of the possible values was tried. */
+  sampledIn(state: State): readonly Slot[] {
+    return this.#history.sampledIn(state);
+  }
+
   get #solver(): ChoiceSolver {
     this.#cachedSolver ??= new ChoiceSolver(
       this.#machine.model,

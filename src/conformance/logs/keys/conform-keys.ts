@@ -19,7 +19,7 @@ import { emptySurvey, KeyModel, type KeySettings } from "./key-model.ts";
 import type { KeyMove } from "./key-moves.ts";
 import { type Conforming, KeyResults } from "./key-results.ts";
 import { smallestLag } from "./key-search.ts";
-import { remediesOf, verdictOfKey } from "./key-verdict.ts";
+import { needsCopies, remediesOf, verdictOfKey } from "./key-verdict.ts";
 import { type KeyEvent, KeyedLog } from "./keyed-log.ts";
 import type { LogFile } from "./log-lines.ts";
 
@@ -73,8 +73,8 @@ class Refused extends Error {
   }
 }
 
-/** The limits of the table of event sequences that are known to conform. */
-const [maxSharedSequences, maxSharedLength] = [20_000, 32];
+/** The limits of the table of event sequences that are known to conform: entries, and characters in each. */
+const [maxSharedSequences, maxSharedLength] = [100_000, 400];
 
 const isOutgrown = (problem: unknown): problem is OutOfBounds | TooFewMembers =>
   problem instanceof OutOfBounds || problem instanceof TooFewMembers;
@@ -194,7 +194,8 @@ class KeysCheck {
   #decide(key: string, order: EventOrder): void {
     const results = this.#results;
     const { events } = order;
-    const isShareable = events.length <= maxSharedLength && order.possibleCopies.size === 0 && order.isSortedValid;
+    const length = events.reduce((sum, { content }) => sum + content.length, 0);
+    const isShareable = length <= maxSharedLength && order.possibleCopies.size === 0 && order.isSortedValid;
     const sequence = isShareable ? events.map(({ content }) => content).join() : "";
     let conforming = this.#shared.get(sequence);
     if (!conforming) {
@@ -206,13 +207,14 @@ class KeysCheck {
       const { search } = verdict;
       const { reordered } = results;
       const lag = smallestLag(search, reordered.lag);
+      if (needsCopies(search)) results.assumedCopies.push(key);
       if (lag > 0) Object.assign(reordered, { keys: reordered.keys + 1, lag: Math.max(reordered.lag, lag) });
-      results.repeated += search.copies;
       conforming = { actions: search.actions, isUnfinished: this.#model.isUnfinished(search.result.last!.state) };
       if (isShareable && search.allowance.slack === asSorted && this.#shared.size < maxSharedSequences)
         this.#shared.set(sequence, conforming);
     }
     results.addConforming(key, conforming);
+    if (order.hasSharedVersion) results.sharedVersions.push(key);
     for (let index = 1; index < events.length; index++) results.missingVersions += order.missingBefore(index, 0);
   }
 }

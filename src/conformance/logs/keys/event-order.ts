@@ -55,6 +55,15 @@ export class EventOrder {
     return true;
   }
 
+  /** Whether two different lines have the same version, as they do after a lost update. */
+  get hasSharedVersion(): boolean {
+    const { events, by } = this;
+    return (
+      by === "version" &&
+      events.some(({ version }, at) => version === events[at - 1]?.version && !this.#continuesLine(at))
+    );
+  }
+
   /**
    * Returns the indexes of the events that may come next. Of several interchangeable events only the first is listed,
    * because taking it leaves the others at least as much freedom.

@@ -1,8 +1,8 @@
 /** Finds the event at which a rejected key fails, and names the cause by which failing keys are grouped. */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { isEvaluatorLimit } from "../../../checker/interpreter/index.ts";
-import { variablesOf } from "../../matching/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 import { fixedLimitOf } from "../fixed-limit.ts";
 import { sizedTypesIn } from "../model/enumerated-limits.ts";
 import type { LogSearch } from "../prepare-search.ts";
@@ -76,6 +76,13 @@ export function dependsOnNumbers({ blocked: { refusals, mismatches }, violation 
   return isNumeric || mismatches.length > 0 || refusals.some(({ formula }) => !formula);
 }
 
+/** Whether the event is impossible by itself, as `create(cents: 0)` is if the guard requires `cents > 0`. */
+export const failsInAnyState = ({ blocked: { problem, refusals }, violation }: KeyFailure): boolean =>
+  problem !== undefined ||
+  (!violation &&
+    refusals.length > 0 &&
+    refusals.every(({ formula }) => formula && variablesOf(formula).size === 0 && !readsBeyondVariables(formula)));
+
 const asLogSearch = ({ model: { moves, machine, values }, result }: KeySearch): LogSearch => ({
   moves,
   machine,
@@ -86,16 +93,13 @@ const asLogSearch = ({ model: { moves, machine, values }, result }: KeySearch): 
 });
 
 /** Describes the limit of the model that caused a failure, if any. Throws `OutOfBounds` if it may still be raised. */
-export function limitBehind({ search, from, blocked, violation }: KeyFailure): string | undefined {
+export function limitBehind({ search, from, blocked }: KeyFailure): string | undefined {
   const { model, order, allowance } = search;
   const { fitted, settings, genuineErrors } = model;
-  const failures = [violation, ...blocked.refusals].map((one) => one?.failure);
-  const exhausted = failures.find((one) => one && (isEvaluatorLimit(one) || one.rule === "overflow"));
-  if (exhausted) return exhausted.message;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
-  const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, (whole) => {
-    if (order.events.every(({ content }) => model.isDetermined(content))) return asLogSearch(search);
-    return asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
-  });
-  return limit && describeOrRaise(limit, genuineErrors);
+  const isDetermined = order.events.every(({ content }) => model.isDetermined(content));
+  const searchWith = (whole: Model) =>
+    asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
+  const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, isDetermined ? undefined : searchWith);
+  return limit ? describeOrRaise(limit, genuineErrors) : search.doubt;
 }

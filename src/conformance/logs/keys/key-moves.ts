@@ -4,7 +4,8 @@
  * step that violates an invariant is not a successor, since another order of the events may avoid it.
  */
 
-import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import { isEvaluatorLimit, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
+import { type ObservingMachine, variablesOf } from "../../matching/index.ts";
 import type { SearchSpace } from "../search.ts";
 import type { Move, SearchNode } from "../search-node.ts";
 import { type EventOrder, withTaken } from "./event-order.ts";
@@ -22,6 +23,8 @@ export interface Allowance {
   readonly lost?: { readonly total: number; readonly before: (index: number) => number };
   /** Whether to ignore the limits on silent steps and faults. A rejection then holds for any number of them. */
   readonly hasUnlimitedSilence?: boolean;
+  /** Whether to take every possible copy as an event of its own. */
+  readonly hasNoCopies?: boolean;
 }
 
 /** A move that takes an event has that event. It has no steps if the event was passed over as a copy. */
@@ -39,6 +42,8 @@ export class KeyMoves implements SearchSpace {
   readonly machine: Machine;
   readonly limits: Set<string>;
   readonly hasSilent: boolean;
+  /** Set if a step was discarded for a violation that is not certain. The key then cannot fail. */
+  doubt: string | undefined;
   readonly #model: KeyModel;
   readonly #order: EventOrder;
   readonly #allowance: Allowance;
@@ -68,7 +73,7 @@ export class KeyMoves implements SearchSpace {
     if (!this.#mayContinue()) return found;
     for (const index of this.#order.next(from.within, this.#allowance.slack)) {
       const event = this.#order.events[index]!;
-      if (this.#order.possibleCopies.has(event)) {
+      if (this.#order.possibleCopies.has(event) && !this.#allowance.hasNoCopies) {
         found.push(afterEvent(from, index, { kind: "event", node: 0, event, steps: [] }, from.state));
       }
       for (const item of model.itemsOf(event.content)) {
@@ -76,7 +81,7 @@ export class KeyMoves implements SearchSpace {
         if (limit !== undefined) this.limits.add(limit);
         this.#steps += explanations.length || 1;
         for (const { steps, target } of explanations)
-          if (!model.violationAlong(from.state, steps))
+          if (this.#satisfiesProperties(from.state, steps))
             found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target));
       }
     }
@@ -92,7 +97,18 @@ export class KeyMoves implements SearchSpace {
   }
 
   #isValid({ before, via }: SearchNode): boolean {
-    return !this.#model.violationAlong(before!.state, via!.steps);
+    return this.#satisfiesProperties(before!.state, via!.steps);
+  }
+
+  #satisfiesProperties(start: State, steps: readonly Step[]): boolean {
+    const violation = this.#model.violationAlong(start, steps);
+    if (!violation) return true;
+    const { property, state, failure } = violation;
+    const sampled = (this.machine as ObservingMachine).choices.sampledIn(state);
+    if (failure && isEvaluatorLimit(failure)) this.doubt = `${property.name} cannot be evaluated: ${failure.message}`;
+    else if (sampled.some(({ variable }) => variablesOf(property.formula).has(variable)))
+      this.doubt = `${property.name} is violated, but depends on a value that the log omits; add it to \`args\` or \`set\``;
+    return false;
   }
 
   /** Returns every state that silent steps reach from the state after an event, once. */

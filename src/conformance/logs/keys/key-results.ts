@@ -35,7 +35,11 @@ export class KeyResults {
   readonly taken = new Map<number, number>();
   /** The number of keys that conform only in another order than that of their times, and the lag that they need. */
   readonly reordered = { keys: 0, lag: 0 };
-  /** The number of events that were ignored as copies. */
+  /** The keys that conform only if their identical lines are copies. */
+  readonly assumedCopies: string[] = [];
+  /** The conforming keys in which different lines have the same version. */
+  readonly sharedVersions: string[] = [];
+  /** The number of events that were ignored because their id or version shows that they are copies. */
   repeated = 0;
   /** The number of versions that conforming keys lack, although no step is needed in their place. */
   missingVersions = 0;

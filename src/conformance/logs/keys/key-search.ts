@@ -15,6 +15,7 @@ export class KeySearch {
   readonly order: EventOrder;
   readonly allowance: Allowance;
   readonly result: SearchResult;
+  readonly doubt: KeyMoves["doubt"];
   /** The id of the action of each step, except for guessed ones. */
   readonly actions: number[] = [];
   /** The names of the actions that were guessed for lost lines. */
@@ -38,6 +39,7 @@ export class KeySearch {
         for (const searchNode of path) this.#follow(searchNode);
       },
     }).run(model.starts);
+    this.doubt = moves.doubt;
   }
 
   get isAccepted(): boolean {

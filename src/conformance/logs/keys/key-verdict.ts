@@ -3,8 +3,9 @@
  * mapping allows, and only then with lines that the log may lack.
  */
 
+import type { State } from "../../../checker/interpreter/index.ts";
 import { asSorted, type EventOrder } from "./event-order.ts";
-import { dependsOnNumbers, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
+import { dependsOnNumbers, failsInAnyState, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
 import type { KeyModel } from "./key-model.ts";
 import type { Allowance } from "./key-moves.ts";
 import { KeySearch, smallestLag } from "./key-search.ts";
@@ -26,12 +27,12 @@ const stepsPerEvent = 20;
 const maxGuessedLines = 2;
 
 export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog): KeyVerdict {
-  const { mapping, limits } = model.settings;
+  const { limits } = model.settings;
   const maxSteps = limits.places + stepsPerEvent * order.events.length;
   if (model.values.members.size > 0) model.values.members.clear();
   const sorted = order.isSortedValid ? new KeySearch(model, order, { slack: asSorted, maxSteps }) : undefined;
   if (sorted?.isAccepted) return { kind: "conforms", search: sorted };
-  const search = decisive(new KeySearch(model, order, { slack: order.by === "time" ? mapping.lag! : 0, maxSteps }));
+  const search = decisive(new KeySearch(model, order, { slack: slackOf(model, order), maxSteps }));
   if (search.isAccepted) return { kind: "conforms", search };
   if (search.result.verdict === "unknown") return undecided(search);
   const failure = failureOf(search);
@@ -39,6 +40,12 @@ export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog):
   if (limit !== undefined) return { kind: "undecided", reason: limit };
   return atEdgeOfWindow(failure, log) ?? withLostLines(failure, log);
 }
+
+const slackOf = ({ settings }: KeyModel, { by }: EventOrder): number => (by === "time" ? settings.mapping.lag! : 0);
+
+/** Whether a conforming key is not known to conform if its identical lines are separate events. */
+export const needsCopies = (search: KeySearch): boolean =>
+  search.copies > 0 && !search.repeat({ slack: slackOf(search.model, search.order), hasNoCopies: true }).isAccepted;
 
 const undecided = ({ result }: KeySearch): KeyVerdict => ({ kind: "undecided", reason: result.limits.join("; ") });
 
@@ -61,9 +68,10 @@ function fillGaps(rejected: KeySearch, most: number, before: NonNullable<Allowan
  * Excuses a failure that the start or the end of the log can explain. Lines are up to `lag` out of order, so within
  * `lag` of either end the log may have an event and lack the one before it.
  */
-function atEdgeOfWindow({ search, from }: KeyFailure, log: KeyedLog): KeyVerdict | undefined {
+function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefined {
+  const { search } = failure;
   const { window, lag = 0 } = search.model.settings.mapping;
-  if (window === undefined) return undefined;
+  if (window === undefined || failsInAnyState(failure)) return undefined;
   const { order } = search;
   const { events } = order;
   const timeAt = (index: number) => events[index]?.time ?? Number.NaN;
@@ -71,7 +79,7 @@ function atEdgeOfWindow({ search, from }: KeyFailure, log: KeyedLog): KeyVerdict
     order.by === "version" ? order.missingBefore(index, log.lowestVersion) : Infinity;
   // Without times, every key may be near the start.
   const isEarly = !(timeAt(0) > log.firstTime + window);
-  if (isEarly && (from.explained === 0 || order.missingBefore(0, log.lowestVersion) > 0))
+  if (isEarly && (!showsBeginning(search) || order.missingBefore(0, log.lowestVersion) > 0))
     return { kind: "began earlier" };
   const atStart = (index: number) =>
     (index === 0 ? isEarly : timeAt(index - 1) - lag <= log.firstTime) ? roomBefore(index) : 0;
@@ -79,6 +87,20 @@ function atEdgeOfWindow({ search, from }: KeyFailure, log: KeyedLog): KeyVerdict
   const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
   const isLate = events.some((_, index) => atEnd(index) > 0);
   return isLate && fillGaps(search, maxGuessedLines, atEnd).isAccepted ? { kind: "cut off" } : undefined;
+}
+
+/**
+ * Whether one of a key's first events marks its beginning: it is possible in an initial state, and cannot be
+ * repeated at once. `create` is such an event. `deposit` is not, even if a new account allows it.
+ */
+function showsBeginning({ model, order, allowance }: KeySearch): boolean {
+  const items = order.next([0], allowance.slack).flatMap((index) => model.itemsOf(order.events[index]!.content));
+  return items.some((item) =>
+    model.starts.some((start) => {
+      const stepsFrom = (state: State) => model.moves.match({ ...start, state }, item, false).explanations;
+      return stepsFrom(start.state).some(({ target }) => stepsFrom(target).length === 0);
+    }),
+  );
 }
 
 /** Versions show where lines are missing. Without them, a declared loss or a damaged line may be anywhere. */
@@ -105,17 +127,22 @@ export interface KeyRemedies {
   readonly lag?: number;
   /** The action of one lost line. */
   readonly lost?: string;
+  /** Whether a `window` that includes the key would excuse it. */
+  readonly window?: boolean;
 }
 
 const stepsPerRemedy = 5000;
 
-export function remediesOf({ search }: KeyFailure): KeyRemedies {
+export function remediesOf(failure: KeyFailure): KeyRemedies {
+  const { search } = failure;
   const { order, model } = search;
-  if (order.by === "version") return {};
+  if (failsInAnyState(failure)) return {};
   const maxSteps = stepsPerRemedy + order.events.length;
   model.values.members.clear();
   const unordered = order.by === "time" ? search.repeat({ slack: Infinity, maxSteps }) : undefined;
   if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
+  if (!showsBeginning(search)) return { window: true };
+  if (order.by === "version") return {};
   const filled = search.repeat({ lost: { total: 1, before: () => 1 }, maxSteps });
   return filled.isAccepted ? { lost: filled.lost[0] } : {};
 }

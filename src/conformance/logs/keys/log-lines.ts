@@ -62,7 +62,7 @@ export function textsAt(
 }
 
 const messageFields = ["msg", "message", "event", "MESSAGE", "@message", "@mt", "body", "type", "action"];
-const maxMessageLength = 200;
+const maxMessageLength = 400;
 
 /** Returns the message by which a skipped line is counted. Words with digits, such as ids and times, become `*`. */
 export function messageOf(line: LogLine): string {
@@ -70,5 +70,7 @@ export function messageOf(line: LogLine): string {
   const text = typeof line === "string" ? line : field ? String(line[field]) : `{${Object.keys(line).join(", ")}}`;
   const message = text.slice(0, maxMessageLength);
   if (!/\d/.test(message)) return message;
-  return message.replace(/[^\s="'()[\]]+/g, (word) => (/\d/.test(word) ? "*" : word)).replace(/\*(?:\s+\*)+/g, "*");
+  return message
+    .replace(/[^\s="'()[\]]+/g, (word) => (/\d/.test(word) ? "*" : word))
+    .replace(/\*(?: +[*-](?!\w))+/g, "*");
 }

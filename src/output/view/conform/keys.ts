@@ -22,7 +22,7 @@ import { checkData } from "./log.ts";
 const maxOtherKeys = 10;
 
 export function keysData(report: KeysReport): ResultData {
-  const { verdict, figures, notes, undecided } = keysContent(report);
+  const { verdict, figures, notes, warnings, undecided } = keysContent(report);
   const { fitted, results } = report.conformance;
   const checks = keysChecks(report);
   return {
@@ -33,6 +33,7 @@ export function keysData(report: KeysReport): ResultData {
     verdict,
     figures,
     notes: [...undecided.map((text) => ({ text, tone: "open" as const })), ...notes.map((text) => ({ text }))],
+    warnings: warnings.map((message) => ({ message })),
     asked: checks.map(checkData),
     runs: results.failures.map((group) => exampleRun(report, group)),
   };

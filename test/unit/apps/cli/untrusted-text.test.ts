@@ -65,6 +65,8 @@ const files = () =>
     ["wrong.spec", `model W\nstate x: 0..1 = ${quoted}\n`],
     ["h.jsonl", jsonLines(operations)],
     ["bad.jsonl", `${JSON.stringify(operations[0])}\n{"operation": "${hostile}"\n`],
+    [`${name}.log`, `${jsonLines([{ key: hostile }, { key: hostile }, { msg: hostile }])}${hostile}\n`],
+    ["map.mjs", 'export const mapping = { read: ({ key }) => key && { key, action: "up" } };'],
     ["log.jsonl", jsonLines(events)],
     ["saved.itf.json", JSON.stringify({ "#meta": { source: hostile, model: hostile }, vars: [hostile], states: [] })],
   ]);
@@ -98,6 +100,9 @@ const calls: readonly (readonly string[])[] = [
   ["conform", "m.spec", "log.jsonl", ...reports],
   ["conform", "m.spec", "log.jsonl", "--json"],
   ["conform", "m.spec", "bad.jsonl"],
+  ["conform", "m.spec", `${name}.log`, "--map", "map.mjs", ...reports],
+  ["conform", "m.spec", `${name}.log`, "--map", "map.mjs", "--json"],
+  ["conform", "m.spec", `${name}.log`, "--map", "map.mjs", "--mermaid"],
   ["fmt", "--check", `${name}.spec`],
   ["fmt", "--write", `${name}.spec`],
   ["types", `${name}.spec`, "--out", `${hostile}.ts`],

@@ -1,5 +1,6 @@
 /** Describes keys and groups of failing keys, for all reports of logs that were checked key by key. */
 
+import type { Refusal } from "../../../../checker/interpreter/index.ts";
 import { showJson } from "../../../../conformance/input/index.ts";
 import type { Mapping } from "../../../../conformance/logs/index.ts";
 import {
@@ -84,13 +85,19 @@ export function exampleSteps(
   return [...before, stepOf(failure.event)];
 }
 
+/** The reason already says that the condition is false, so only the values of its parts are listed. */
+const withoutCondition = (refusal: Refusal): Refusal => ({
+  ...refusal,
+  values: refusal.values.filter(({ text }) => refusal.reason !== `${text} is false`),
+});
+
 /** Says why the last step of the example fails, with the values involved. The lines are indented by four spaces. */
 export function exampleReasons({ example: { failure } }: FailureGroup, width: number): readonly string[] {
   const { search, blocked, violation, loggedNames } = failure;
   const { machine } = search.model;
   const withNames = (lines: readonly string[]) => [...lines, ...loggedNameLines(lines, loggedNames)];
   if (!violation) {
-    const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2);
+    const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2).map(withoutCondition);
     return withNames(reasonLines({ ...blocked, refusals, mismatches: blocked.mismatches.slice(0, 1) }, machine, width));
   }
   const { property, state } = violation;
@@ -109,9 +116,9 @@ export function exampleReasons({ example: { failure } }: FailureGroup, width: nu
 }
 
 /** Names the changes to the mapping with which the example would not fail. */
-export function exampleHints({ mapping }: KeysReport, { remedies = {}, example }: FailureGroup): readonly string[] {
+export function exampleHints({ mapping }: KeysReport, { remedies = {} }: FailureGroup): readonly string[] {
   if (remedies.lag !== undefined) return [`With \`lag: ${remedies.lag}\`, these events conform in another order.`];
-  if (example.failure.from.explained === 0 && example.failure.blocked.refusals.length > 0)
+  if (remedies.window)
     return [
       `If this key began before the log, ${mapping.window === undefined ? "set" : "raise"} \`window\` in the mapping.`,
     ];

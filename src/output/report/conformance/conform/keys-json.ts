@@ -76,6 +76,8 @@ export function keysJson(report: KeysReport) {
     unchecked: byReason(results.unchecked),
     unfinished: results.unfinished,
     reordered: results.reordered,
+    assumedCopies: results.assumedCopies,
+    sharedVersions: results.sharedVersions,
     repeated: results.repeated,
     missingVersions: results.missingVersions,
     lifted: fitted.lifted,

@@ -10,20 +10,20 @@ import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKey
 import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
-const maxExampleLines = 36;
+const maxExampleLines = 30;
 const maxBriefCauses = 3;
 const maxMessagesShown = 6;
 const maxUndecidedShown = 4;
 
 export function keysText(report: KeysReport, paint: Paint, width: number): string {
-  const { verdict, figures, notes, undecided } = keysContent(report);
+  const { verdict, figures, notes, warnings, undecided } = keysContent(report);
   const styled = (texts: readonly string[], style: (text: string) => string) =>
     texts.flatMap((text) => wrap(text, width - 2).map((line) => style(`  ${line}`)));
   return [
     `${verdictMark(keysChecks(report), paint)} ${printable(verdict)}    ${paint.faint(figures.join(", "))}`,
     ...failureLines(report, paint, width),
     ...styled(notes, paint.faint),
-    ...styled(undecided, paint.warning),
+    ...styled([...warnings, ...undecided], paint.warning),
   ].join("\n");
 }
 
@@ -62,7 +62,13 @@ export function keysContent(report: KeysReport) {
   return {
     verdict: verdictText(report),
     figures: [plural(log.events, "event"), plural(log.lines, "line")],
-    notes: [...gapTexts("not requested", "not checked"), ...inputNotes(report), ...modelNotes(report)],
+    notes: [
+      ...gapTexts("not requested", "not checked"),
+      ...inputNotes(report),
+      ...modelNotes(report),
+      ...skippedNotes(report),
+    ],
+    warnings: warningsOf(report),
     undecided:
       more === 0 ? undecided : [...undecided, `undecided for ${plural(more, "more reason")}, listed by --json`],
   };
@@ -92,24 +98,41 @@ function verdictText(report: KeysReport): string {
 export const skippedMessages = ({ conformance }: KeysReport) =>
   [...conformance.log.skipped.values()].sort((one, other) => other.lines - one.lines);
 
+/** A long message loses its middle, since a text line begins with the logger's prefix. */
+const shortened = (message: string): string =>
+  message.length <= 66 ? message : `${message.slice(0, 25)}…${message.slice(-40)}`;
+
+function skippedNotes(report: KeysReport): readonly string[] {
+  const skipped = skippedMessages(report);
+  if (skipped.length === 0) return [];
+  const total = skipped.reduce((sum, { lines }) => sum + lines, 0);
+  const extent = skipped.length > maxMessagesShown ? ` with ${count(skipped.length)} messages (--json lists all)` : "";
+  return [
+    `skipped ${plural(total, "line")}${extent}:`,
+    ...skipped
+      .slice(0, maxMessagesShown)
+      .map(({ lines, message }) => `  ${count(lines).padStart(count(total).length)}  ${shortened(message)}`),
+  ];
+}
+
+/** Signs of a bug in keys that conform. */
+function warningsOf(report: KeysReport): readonly string[] {
+  const { assumedCopies, sharedVersions } = report.conformance.results;
+  const warnings: string[] = [];
+  if (assumedCopies.length > 0)
+    warnings.push(
+      `conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}; if your logs never repeat a line, add \`repeats: false\` to the mapping`,
+    );
+  if (sharedVersions.length > 0)
+    warnings.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
+  return warnings;
+}
+
 function inputNotes(report: KeysReport): readonly string[] {
   const { log, results } = report.conformance;
   const { reordered, repeated, missingVersions, neededLines } = results;
   const { lag, lost = 0 } = report.mapping;
   const notes: string[] = [];
-  const skipped = skippedMessages(report);
-  if (skipped.length > 0) {
-    const parts = skipped
-      .slice(0, maxMessagesShown)
-      .map(({ lines, message }) => `${count(lines)} "${crop(message, 48)}"`);
-    if (skipped.length > parts.length) parts.push(`and ${plural(skipped.length - parts.length, "other message")}`);
-    notes.push(
-      `skipped ${plural(
-        skipped.reduce((sum, { lines }) => sum + lines, 0),
-        "line",
-      )}: ${parts.join(", ")}`,
-    );
-  }
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
   if (missingVersions > 0) notes.push(`not checked: ${plural(missingVersions, "missing version")} of conforming keys`);
   if (lost > 0 && neededLines > lost)

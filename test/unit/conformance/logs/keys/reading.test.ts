@@ -1,0 +1,71 @@
+/** How lines reach a mapping's `read`, and how mistakes in a mapping are reported. */
+import { expect, it } from "vitest";
+import { conform, type Mapping } from "../../../../../src/index.ts";
+import { eventsOf, orderModel, read } from "./order-logs.ts";
+
+const records = eventsOf("a", "create:5 ship");
+const each = (format: (json: string) => string) => records.map((one) => `${format(JSON.stringify(one))}\n`).join("");
+
+it.each(
+  Object.entries({
+    "JSON lines among text": `[main] starting {"port":80}\n\n${each((json) => json)}`,
+    "a compact array": JSON.stringify(records),
+    "an indented array": JSON.stringify(records, undefined, 2),
+    "docker compose": each((json) => `\x1b[32mshop-1  |\x1b[0m ${json}`),
+    "Docker's files": each((json) => JSON.stringify({ log: `${json}\n`, stream: "stdout" })),
+  }),
+)("reads records and quotes them from %s", async (_name, text) => {
+  const { failures } = await conform(orderModel, { text }, { mapping: { read } });
+  const quoted = failures[0]?.example.steps.map((step) => step.text?.match(/create|ship/g));
+  expect(quoted).toEqual([["create"], ["ship"]]);
+});
+
+it("passes a text line whole, with its time and any JSON in it", async () => {
+  const text = '2026-01-05T10:00:00.250Z cancel 7 {}\n2026-01-05T11:00:00.100+01:00 create 7 {"cents":499}';
+  const fromText = (line: string) => {
+    const [time, action, key, args] = line.split(" ");
+    return { time, action: action!, key, args: JSON.parse(args!) };
+  };
+  expect(await conform(orderModel, { text }, { mapping: { read: fromText, lag: 0 } })).toMatchObject({
+    report: "",
+    events: 2,
+  });
+});
+
+it("keeps 64-bit keys apart", async () => {
+  const lines = [2, 3].map((last) => `{"key":900719925474099${last},"action":"ship"}`);
+  const { failures } = await conform(orderModel, { lines }, { mapping: { read } });
+  expect(failures[0]?.keys).toEqual(["9007199254740992", "9007199254740993"]);
+});
+
+it("counts skipped lines by message, and leaves a log without events undecided", async () => {
+  const lines = [{ msg: "paid 7f3a-11" }, { msg: "paid 9c-2" }, "10:00:01 listening on 8080"];
+  const { verdict, report } = await conform(orderModel, { lines }, { mapping: { read } });
+  expect(verdict).toBe("unknown");
+  expect(report).toContain("skipped 3 lines:\n    2  paid *\n    1  * listening on *");
+});
+
+it.each<[string, unknown]>([
+  ["did you mean `ship`", () => ({ action: "shipp" })],
+  ["did you mean `cents`", () => ({ action: "pay", args: { cent: 1 } })],
+  ["did you mean `args`", () => ({ action: "pay", arg: {} })],
+  ["`args.cents` is undefined", (line) => ({ action: "pay", args: { cents: line.amount } })],
+  ["`key` is undefined", (line) => ({ action: "ship", key: line.orderId })],
+  ["`time` is undefined", (line) => ({ action: "ship", time: line.ts })],
+  ["`version` is undefined", (line) => ({ action: "ship", version: line.rev })],
+  ["has no `lag`", () => ({ action: "ship", time: 1 })],
+  ["only some events have a `key`", () => [{ action: "ship" }, { action: "ship", key: 1 }]],
+  ["returned a promise", async () => undefined],
+  ["`read` failed on this line", (line) => line.request.id],
+])("refuses a mapping at the line where it goes wrong: %s", async (message, read) => {
+  await expect(conform(orderModel, { lines: records }, { mapping: { read } as Mapping })).rejects.toMatchObject({
+    message: expect.stringContaining(message),
+    diagnostics: [{ rule: "mapping", file: "log", line: 1 }],
+  });
+});
+
+it("refuses several logs that nothing orders", async () => {
+  const logs = records.map((record) => ({ lines: [record] }));
+  await expect(conform(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
+  await expect(conform(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
+});
