@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { orderServiceTests } from "./order-service.suite.ts";
+
+orderServiceTests(standardSample);
