@@ -242,14 +242,14 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
     const { found } = findMatches({ ...likely, rowsOf, maxStates: maxGuessedStates });
     if (guessing && complete.isExhaustive) guessing.isUsed = true;
     if (found.length > 0) {
-      if (hasUnloggedVariables) refusals.push(...refused);
+      if (hasUnloggedVariables) for (const one of refused) refusals.push(one);
       return { explanations: found.map(explanationOf) };
     }
     // No step can reach a value that exceeds its type, so it is enough to know one bound that has to grow.
     for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
     const isOutgrown = complete.targets.some(({ variable, value }) => !machine.isOfType(variable.type, value));
     if (isOutgrown && refused.some(({ failure }) => failure?.rule === "range" || failure?.rule === "capacity")) {
-      refusals.push(...refused);
+      for (const one of refused) refusals.push(one);
       return { explanations: [] };
     }
     refused.length = 0;
@@ -267,7 +267,7 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
   const { found, limit } = outcome;
   if (found.length === 0)
     for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
-  if (found.length === 0 || hasUnloggedVariables) refusals.push(...refused);
+  if (found.length === 0 || hasUnloggedVariables) for (const one of refused) refusals.push(one);
   return { explanations: found.map(explanationOf), limit: limitText(limit, event) };
 }
 

@@ -140,7 +140,10 @@ export class ObservedChoices {
     if (isWidened) return this.#takeWidened(step, binders);
     const isIntermediate = step.observation?.extent === "intermediate";
     this.reportsAllLimits &&= step.observation?.extent === "whole";
-    const isEnumerated = isIntermediate && !hints?.solvesAll ? !missing.some(isLarge) : plain && !isOutside;
+    const isEnumerated =
+      isIntermediate && !hints?.solvesAll
+        ? !missing.some(isLarge) && !this.#isOutgrown(step, missing)
+        : plain && !isOutside;
     const { attempt, isPartial } = isEnumerated
       ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: false }
       : this.#takeSolved(step, missing);
@@ -235,7 +238,7 @@ export class ObservedChoices {
     const { span } = missing[0]!.domain;
     if (!isEnumerated)
       return [{ kind: "error", rule: "capacity", message: unsolvedText(missing[0]), span, values: [] }];
-    const largest = Math.max(...newIntegersOf(step));
+    const largest = newIntegersOf(step).reduce((most, value) => Math.max(most, value), -Infinity);
     return missing.flatMap(({ local, domain }): readonly Failure[] => {
       const exceeded = domain.kind === "domain" ? domain.of : local.type;
       if (exceeded.kind !== "int" || largest <= exceeded.high || !this.#open.has(local)) return [];
@@ -261,6 +264,17 @@ export class ObservedChoices {
     });
     candidates.isUnsolved ||= !isSolved;
     return candidates;
+  }
+
+  /** Whether a target may need a larger bound. Solving finds that bound at once, whereas enumeration keeps doubling it. */
+  #isOutgrown({ state, observation }: ObservedStep, missing: readonly Binder[]): boolean {
+    return observation!.targets.some(({ variable, owner, value }) => {
+      const jump = typeof value === "number" ? Math.abs(value - (state.get(variable, owner) as number)) : 0;
+      return (
+        missing.some((one) => jump > sizeOf(one)) ||
+        this.#machine.rangeError(variable.type, value, variable.name, variable.span)
+      );
+    });
   }
 
   /** A refusal is explained with all ids, so that a repeated id is not mistaken for a lack of fresh ones. */
