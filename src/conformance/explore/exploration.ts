@@ -20,6 +20,7 @@ import { isUnexplorable, SearchAttempt, type Verdict } from "./search-attempt.ts
 import { SearchPlan } from "./search-plan.ts";
 import { sharedWithCheck } from "./sharing/shared-state.ts";
 import { type StartTime, startTimesOf } from "./start-time.ts";
+import { keepsIterationFunction } from "./stores/index.ts";
 import { type CodeSource, UserCode } from "./user-code.ts";
 import { sourceOf } from "./violations.ts";
 
@@ -142,6 +143,9 @@ class Exploration {
     const { settings, saved, realTime } = this.#input;
     await testNodeInternals(this.#runtime);
     await this.#code.prepare();
+    const observers = [...settings.stores.values(), settings.always, settings.atEnd, settings.as];
+    if (this.#runtime.outerScopes.some((scope) => keepsIterationFunction(scope, observers)))
+      for (const store of settings.stores.keys()) this.#plan.orderedStores.add(store);
     for (const server of this.#code.servers.values()) await server.begin(settings.now ?? server.server.now ?? epoch);
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),

@@ -5,7 +5,7 @@
 import { inspect, types } from "node:util";
 import v8 from "node:v8";
 import { PropertyPatches } from "../../interception/index.ts";
-import { type AnyFunction, type EntryOrder, Restart, userRealm } from "../runtime/index.ts";
+import { type AnyFunction, type EntryOrder, type OuterScope, Restart, userRealm } from "../runtime/index.ts";
 
 const unorderedMembers = new Set<string | symbol>([
   "constructor",
@@ -28,6 +28,20 @@ export const isUnorderedAccess = (method: unknown): boolean =>
   [userRealm().Map, userRealm().Set].some(
     ({ prototype }) => Reflect.getOwnPropertyDescriptor(prototype, method.name)?.value === method,
   );
+
+/**
+ * Whether one of `roots` reaches a function that iterates and that was kept before it could be hooked, as in
+ * `const { forEach } = Map.prototype` and `const clone = structuredClone`.
+ */
+export function keepsIterationFunction({ reachable }: OuterScope, roots: readonly unknown[]): boolean {
+  const realm = userRealm();
+  const methods = [realm.Map, realm.Set].flatMap(({ prototype }) =>
+    Reflect.ownKeys(prototype).flatMap((key) => (unorderedMembers.has(key) ? [] : Reflect.get(prototype, key))),
+  );
+  const holders = new Set<unknown>([...methods, realm.structuredClone].filter(Boolean));
+  for (const value of holders) for (const { holder } of reachable.references.get(value) ?? []) holders.add(holder);
+  return roots.some((root) => holders.has(root));
+}
 
 export class CollectionOrders {
   readonly #ordered: Set<string>;

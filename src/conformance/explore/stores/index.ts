@@ -1,7 +1,7 @@
 /** Stores: the objects that nodes call and that survive crashes. */
 
 export { AtomicCalls, type Settled } from "./atomic-calls.ts";
-export { CollectionOrders } from "./collection-orders.ts";
+export { CollectionOrders, keepsIterationFunction } from "./collection-orders.ts";
 export { isObject } from "./store-copies.ts";
 export { StoreScope } from "./store-scope.ts";
 export { type Answer, type Request, type StoreStep, StoreTable } from "./store-table.ts";

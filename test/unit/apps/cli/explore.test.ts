@@ -250,3 +250,17 @@ describe("module state", () => {
     expect([exit, text]).toEqual([0, expect.stringContaining("warning: the nodes share the modules")]);
   });
 });
+
+it.each([
+  ["global.mjs", "const stats = globalThis; stats.chargeCount ??= 0;"],
+  ["static.mjs", "class stats { static chargeCount = 0 }"],
+])("refuses the condition of %s, which reads what a node's copy of the file changes", async (name, head) => {
+  const source = `${head} export default {
+    stores: { db: new Set() },
+    nodes: { a: async ({ db }) => { await db.add(1); stats.chargeCount += 2; } },
+    atEnd: ({ db }) => db.has(1) && stats.chargeCount < 2,
+  };`;
+  const { exit, text } = await run([write(name, source)]);
+  Reflect.deleteProperty(globalThis, "chargeCount");
+  expect([exit, text]).toEqual([150, expect.stringContaining("share the variable")]);
+});

@@ -24,7 +24,11 @@ describe("the order of a store's collections", () => {
     expect(ends).toEqual(['""', '"a"', '"ab"', '"b"', '"ba"']);
   });
 
+  const [keptValues, keptClone] = [Set.prototype.values, structuredClone];
+
   it.each([
+    ["a kept method", (items) => Array.from(keptValues.call(items))],
+    ["a kept structuredClone", (items) => [...keptClone(items)]],
     ["spreading", (items) => [...items]],
     ["a method of the prototype", (items) => Array.from(Set.prototype.values.call(items))],
     ["a copy", (items) => [...new Set(items)]],
