@@ -4,8 +4,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { isNodeScope } from "../../../../../src/conformance/interception/index.ts";
-import { Inspector, isNodeScope } from "../../../../../src/conformance/interception/inspector.ts";
+import { Inspector, isNodeScope } from "../../../../../src/conformance/interception/index.ts";
 
 it("inspects the user's functions, and not Node's", () => {
   const inspector = Inspector.open()!;
