@@ -1,5 +1,6 @@
 /** Trace validation: checks the log of a running system against a model. */
 
+export { actionName, faultActionKinds, labelText, refusalLines } from "./action-text.ts";
 export type { Advice } from "./advisor.ts";
 export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";
@@ -35,7 +36,7 @@ export {
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
 export type { InvariantReport } from "./path-check.ts";
 export { type ConformanceRequest, defaultLimits, type Limits } from "./prepare-search.ts";
-export type { BlockedEvent, Prefix, Rejection } from "./rejection.ts";
+export { type BlockedEvent, type Prefix, type Rejection, selectReasons } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";
 export { mismatchedParameters, type RequestedAction } from "./requested-action.ts";
 export type { SearchNode } from "./search-node.ts";

@@ -1,7 +1,7 @@
 /** Formats the reasons why a model cannot take a logged event, without the parts of its state that play no role. */
 
-import type { Machine, Refusal, Value } from "../../../../checker/interpreter/index.ts";
-import type { BlockedEvent } from "../../../../conformance/logs/index.ts";
+import type { Machine, Value } from "../../../../checker/interpreter/index.ts";
+import { type BlockedEvent, refusalLines } from "../../../../conformance/logs/index.ts";
 import { formatLocation as placeText } from "../../text/diagnostics.ts";
 import { crop, pad, wrap } from "../../text/width.ts";
 
@@ -11,10 +11,6 @@ const maxValueLength = 400;
 export const shownValue = (machine: Machine, value: Value): string => cropped(machine.show(value));
 
 const cropped = (text: string): string => crop(text.slice(0, 2 * maxValueLength), maxValueLength);
-
-/** The values that explain a refusal. A map is left out if one of its entries is listed: `rows` beside `rows[id]`. */
-const relevantValues = ({ values }: Refusal): Refusal["values"] =>
-  values.filter(({ text, type }) => type?.kind !== "map" || !values.some((one) => one.text.startsWith(`${text}[`)));
 
 const maxNamesShown = 4;
 
@@ -40,12 +36,8 @@ export function reasonLines(
     for (const text of nearest.model) addLines(`  ${text}`);
   }
   for (const refusal of refusals) {
-    const { label, reason, span } = refusal;
-    const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
-    const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
-    addLines(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
-    for (const { text, value } of relevantValues(refusal))
-      addLines(`  ${text.replace(/\s+/g, " ")} = ${shownValue(machine, value)}`);
+    const [reason, ...values] = refusalLines(refusal, (value) => shownValue(machine, value));
+    for (const line of [`${reason}    ${placeText(refusal.span)}`, ...values]) addLines(line);
   }
   for (const { differences } of mismatches) {
     addLines(

@@ -4,8 +4,10 @@
 
 import { spanText } from "../../../../base/source/index.ts";
 import {
+  actionName,
   type Conformance,
   type ConformancePhase,
+  faultActionKinds,
   type InvariantReport,
   type Item,
   isIgnored,
@@ -13,7 +15,6 @@ import {
   type SearchNode,
   type Stop,
 } from "../../../../conformance/logs/index.ts";
-import type { Action } from "../../../../language/ir/index.ts";
 
 export interface ConformanceReport {
   readonly path: string;
@@ -62,21 +63,6 @@ export function positionName(place: SearchNode | undefined): string {
   if (item) return `line ${item.line}`;
   return place === undefined ? "the start" : "a silent step";
 }
-
-const faultActionKinds = new Set<Action["kind"]>([
-  "crash",
-  "restart",
-  "loss",
-  "duplication",
-  "disconnect",
-  "partition",
-  "heal",
-  "pause",
-  "resume",
-]);
-
-/** Returns a name such as `Server.timeout` or `restart`. */
-const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
 
 /** A model, and how often each of its actions was taken. */
 type Exercised = Pick<Conformance, "fitted"> & { readonly path: Pick<Conformance["path"], "taken"> };

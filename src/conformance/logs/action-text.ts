@@ -1,0 +1,41 @@
+/** Names actions, and says why one is not enabled, in the same words for logs and for explored code. */
+import type { Label, Refusal, Value } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+
+type Show = (value: Value) => string;
+
+/** The kinds of action that reports leave out when they list what was never exercised. */
+export const faultActionKinds: ReadonlySet<Action["kind"]> = new Set([
+  "crash",
+  "restart",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "heal",
+  "pause",
+  "resume",
+]);
+
+/** Returns a name such as `Server.timeout` or `restart`. */
+export const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
+
+/** For example, `s1: vote(c2)`. */
+export function labelText({ self, action, parameters }: Label, show: Show): string {
+  const who = self === undefined ? action.name : `${self}: ${action.name}`;
+  return parameters.length === 0 ? who : `${who}(${parameters.map(({ value }) => show(value)).join(", ")})`;
+}
+
+/**
+ * Returns a line with the reason, and an indented line for each value that explains it. A map is left out if one of its
+ * entries is listed: `rows` beside `rows[id]`.
+ */
+export function refusalLines({ label, reason, values }: Refusal, show: Show): readonly string[] {
+  const relevant = values.filter(
+    ({ text, type }) => type?.kind !== "map" || !values.some((one) => one.text.startsWith(`${text}[`)),
+  );
+  return [
+    `${labelText(label, show)} is not enabled: ${reason}`,
+    ...relevant.map(({ text, value }) => `  ${text.replace(/\s+/g, " ")} = ${show(value)}`),
+  ];
+}
