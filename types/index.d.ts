@@ -359,7 +359,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns).
+   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`.
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
@@ -401,10 +401,21 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * then names this assumption, and a counterexample is confirmed without it.
    */
   readonly mergeIdle?: boolean;
-  /** A model that every run must follow: each change of `as` must be what some of its steps do, and its invariants must hold. */
+  /**
+   * A model that every run must follow. Each change of `as` must match steps of the model in which no shown variable
+   * passes through a third value. The model's invariants and step invariants must hold.
+   */
   readonly model?: string | URL | ModelText;
-  /** Returns some of the model's variables. Those of a process are in an object under its name. */
+  /**
+   * Returns some of the model's variables. Those of a process are in an object under its name. For one instance of the
+   * model per order, job or other entity, return a Map from each id to such an object.
+   */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /**
+   * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
+   * for one or more steps of `add`.
+   */
+  readonly sequences?: readonly (readonly string[])[];
   /**
    * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
    * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
@@ -1638,6 +1649,8 @@ interface OutcomeBase {
   readonly nodes: readonly string[];
   /** What was checked. The last three kinds always are. */
   readonly checked: readonly ViolationKind[];
+  /** Present with the option `model`. */
+  readonly model?: ExploredModel;
   readonly bounds: ExploreBounds;
   /** The statuses of the HTTP responses that nodes have received from nodes, in ascending order. Absent if there are none. */
   readonly statuses?: readonly number[];
@@ -1678,6 +1691,8 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "unsoundMerge"
 /** The nodes write and read a variable that they share, and that a crash does not reset. */
  | "sharedState"
+/** The values that `as` returns never changed, so the model took no step. */
+ | "projectionNeverChanges"
 /** The model was not searched far enough to accept or reject a step. */
  | "modelBudget";
 /** The part of an unfinished search that has passed: all `schedules` with at most this many `delays`, with all faults. */
@@ -1806,6 +1821,28 @@ type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
 type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model" | "invariant";
+/** What the explored runs did in the model. An action of a process is named as in `Server.timeout`. Faults are left out. */
+interface ExploredModel {
+  readonly name: string;
+  /** The actions that explained a change of `as`, and the others. */
+  readonly exercised: readonly string[];
+  readonly neverExercised: readonly string[];
+  /** The actions that write no variable that `as` shows. They count as exercised only if a change needed them. */
+  readonly hidden: readonly string[];
+  /** The undeclared sequences of visible actions that single changes matched, as entries for the option `sequences`. */
+  readonly sequences: readonly (readonly string[])[];
+  /** If `as` returns a Map: the number of its distinct keys in all runs. */
+  readonly keys?: number;
+  /** The number of keys that were past the model's initial state before the code started. */
+  readonly seededKeys?: number;
+  /** The parameters that were raised, and the types that were widened, to fit the code's values. */
+  readonly lifted: readonly {
+    readonly name: string;
+    readonly from: number;
+    readonly to: number;
+  }[];
+  readonly widened: readonly string[];
+}
 /** The bounds within which a verdict holds. */
 interface ExploreBounds {
   readonly faults: {
@@ -1848,7 +1885,9 @@ interface Violation {
   readonly message: string;
   /** The node that threw, or that waits forever. */
   readonly node?: string;
-  /** The line that threw. */
+  /** The key whose instance of the model failed, in JavaScript notation: `"a1"` with its quotes, or `7`. */
+  readonly key?: string;
+  /** The line that threw, or the line of the model's false guard or violated invariant. */
   readonly source?: SourceLine;
 }
 /** What the search decided in one step. */

@@ -113,7 +113,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
-   * false, which only warns).
+   * false, which only warns). With `model`, a change must also be one visible step, or one of `sequences`.
    */
   readonly strict?: boolean;
   /** Environment variables of the nodes, in addition to the real ones. `undefined` removes one. */
@@ -159,10 +159,21 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * then names this assumption, and a counterexample is confirmed without it.
    */
   readonly mergeIdle?: boolean;
-  /** A model that every run must follow: each change of `as` must be what some of its steps do, and its invariants must hold. */
+  /**
+   * A model that every run must follow. Each change of `as` must match steps of the model in which no shown variable
+   * passes through a third value. The model's invariants and step invariants must hold.
+   */
   readonly model?: string | URL | ModelText;
-  /** Returns some of the model's variables. Those of a process are in an object under its name. */
+  /**
+   * Returns some of the model's variables. Those of a process are in an object under its name. For one instance of the
+   * model per order, job or other entity, return a Map from each id to such an object.
+   */
   readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  /**
+   * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
+   * for one or more steps of `add`.
+   */
+  readonly sequences?: readonly (readonly string[])[];
   /**
    * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
    * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.

@@ -96,7 +96,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "language/ir",
     "checker/interpreter",
     "conformance/logs",
-    "conformance/compare",
+    "conformance/matching",
     "conformance/explore/runtime",
     "conformance/databases",
     "lossless-json",

@@ -3,7 +3,6 @@ import { resolve } from "node:path";
 import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
-import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
 import {
   type Explored,
   exploreAsyncCode,
@@ -11,11 +10,13 @@ import {
   type SavedFailure,
   type ScenarioSource,
   type Settings,
+  sequencesProblem,
   settingsOf,
 } from "../../conformance/explore/index.ts";
+import type { FittedMachine } from "../../conformance/logs/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
-import { jobsOf } from "./jobs.ts";
+import { fittedMachineOf, jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
 
 export interface ExplorationHost {
@@ -45,7 +46,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   if (saved && "problem" in saved) return saved;
   const { model } = settings;
   const machine = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
-  if (machine && !("expand" in machine)) return machine;
+  if (machine && !("take" in machine)) return machine;
   let runner: LimitedRunner | undefined;
   const createRunner = () => {
     runner = new LimitedRunner(host.environment, settings);
@@ -85,19 +86,18 @@ function loadSavedFailure(
 
 function loadModel(
   model: NonNullable<Settings["model"]>,
-  { config, set }: Settings,
+  { config, set, sequences = [] }: Settings,
   { file, files }: ExplorationHost,
-): Machine | Invalid {
+): FittedMachine | Invalid {
   const { file: given = model, text } = Object(model);
   const path = text === undefined ? pathOfModel(String(given), file, files) : String(given);
   if (path === undefined)
     return { problem: `cannot find the model \`${given}\` next to the calling file or in ${resolve(".")}` };
-  const found = jobsOf(
-    path,
-    { config, set },
-    text === undefined ? files : withTexts(files, new Map([[resolve(path), text]])),
-  );
+  const sources = text === undefined ? files : withTexts(files, new Map([[resolve(path), text]]));
+  const found = jobsOf(path, { config, set }, sources);
   if ("diagnostics" in found) return found;
   const [job, ...others] = found.jobs;
-  return others.length === 0 ? createMachine(job.model) : { problem: `\`${path}\` has several models; keep one` };
+  const problem =
+    others.length > 0 ? `\`${path}\` has several models; keep one` : sequencesProblem(sequences, job.model);
+  return problem === undefined ? fittedMachineOf(job, { config, set }, sources) : { problem };
 }

@@ -39,6 +39,9 @@ const time = types.valueType(
 const model = types.valueType("the path of a model", (value) =>
   types.path.isValid(types.isOptionsObject(value) ? value.file : value),
 );
+const sequences = types.valueType('a list of lists of action names, such as `[["approve", "pay"]]`', (value) =>
+  types.isListOf(value, (names) => types.texts.isValid(names) && (names as string[]).length > 0),
+);
 const savedFailure = types.valueType(
   "the `replay` property of an error, or the path of a saved trace",
   (value) => types.path.isValid(value) || types.isOptionsObject(value),
@@ -74,6 +77,7 @@ export const explore = {
   share: { library: { ...types.texts, expected: 'a list of package names, such as `["effect"]`' } },
   model: { library: model },
   as: { library: types.callback },
+  sequences: { library: sequences },
   config: { library: types.text },
   set: { library: shared.settings },
   ...group("What to check", {
@@ -99,7 +103,7 @@ export const explore = {
     strict: {
       flag: "--strict",
       library: types.boolean,
-      help: "fail a condition that returns a falsy value other than false, and a search whose requests are all rejected",
+      help: "fail a condition that returns a falsy value other than false, a change that is several model steps, and a search whose requests are all rejected",
       again: true,
     },
   }),

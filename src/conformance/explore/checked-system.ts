@@ -1,7 +1,8 @@
 /** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
 
 import { Condition } from "./conditions.ts";
-import type { ModelFollower, Projection } from "./model-follower.ts";
+import type { ModelFollower } from "./model/follower.ts";
+import type { Observation } from "./model/projections.ts";
 import type { NodeMove } from "./node-column.ts";
 import { Observer } from "./observer.ts";
 import type { Settings, WorldFunction } from "./options.ts";
@@ -20,7 +21,7 @@ export class CheckedSystem {
   progress: Progress = "running";
   readonly #always: Observer<Failure | null> | undefined;
   readonly #atEnd: Observer<Failure | null> | undefined;
-  readonly #projection: Observer<Projection> | undefined;
+  readonly #projection: Observer<Observation> | undefined;
   readonly #follower: ModelFollower | undefined;
 
   constructor(settings: Settings, options: SystemOptions, follower: ModelFollower | undefined) {
@@ -37,7 +38,7 @@ export class CheckedSystem {
     this.#projection =
       follower &&
       new Observer("as", settings.as!, system, options, (settled) => {
-        if (settled.ok) return follower.projectionOf(settled.value);
+        if (settled.ok) return follower.observationOf(settled.value);
         throw new UnexplorableError(`\`as\` throws ${messageOf(settled.error)}`, errorSite(settled.error));
       });
     this.observers = [this.#always, this.#atEnd, this.#projection].filter((observer) => observer !== undefined);

@@ -2,13 +2,14 @@
  * Combines the delay-bounded search with the exhaustive one, on the same tables. Whole runs with few delays reach most bugs
  * much sooner. The exhaustive search then looks for a shortest trace or, unless `delays` is given, checks all other schedules.
  */
+
+import { ModelLimit } from "../logs/index.ts";
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { DelaySearch } from "./delay-search.ts";
 import { effortOf } from "./effort.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
 import { type Counts, type Finding, isRefusal, type Search, type Violated } from "./findings.ts";
-import { ModelBudgetError } from "./model-follower.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
 import type { Run } from "./run.ts";
@@ -25,7 +26,7 @@ const headStart = { effort: 15_000, timeShare: 0.25 };
 const effortPerTurn = 1000;
 
 /** Whether an error concerns one step only, so that other schedules can still be run. */
-const isLocal = (problem: unknown): boolean => isRefusal(problem) || problem instanceof ModelBudgetError;
+const isLocal = (problem: unknown): boolean => isRefusal(problem) || problem instanceof ModelLimit;
 
 export class DelaysFirst implements Search {
   found: Violated | undefined;

@@ -1,10 +1,11 @@
 /** Prepares the user's code, makes attempts at the search until one has a verdict, and turns that into an outcome. */
-import type { Machine } from "../../checker/interpreter/index.ts";
+
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
+import type { FittedMachine } from "../logs/index.ts";
 import type { Runner } from "../search/index.ts";
 import { conditionWarnings } from "./conditions.ts";
 import { Counts } from "./findings.ts";
-import { invariantsOf } from "./model-follower.ts";
+import { ModelFollower } from "./model/follower.ts";
 import type { Settings } from "./options.ts";
 import type { ExploreOutcome, SavedFailure, ViolationKind } from "./outcome.ts";
 import {
@@ -28,7 +29,7 @@ export interface ExplorationInput {
   readonly settings: Settings;
   readonly source: CodeSource;
   /** The loaded `model` and `replay` options. */
-  readonly machine: Machine | undefined;
+  readonly machine: FittedMachine | undefined;
   readonly saved: SavedFailure | undefined;
   /** What `Date.now()` returned just after the options were built. */
   readonly realTime: number;
@@ -61,6 +62,7 @@ class Exploration {
   readonly #mode: ExploreOutcome["mode"];
   readonly #code: UserCode;
   readonly #plan: SearchPlan;
+  readonly #follower: ModelFollower | undefined;
   readonly #began: number;
   #start: StartTime = {};
   #attempt: SearchAttempt | undefined;
@@ -73,6 +75,7 @@ class Exploration {
     this.#code = new UserCode(runtime, settings, source);
     this.#plan = new SearchPlan(settings, this.#code.servers.size > 0);
     for (const kind of saved?.predicates ?? []) this.#plan.results[kind].add(true);
+    this.#follower = input.machine && new ModelFollower(input.machine, settings, () => runtime.realNow());
     this.#began = runtime.realNow();
   }
 
@@ -83,12 +86,12 @@ class Exploration {
         return { verdict: "error", message: problem.message, ...sourceOf(problem.site), steps: [] };
       })
       .finally(() => this.#code.close());
-    const { settings, machine } = this.#input;
+    const { settings } = this.#input;
     const { stores, nodes, faults, delays, stalls, until, ordered, always, atEnd, as, strict } = settings;
     const { search, activity, thrown } = this.#attempt ?? {};
     const { runs, ...counts } = search?.counts ?? new Counts();
     const { now, holder } = this.#start;
-    const invariant = machine && invariantsOf(machine).length > 0;
+    const invariant = this.#follower?.hasInvariants;
     const requested = Object.entries({ always, atEnd, model: as, invariant }).flatMap(([kind, given]) =>
       given ? [kind] : [],
     );
@@ -98,6 +101,7 @@ class Exploration {
       stores: [...stores.keys()],
       nodes: [...nodes.keys()],
       checked: [...(requested as ViolationKind[]), "exception", "unhandledRejection", "deadlock"],
+      ...(this.#follower && { model: this.#follower.summary }),
       bounds: {
         faults,
         ...(delays === undefined ? {} : { delays }),
@@ -157,13 +161,13 @@ class Exploration {
   }
 
   async #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
-    const [mode, code, plan] = [this.#mode, this.#code, this.#plan];
+    const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
     this.#start = start;
     plan.startTime = start.now ?? epoch;
     setStartTime(plan.startTime);
     for (const server of code.servers.values()) await server.begin(plan.startTime);
     return this.#retrying(() => {
-      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, start, seconds: this.#seconds });
+      this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, follower, start, seconds: this.#seconds });
       return this.#attempt.decide(runner);
     });
   }

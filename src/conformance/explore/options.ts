@@ -27,6 +27,7 @@ export interface Settings {
   readonly always?: WorldFunction;
   readonly atEnd?: WorldFunction;
   readonly as?: WorldFunction;
+  readonly sequences?: readonly (readonly string[])[];
   readonly stalls: readonly number[];
   readonly until: number;
   readonly ordered: boolean;
@@ -95,7 +96,7 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
       );
   if (model !== undefined && as === undefined)
     yield "`model` needs `as`, a function from the stores and nodes to the model's variables";
-  for (const [name] of definedEntriesOf({ as, config, set }))
+  for (const [name] of definedEntriesOf({ as, config, set, sequences: options.sequences }))
     if (model === undefined) yield `\`${name}\` needs \`model\``;
   if (typeof options.delays === "number" && options.seeds !== undefined)
     yield "`delays` and `seeds` select different searches; give only one of them";

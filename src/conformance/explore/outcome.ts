@@ -1,4 +1,5 @@
 /** The result of exploring async code, as plain data. Reports, `--json` and the HTML view all derive from it. */
+import type { ExploredModel } from "./model/results.ts";
 
 /** A line of the user's code. `file` is relative to the working directory if it is inside it. */
 export interface SourceLine {
@@ -109,7 +110,9 @@ export interface Violation {
   readonly message: string;
   /** The node that threw, or that waits forever. */
   readonly node?: string;
-  /** The line that threw. */
+  /** The key whose instance of the model failed, in JavaScript notation: `"a1"` with its quotes, or `7`. */
+  readonly key?: string;
+  /** The line that threw, or the line of the model's false guard or violated invariant. */
   readonly source?: SourceLine;
 }
 
@@ -199,6 +202,8 @@ export type InconclusiveCause =
   | "unsoundMerge"
   /** The nodes write and read a variable that they share, and that a crash does not reset. */
   | "sharedState"
+  /** The values that `as` returns never changed, so the model took no step. */
+  | "projectionNeverChanges"
   /** The model was not searched far enough to accept or reject a step. */
   | "modelBudget";
 
@@ -209,6 +214,8 @@ interface OutcomeBase {
   readonly nodes: readonly string[];
   /** What was checked. The last three kinds always are. */
   readonly checked: readonly ViolationKind[];
+  /** Present with the option `model`. */
+  readonly model?: ExploredModel;
   readonly bounds: ExploreBounds;
   /** The statuses of the HTTP responses that nodes have received from nodes, in ascending order. Absent if there are none. */
   readonly statuses?: readonly number[];

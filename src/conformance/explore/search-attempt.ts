@@ -1,5 +1,4 @@
 /** One attempt at the search that the options select, with tables of its own. It ends with a verdict or with `Restart`. */
-import type { Machine } from "../../checker/interpreter/index.ts";
 import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { ActivitySummary } from "./activity-summary.ts";
 import { BudgetedSearch } from "./budgeted-search.ts";
@@ -15,7 +14,7 @@ import {
   smallerSearchAdvice,
   type Violated,
 } from "./findings.ts";
-import { ModelBudgetError, ModelFollower } from "./model-follower.ts";
+import { type ModelFollower, modelAdvice, SlowModelSearch } from "./model/follower.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
 import { RandomRuns } from "./random-runs.ts";
@@ -32,7 +31,7 @@ import { sourceOf } from "./violations.ts";
 
 export interface AttemptInput {
   readonly settings: Settings;
-  readonly machine: Machine | undefined;
+  readonly follower: ModelFollower | undefined;
   readonly saved: SavedFailure | undefined;
   readonly mode: ExploreOutcome["mode"];
   readonly code: UserCode;
@@ -71,24 +70,28 @@ export class SearchAttempt {
   constructor(input: AttemptInput) {
     this.#input = input;
     this.#runtime = input.code.runtime;
-    this.#follower = input.machine && new ModelFollower(input.machine, input.plan);
+    this.#follower = input.follower;
     if (input.saved) this.#runtime.hosts.noteSavedSteps(input.saved.steps, input.settings.nodes.keys());
     this.activity = new ActivitySummary(input.settings);
   }
 
   async decide(runner: Runner): Promise<Verdict> {
-    const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem));
+    const verdict = await this.#search(runner).catch((problem: unknown) => this.#verdictOf(problem, runner));
     // The error may come from state in a shared package.
     if (verdict.verdict === "error") this.#input.code.modules?.packages.stop();
     this.#input.code.modules?.packages.check();
     for (const system of [this.#reduced, this.#exact]) if (system) this.activity.add(system);
-    const vacuity = verdict.verdict === "holds" && this.activity.vacuity(this.search!.counts);
+    // After a fix, the steps of a saved failure may rightly change nothing.
+    const modelVacuity = this.#input.saved ? undefined : this.#follower?.vacuity;
+    const vacuity = verdict.verdict === "holds" && (this.activity.vacuity(this.search!.counts) ?? modelVacuity);
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
   }
 
   async #search(runner: Runner): Promise<Verdict> {
     const { code } = this.#input;
-    const result = await runner.run(this.#find(), this.#progress, (slice) => this.#runtime.turn(slice));
+    const result = await runner.run(this.#find(), this.#progress, (slice) =>
+      this.#runtime.turn(() => this.#follower?.timed(slice) ?? slice()),
+    );
     this.#hasSearchEnded = true;
     const found = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
     const finding = found && "failure" in found ? await this.#finish(this.#confirm(found)) : found;
@@ -115,11 +118,14 @@ export class SearchAttempt {
     ].join(", ");
   };
 
-  async #verdictOf(problem: unknown): Promise<Verdict> {
-    if (problem instanceof ModelBudgetError) {
-      const advice = "let `as` return more of the model's variables, or make the model smaller with `config` or `set`";
-      return { verdict: "inconclusive", cause: "modelBudget", reason: problem.message, advice };
+  async #verdictOf(problem: unknown, runner: Runner): Promise<Verdict> {
+    if (problem instanceof SlowModelSearch) {
+      const result = await runner.run(problem.rest).catch((error: unknown) => ({ error }));
+      if ("error" in result) return this.#verdictOf(result.error, runner);
+      if ("stop" in result) return { verdict: "inconclusive", ...this.#stopped(result.stop), advice: modelAdvice };
     }
+    const modelLimit = this.#follower?.limitBehind(problem);
+    if (modelLimit) return { verdict: "inconclusive", ...modelLimit };
     if (!isUnexplorable(problem)) throw problem;
     this.#input.code.recoverFrom(problem);
     this.#reduced?.system.reductions.verify();
@@ -138,6 +144,7 @@ export class SearchAttempt {
     const nextSystem = (seed: number) => {
       this.#exact?.system.verify();
       if (this.#exact) this.activity.add(this.#exact);
+      if (this.#exact && mode === "random") this.#follower?.forgetIds();
       this.#exact = this.#newSystem(seed, false);
       return this.#exact;
     };

@@ -12,8 +12,6 @@ export class SearchPlan {
   readonly orderedStores = new Set<string>();
   /** Whether the code is known to read the clock. If not, only the distances to the timers matter. */
   isClockRead: boolean;
-  /** Whether a model is searched for every state that fits, and not only for the nearest ones. */
-  searchesWholeModel = false;
   /** The booleans and falsy values that each condition has returned. */
   readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>() };
   /** What `Date.now()` returns at the start. */

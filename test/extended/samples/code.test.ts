@@ -7,6 +7,7 @@ import { handshakeConformanceTests } from "../../integration/conformance/cluster
 import { nodeViewTests } from "../../integration/conformance/compare/view.suite.ts";
 import { redisMergingTests } from "../../integration/conformance/databases/redis-merging.suite.ts";
 import { replicatedServiceTests } from "../../integration/conformance/explore/adapter/timed-services.suite.ts";
+import { modelRuleTests } from "../../integration/conformance/explore/model-rule.suite.ts";
 import { realNodeTests } from "../../integration/conformance/explore/real-node.suite.ts";
 import { reductionTests } from "../../integration/conformance/explore/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/conformance/explore/reference.suite.ts";
@@ -20,6 +21,7 @@ describe("lockstep/values", () => observedValueTests(extendedSample));
 describe("lockstep/matching-reference", () => stepMatchingTests(extendedSample));
 describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));
+describe("async/model-rule", () => modelRuleTests(extendedSample));
 describe("async/real-node", () => realNodeTests(extendedSample));
 describe("async/reductions", () => reductionTests(extendedSample));
 describe("async/respelling", () => respellingTests(extendedSample));

@@ -290,35 +290,6 @@ terminal when True`;
     expect(steps.length).toBe(2);
   });
 
-  const writing = (values: number[], declarations: string) =>
-    outcomeOf({
-      stores: { db: new Map([["n", 0]]) },
-      nodes: {
-        async app({ db }) {
-          for (const value of values) await db.set("n", value);
-        },
-      },
-      model: { file: "count.spec", text: `model Count state n: 0..30000 = 0 ${declarations}` },
-      as: ({ db }) => ({ n: db.get("n") }),
-    });
-  const counting = "action add when n < 30000 { n += 1 }";
-
-  it("accepts a change of many steps, and is inconclusive beyond its budget", async () => {
-    expect((await writing([50], counting)).verdict).toBe("holds");
-    expect((await writing([25_000], counting)).cause).toBe("modelBudget");
-  });
-
-  it("accepts a run that only a longer path explains", async () => {
-    const declarations = `state ready: Bool = False action prepare when n = 0 { ready := True }
-      action first when n = 0 { n := 1 } action second when n = 1 ∧ ready { n := 2 }`;
-    expect((await writing([1, 2], declarations)).verdict).toBe("holds");
-  });
-
-  it("has its invariants checked", async () => {
-    const { counterexample } = await writing([1, 3], `${counting} invariant Small: n < 3`);
-    expect(counterexample.violation).toMatchObject({ kind: "invariant", message: expect.stringContaining("Small") });
-  });
-
   it("refuses an unknown variable", async () => {
     const { message } = await outcomeOf({ ...options(right), as: ({ db }) => ({ payd: db.has("o1") }) });
     expect(message).toContain("did you mean `paid`?");

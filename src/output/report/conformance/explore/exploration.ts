@@ -8,6 +8,7 @@ import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
 import { type ExploredTrace, exploredTrace } from "./exploration-trace.ts";
+import { modelNotes } from "./model-notes.ts";
 
 export interface Exploration extends ExploredSystem {
   /** How to run the failure again: a command, or options. */
@@ -29,6 +30,7 @@ export function explorationContent(exploration: Exploration) {
     ...(outcome.statuses ? [`response statuses: ${outcome.statuses.join(", ")}`] : []),
     ...(outcome.unusedServers ? [`servers never used: ${outcome.unusedServers.join(", ")}`] : []),
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
+    ...(outcome.verdict === "holds" && outcome.model ? modelNotes(outcome.model) : []),
     ...(isFailure
       ? []
       : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),

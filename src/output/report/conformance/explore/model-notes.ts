@@ -1,0 +1,29 @@
+/** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
+import type { ExploredModel } from "../../../../conformance/explore/index.ts";
+import { plural } from "../../text/numbers.ts";
+
+export function modelNotes(model: ExploredModel): readonly string[] {
+  const { name, exercised, neverExercised, hidden, sequences, keys, seededKeys, lifted, widened } = model;
+  const actions = plural(exercised.length + neverExercised.length, "action");
+  const instances = keys === undefined ? "" : ` for ${plural(keys, "key")}`;
+  const listed = (label: string, items: readonly string[]) =>
+    items.length > 0 ? [`${label}: ${items.join(", ")}`] : [];
+  return [
+    `conforms to ${name}${instances}, and exercises ${exercised.length} of its ${actions}`,
+    ...listed(
+      "never exercised",
+      neverExercised.map((action) => (hidden.includes(action) ? `${action} (not visible in \`as\`)` : action)),
+    ),
+    ...listed(
+      "several steps in one change, which `strict` allows only in `sequences`",
+      sequences.map((items) => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`),
+    ),
+    ...listed(
+      "bounds raised to fit the code",
+      lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`),
+    ),
+    ...listed("types widened to fit the code", widened),
+    ...(keys === undefined ? [] : ["not checked: properties across keys"]),
+    ...(seededKeys ? [`not checked: the earlier steps of ${plural(seededKeys, "key")} in the initial data`] : []),
+  ];
+}
