@@ -48,6 +48,12 @@ export function shellCommands(info: string, body: string, line: number): readonl
   );
 }
 
+/** The `npx` and `node` steps of a CI workflow, in a block that starts with "yaml run". */
+export const workflowCommands = (body: string, line: number): readonly CommandBlock[] =>
+  body
+    .split("\n")
+    .flatMap((text, at) => shellCommands("", /\brun: ((?:npx|node) .*)/.exec(text)?.[1] ?? "", line + at));
+
 const isOurs = (command: string) => /^(npx )?(check|lockstep) /.test(command);
 
 /**

@@ -5,7 +5,7 @@
  * to the previous version of its file, or replaces that line of it.
  */
 import { readFileSync } from "node:fs";
-import { type CommandBlock, shellCommands, tableCommands } from "./commands.ts";
+import { type CommandBlock, shellCommands, tableCommands, workflowCommands } from "./commands.ts";
 
 export interface SpecBlock {
   readonly kind: "spec";
@@ -68,6 +68,7 @@ export function readPage(text: string): Page {
     if (language === "spec") blocks.push(specBlock(info, content, line));
     else if (file !== undefined) blocks.push({ kind: "file", text: content, line, file });
     if (language === "sh") blocks.push(...shellCommands(info, body, line));
+    if (language === "yaml" && info.trim() === "run") blocks.push(...workflowCommands(body, line));
     if (!ours.includes(language) && !foreign.includes(language) && file === undefined)
       unknown.push(`${line}: ${language}`);
     const start = match.index + match[0].indexOf("\n") + 1;
