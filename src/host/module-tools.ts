@@ -1,57 +1,67 @@
 /** Lends jiti's resolver and TypeScript compiler to the loader that gives each node of `explore` its own modules. */
 import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
+import { cached } from "../base/source/index.ts";
 import type { ModuleTools } from "../conformance/explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
-
-interface BabelPath {
-  readonly node: { sourceType?: string; readonly meta?: { readonly name: string } };
-  traverse(visitor: Readonly<Record<string, (path: BabelPath) => void>>): void;
-  replaceWith(node: object): void;
-}
+import { type BabelPath, type BabelPlugin, TypeScriptCompiler } from "./typescript/index.ts";
 
 /** jiti always compiles to CommonJS. This plugin hides the module syntax from it: names are printed as they are. */
-const keepModuleSyntax = {
-  pre({ path }: { readonly path: BabelPath }) {
+const keepModuleSyntax: BabelPlugin = () => ({
+  pre({ path }) {
     path.traverse({
-      Import: (found) => void found.replaceWith({ type: "Identifier", name: "import" }),
-      MetaProperty(found) {
-        if (found.node.meta?.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" });
+      Import: (found: BabelPath) => void found.replaceWith({ type: "Identifier", name: "import" }),
+      MetaProperty(found: BabelPath<{ readonly meta: { readonly name: string } }>) {
+        if (found.node.meta.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" });
       },
     });
   },
   visitor: {
-    Program({ node }: BabelPath) {
+    Program({ node }: BabelPath<{ sourceType: string }>) {
       node.sourceType = "script";
     },
   },
-};
+});
 
-/** The `paths` of the `tsconfig.json` above `baseFile` apply. */
+/** The `paths` of the importing file's `tsconfig.json` apply, and then those of the one above `baseFile`. */
 export async function moduleTools(baseFile: string): Promise<ModuleTools> {
   const loader = createJiti(baseFile, { fsCache: false, sourceMaps: true });
-  let withPaths: typeof loader | undefined;
+  const compiler = new TypeScriptCompiler(loader);
+  const withPaths = new Map<string | true, typeof loader>();
   return {
     library: await ownLibrary(),
     resolve(specifier, from) {
       const options = { parentURL: pathToFileURL(from), try: true } as const;
-      const found = loader.esmResolve(specifier, options);
-      if (found !== undefined) return found;
-      withPaths ??= createJiti(baseFile, { fsCache: false, tsconfigPaths: true });
-      return withPaths.esmResolve(specifier, options);
+      const resolveWith = (config: string | true) =>
+        cached(withPaths, config, () =>
+          createJiti(baseFile, { fsCache: false, tsconfigPaths: config, jsx: true }),
+        ).esmResolve(specifier, options);
+      return (
+        loader.esmResolve(specifier, options) ??
+        resolveWith(compiler.configs.of(from)?.file ?? true) ??
+        resolveWith(true)
+      );
     },
-    stripTypes(source, filename) {
+    settingsOf(file) {
+      const config = compiler.configs.of(file);
+      return {
+        key: JSON.stringify(config ?? null),
+        requiresImports: Boolean(config?.isCommonJs && config.options.emitDecoratorMetadata),
+        lacksInterop: config?.lacksInterop ?? false,
+      };
+    },
+    compile(source, filename, runSlowly) {
       const babel = {
         plugins: [keepModuleSyntax],
         sourceMaps: "inline",
         sourceFileName: filename,
         highlightCode: false,
       };
-      const code = loader.transform({ source, filename, ts: true, babel });
+      const code = compiler.transform({ source, filename, ts: true, babel }, runSlowly);
       const error = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
       if (error === undefined) return code;
       const { message, line } = JSON.parse(error);
-      throw new SyntaxError(`${String(message).split("\n")[0]!.trim()} (line ${line})`);
+      throw new SyntaxError(`${String(message).split("\n")[0]!.trim()}${line ? ` (line ${line})` : ""}`);
     },
   };
 }

@@ -4,6 +4,7 @@
  */
 import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Jiti, JitiOptions } from "jiti";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
 import { type Cancellable, Cancelled } from "../checker/search/index.ts";
 import { loadingWithHooks } from "../conformance/interception/index.ts";
@@ -11,13 +12,25 @@ import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
 
-export async function createLoader(filename: string, { sourceMaps = false } = {}) {
+/** The options with which jiti compiles and resolves as the `tsconfig.json` of each file says. */
+async function projectOptions(filename: string, plain: Jiti): Promise<JitiOptions> {
+  const { TypeScriptCompiler } = await import("./typescript/index.ts");
+  const compiler = new TypeScriptCompiler(plain);
+  const config = compiler.configs.of(filename);
+  return {
+    transform: (options) => ({ code: compiler.transform(options) }),
+    tsconfigPaths: config?.options.paths || config?.options.baseUrl ? config.file : false,
+  };
+}
+
+export async function createLoader(filename: string, { sourceMaps = false, followsProject = false } = {}) {
   const { createJiti } = await import("jiti");
   // No disk cache: folders may be read-only, and a shared one could be written by other users.
   return createJiti(filename, {
     fsCache: false,
     interopDefault: false,
     sourceMaps,
+    ...(followsProject && (await projectOptions(filename, createJiti(filename, { fsCache: false })))),
     virtualModules: { lockstep: await ownLibrary() },
   });
 }
@@ -27,6 +40,8 @@ interface LoadOptions {
   readonly cancellable?: Cancellable;
   /** Whether clocks, timers and I/O functions that the module captures are those of the purity check (default: true). */
   readonly interceptsIo?: boolean;
+  /** Whether `tsconfig.json` applies (default: false). */
+  readonly followsProject?: boolean;
 }
 
 /** Returns the exports of the module at `path`, or a diagnostic with the failing line. */
@@ -34,14 +49,14 @@ export async function loadModule(
   host: Host,
   path: string,
   rule: Diagnostic["rule"],
-  { cancellable = (work) => work(), interceptsIo = true }: LoadOptions = {},
+  { cancellable = (work) => work(), interceptsIo = true, followsProject = false }: LoadOptions = {},
 ): Promise<{ readonly exports: Readonly<Record<string, unknown>> } | { readonly diagnostic: Diagnostic }> {
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
   const filename = resolve(path);
-  // Coverage needs the source maps.
-  const loader = await createLoader(filename, { sourceMaps: true });
   try {
+    // Coverage needs the source maps.
+    const loader = await createLoader(filename, { sourceMaps: true, followsProject });
     const load = async () =>
       cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
     const exports = await (interceptsIo ? loadingWithHooks(load) : load());

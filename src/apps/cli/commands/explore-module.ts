@@ -80,7 +80,7 @@ export async function loadSystems(
     return turn;
   }
   async function load() {
-    const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false });
+    const loaded = await loadModule(host, path, "explore-module", { interceptsIo: false, followsProject: true });
     // A script without top-level `await` makes its next call when the previous one has resolved.
     for (let awaited = 0; awaited < calls; await host.yieldToEventLoop()) {
       awaited = calls;

@@ -5,16 +5,17 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached } from "../../../base/source/index.ts";
 import { packageOf, shortPath } from "../../interception/index.ts";
-import { attempt, isOwn } from "../runtime/index.ts";
+import { attempt, isOwn, Restart } from "../runtime/index.ts";
 import { CompiledFile } from "./compiled-file.ts";
-import type { Export, Link, ModuleRecord } from "./module-record.ts";
+import type { Export, Link, ModuleRecord, TypeScriptSettings } from "./module-record.ts";
 import type { Import } from "./module-syntax.ts";
 import { type StandIn, StandIns } from "./stand-ins.ts";
 
 /** What the graph needs from the loader of users' modules. */
 export interface ModuleTools {
-  /** Compiles TypeScript to JavaScript with the same lines, imports and exports. */
-  stripTypes(text: string, file: string): string;
+  /** Compiles TypeScript to JavaScript with the same lines, imports and exports. `runSlowly` gets work that takes seconds. */
+  compile(text: string, file: string, runSlowly: (work: () => void) => void): string;
+  settingsOf(file: string): TypeScriptSettings;
   /** Returns the path or URL of an import, by the rules of Node and of TypeScript. */
   resolve(specifier: string, from: string): string | undefined;
   /** The exports of `lockstep`. */
@@ -26,6 +27,11 @@ const testTools = /^(?:vitest|chai|expect|@(?:vitest|jest)\/.*)$/;
 
 /** Searches in one process compile a file again only if it has changed. */
 const compiledFiles = new Map<string, { readonly source: string; readonly compiled: CompiledFile }>();
+
+/** A step has a time limit, so slow work is done before the search starts again. */
+function betweenAttempts(work: () => void): never {
+  throw new Restart(work);
+}
 
 export class ModuleGraph {
   readonly tools: ModuleTools;
@@ -73,6 +79,7 @@ export class ModuleGraph {
         package: name,
         kind: isExternal ? "external" : file.endsWith(".json") ? "json" : "code",
         resolved: new Map(),
+        typeScript: /\.[cm]?tsx?$/.test(file) && !isExternal ? this.tools.settingsOf(file) : undefined,
       };
     });
   }
@@ -85,7 +92,8 @@ export class ModuleGraph {
         const target = this.resolve(from, plain);
         return target.kind === "json" || this.compile(target)?.syntax ? this.recordOf(target.file, suffix) : target;
       }
-      const record = this.standIns.resolve(from, specifier, () => this.#resolveReal(from, specifier, how));
+      const rules = from.typeScript?.requiresImports && !specifier.startsWith(".") ? "require" : how;
+      const record = this.standIns.resolve(from, specifier, () => this.#resolveReal(from, specifier, rules));
       if (from.package === undefined && record.package !== undefined) this.directPackages.add(record.package);
       return record;
     });
@@ -122,17 +130,19 @@ export class ModuleGraph {
     if (record.compiled || record.kind !== "code") return record.compiled;
     const { file } = record;
     const source = this.textOf(record);
-    if (compiledFiles.get(file)?.source !== source) {
+    const key = file + (record.typeScript?.key ?? "");
+    if (compiledFiles.get(key)?.source !== source) {
       this.#beforeCompile();
       const isModule = file.endsWith(".mjs") || (file.endsWith(".js") && this.#manifestOf(file).type === "module");
       try {
-        const text = /\.[cm]?tsx?$/.test(file) ? this.tools.stripTypes(source, file) : source;
-        compiledFiles.set(file, { source, compiled: new CompiledFile(file, text, isModule) });
+        const text = record.typeScript ? this.tools.compile(source, file, betweenAttempts) : source;
+        compiledFiles.set(key, { source, compiled: new CompiledFile(file, text, isModule) });
       } catch (problem) {
+        if (problem instanceof Restart) throw problem;
         throw new SyntaxError(`${shortPath(file)}: ${(problem as Error).message}`);
       }
     }
-    record.compiled = compiledFiles.get(file)!.compiled;
+    record.compiled = compiledFiles.get(key)!.compiled;
     return record.compiled;
   }
 
@@ -184,6 +194,8 @@ export class ModuleGraph {
 
   #import(record: ModuleRecord, { specifier, name }: Import): Export {
     const owner = this.resolve(record, specifier);
+    if (name === "*" && record.typeScript?.lacksInterop && !this.compile(owner)?.syntax)
+      return { owner, name, isCallable: true };
     const found = this.#export(owner, name);
     if (found) return found;
     if (!record.compiled!.isNativeModule || this.starsOf(owner).some(({ compiled }) => !compiled?.syntax))

@@ -1,6 +1,16 @@
 /** What one search knows about a module. All copies of the module share its record. */
 import type { CompiledFile, Factory } from "./compiled-file.ts";
 
+/** What the `tsconfig.json` of a file means for loading it. */
+export interface TypeScriptSettings {
+  /** Differs between configurations that may compile the file differently. */
+  readonly key: string;
+  /** Whether its imports get the CommonJS builds of packages. Injection by type needs the classes that other packages require. */
+  readonly requiresImports: boolean;
+  /** Whether `import * as f` gives a function that CommonJS exports, as it does without `esModuleInterop`. */
+  readonly lacksInterop: boolean;
+}
+
 export interface ModuleRecord {
   /** A path, the name of a built-in module, or `lockstep`. */
   readonly file: string;
@@ -14,6 +24,8 @@ export interface ModuleRecord {
   readonly create?: (load: (record: ModuleRecord) => unknown) => unknown;
   /** The modules that it has asked for, by `import` or `require` and their specifier. */
   readonly resolved: Map<string, ModuleRecord>;
+  /** Undefined unless the file is TypeScript. */
+  readonly typeScript?: TypeScriptSettings | undefined;
   compiled?: CompiledFile;
   link?: Link;
   exports?: ReadonlyMap<string, Export>;
@@ -25,6 +37,8 @@ export interface Export {
   /** The name `*` stands for the namespace itself. */
   readonly name: string;
   readonly variable?: number;
+  /** For `*`: whether an exported function stands for the namespace. */
+  readonly isCallable?: boolean;
 }
 
 export interface Link {

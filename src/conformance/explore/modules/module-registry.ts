@@ -272,8 +272,13 @@ export class ModuleRegistry implements NodeModules {
       return undefined;
     }
     const { factory, dependencies, live } = record.link ?? outside(() => this.#graph.link(record));
-    for (const [name, source] of live)
-      Object.defineProperty(importer.live, name, { get: () => this.#read(source, false) });
+    // In CommonJS, a circular import is undefined until it is assigned. Decorator metadata reads such imports.
+    const read = (source: Export) => {
+      const result = attempt(() => this.#read(source, false));
+      if (!result.ok && !record.typeScript) throw result.error;
+      return result.ok ? result.value : undefined;
+    };
+    for (const [name, source] of live) Object.defineProperty(importer.live, name, { get: () => read(source) });
     const start = factory(...given) as () => Generator & Promise<void>;
     const steps = compiled.syntax.hasAwait ? undefined : start();
     steps?.next();
@@ -362,9 +367,10 @@ export class ModuleRegistry implements NodeModules {
     this.#copies.set(record, Object.assign(new ModuleCopy(), { imported: old.imported }));
   }
 
-  #read({ owner, name, variable }: Export, honoursMarker: boolean): unknown {
+  #read({ owner, name, variable, isCallable }: Export, honoursMarker: boolean): unknown {
     const copy = this.#copyOf(owner);
     if (variable !== undefined) return copy.getVariable?.(variable);
+    if (isCallable && typeof copy.module.exports === "function") return copy.module.exports;
     if (name === "*") return this.#namespaceOf(owner, honoursMarker);
     if (owner.compiled?.syntax) return Reflect.get(this.#namespaceOf(owner, false), name);
     if (copy.status === "evaluated") copy.imported ??= copy.module;

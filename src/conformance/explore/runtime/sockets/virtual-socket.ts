@@ -191,12 +191,8 @@ export function hookSockets(patches: Patches): void {
     const { routes } = node.connections;
     const route = routes.get(localPort!);
     const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
-    if (!route)
-      throw activity.refuse(
-        "io",
-        `connects to ${text}`,
-        `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`,
-      );
+    const advice = `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`;
+    if (!route) throw refuseIo(activity, `connects to ${text}`, advice);
     if ("encrypted" in socket) throw activity.refuse("io", "connects with TLS", "Turn TLS off for the search.");
     const listener = given.flat().at(-1);
     if (typeof listener === "function") socket.once("connect", listener as () => void);

@@ -1,0 +1,10 @@
+// Reports to the server at ENDPOINT.
+import * as Sentry from "@sentry/node";
+
+Sentry.init({ dsn: `http://key@${process.env.ENDPOINT}/1`, tracesSampleRate: 1 });
+
+export async function around(work) {
+  await Sentry.startSpan({ name: "work" }, () => Sentry.withScope(work));
+  Sentry.captureException(new Error("reported"));
+  await Sentry.flush(2000);
+}
