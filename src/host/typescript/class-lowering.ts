@@ -74,12 +74,14 @@ class ClassLowering {
     return calls.map((call) => types.expressionStatement(types.cloneNode(call, true, true)));
   }
 
-/** Declares the parameter properties before the other fields, which determines the order of an instance's keys. */
-defineParameterFields(node: Class): void {
-const { types } = this.#api;
-const properties = constructorOf(node)?.params.filter(({ type }) => type === "TSParameterProperty") ?? [];
-node.body.body.unshift(...properties.map((one) => types.classProperty(types.identifier(Object(bindingOf(one)).name))));
-}
+  /** Declares the parameter properties before the other fields, which determines the order of an instance's keys. */
+  defineParameterFields(node: Class): void {
+    const { types } = this.#api;
+    const properties = constructorOf(node)?.params.filter(({ type }) => type === "TSParameterProperty") ?? [];
+    node.body.body.unshift(
+      ...properties.map((one) => types.classProperty(types.identifier(Object(bindingOf(one)).name))),
+    );
+  }
 
   /** Turns fields into assignments, which call setters and follow those of parameter properties. */
   assignFields(node: Class): void {
@@ -162,7 +164,7 @@ export const lowerClasses =
         const statements = found.node.type === "ClassDeclaration" ? lowering.takeDecorators(found.node) : [];
         if (statements.length > 0) found.getStatementParent().insertAfter(statements);
         if (settings.definesFields) lowering.defineParameterFields(found.node);
-else lowering.assignFields(found.node);
+        else lowering.assignFields(found.node);
       }
       if (lowering.usesHelpers) path.node.body.push(...api.template.statements.ast(helpers));
       dropMovedPositions(api, path.node);

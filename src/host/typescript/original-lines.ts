@@ -8,16 +8,16 @@ import type { BabelApi, BabelPlugin } from "./babel.ts";
  * in the constructor, would push the methods after it down. This removes the positions of such code.
  */
 export function dropMovedPositions({ types }: BabelApi, program: Node): void {
-types.traverseFast(program, (node) => {
-if (node.type !== "ClassBody") return;
-let nextLine = Number.POSITIVE_INFINITY;
-for (const member of node.body.toReversed()) {
-types.traverseFast(member, (part) => {
-if (part.loc && part.loc.end.line > nextLine) part.loc = null;
-});
-if ("key" in member) nextLine = member.key.loc?.start.line ?? nextLine;
-}
-});
+  types.traverseFast(program, (node) => {
+    if (node.type !== "ClassBody") return;
+    let nextLine = Number.POSITIVE_INFINITY;
+    for (const member of node.body.toReversed()) {
+      types.traverseFast(member, (part) => {
+        if (part.loc && part.loc.end.line > nextLine) part.loc = null;
+      });
+      if ("key" in member) nextLine = member.key.loc?.start.line ?? nextLine;
+    }
+  });
 }
 
 /** Gives each node of the compiler's output its position in `source`. */
@@ -26,7 +26,7 @@ export const originalLines =
   (api) => ({
     pre(file) {
       const map = new SourceMap(payload);
-api.types.traverseFast(file.path.node, (node) => {
+      api.types.traverseFast(file.path.node, (node) => {
         if (!node.loc) return;
         const { line, column } = node.loc.start;
         const entry = map.findEntry(line - 1, column) as SourceMapping;

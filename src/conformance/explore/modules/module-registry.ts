@@ -23,7 +23,7 @@ import type { CompiledFile } from "./compiled-file.ts";
 import type { ModuleGraph } from "./module-graph.ts";
 import { type CommonJsModule, createModule } from "./module-object.ts";
 import type { Export, ModuleRecord } from "./module-record.ts";
-import { defaultVariable } from "./module-syntax.ts";
+import { defaultVariable, importingConstructor } from "./module-syntax.ts";
 import { NodeGlobals } from "./node-globals.ts";
 
 /** What the registries of one search have in common. */
@@ -299,6 +299,7 @@ export class ModuleRegistry implements NodeModules {
     };
     importer.live = Object.create(null) as object;
     importer.meta = usesImporter && this.#metaOf(record, isNativeModule);
+    importer.F = usesImporter && importingConstructor(userRealm().Function, importer);
     importer.bind = (get: Accessor, set: Accessor) => {
       copy.getVariable = get;
       for (const [index, source] of record.link?.copied.entries() ?? []) {

@@ -8,6 +8,7 @@ import {
   isInFunction,
   type Node,
   nameOf,
+  parseFile,
   type Range,
   type Syntax,
   stringOf,
@@ -24,6 +25,20 @@ export interface Import {
   readonly specifier: string;
   readonly name: string;
 }
+
+/** Whether this is like `Function("path", "return import(path)")`, with which packages hide `import()` from compilers. */
+const isImportingConstructor = (node: Node): node is Node & { type: "CallExpression" | "NewExpression" } =>
+  (node.type === "CallExpression" || node.type === "NewExpression") &&
+  node.callee.type === "Identifier" &&
+  node.callee.name === "Function" &&
+  stringOf(node.arguments.at(-1))?.includes("import") === true;
+
+/** Returns `$mport.F`, which stands in for `Function` in such a call, and has the same length. */
+export const importingConstructor = (create: FunctionConstructor, importer: object): object =>
+  function construct(...parts: string[]): unknown {
+    const text = `return ${create(...parts)}`;
+    return create(importVariable, new ModuleSyntax(text, parseFile(text, "function.js")!).body)(importer);
+  };
 
 export class ModuleSyntax {
   /** The modules that it names, in order. */
@@ -57,6 +72,9 @@ export class ModuleSyntax {
       if (node.type === "ImportExpression" || (node.type === "MetaProperty" && node.meta.name === "import")) {
         this.usesImporter = true;
         this.#replace(node.start!, node.start! + importVariable.length, importVariable);
+      } else if (isImportingConstructor(node)) {
+        this.usesImporter = true;
+        this.#replace(node.callee.start!, node.callee.end!, `${importVariable}.F`);
       } else if (node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await))
         this.hasAwait ||= !isInFunction(path);
     }

@@ -298,6 +298,11 @@ describe("a package", () => {
     await explore(using(reading('"/../../a.mjs"'), { atEnd: ({ a }) => a.startsWith("import f") }));
   });
 
+  it("may hide `import()` in the text of a function", async () => {
+    const text = `module.exports = async () => (await new Function("name", "return import(name)")("node:path")).posix.sep`;
+    await explore(using(text, { atEnd: ({ a }) => a === "/" }));
+  });
+
   it("is shared if it has no state, and the result says so", async () => {
     const { assumptions } = await explore(using("module.exports = (n) => 2 * n", { atEnd: ({ a, b }) => a + b === 6 }));
     expect(assumptions).toEqual([expect.stringContaining("share one copy of p")]);
