@@ -2,7 +2,8 @@
 
 import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, parseSettings, selectJobs, settingTexts } from "../../checker/driver/index.ts";
-import { boundingParameters, FittedMachine } from "../../conformance/logs/index.ts";
+import { boundingParameters, FittedMachine, fittedParameters } from "../../conformance/logs/index.ts";
+import type { OpenModel } from "../../conformance/matching/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
@@ -66,7 +67,7 @@ export function fittedMachineOf({ path, model }: Job, wanted: ModelChoice, from:
  * Returns the model with larger values for the parameters that only bound its exploration, or the model unchanged if
  * that fails.
  */
-export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {
+export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): OpenModel {
   const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
   const bounding = unit ? boundingParameters(unit) : new Set<string>();
   // A budget of 0 removes a fault and its variables. Keep it at 0, because the larger model must have the same
@@ -79,5 +80,5 @@ export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files)
       : [],
   );
   const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
-  return "jobs" in found ? found.jobs[0].model : model;
+  return { ...("jobs" in found ? found.jobs[0].model : model), bounding: unit && fittedParameters(unit).raised };
 }

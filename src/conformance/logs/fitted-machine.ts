@@ -18,7 +18,7 @@ import { type ObservingMachine, summaryOf, type TargetValue, variablesOf } from 
 import { limitedMachine } from "./limited-machine.ts";
 import { fittedParameters } from "./model/bounds.ts";
 import { allowOmittingAddedKeys } from "./model/default-entries.ts";
-import { fixedLimitText, outgrownLimit, valuesIn } from "./model/enumerated-limits.ts";
+import { fixedLimitText, outgrownLimit, outgrownTypesIn, valuesIn } from "./model/enumerated-limits.ts";
 import { isBoundsError, NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type RaisedBound, RaisedBounds } from "./model/raised-bounds.ts";
 import { ConversionError } from "./model-value.ts";
@@ -100,6 +100,13 @@ export class FittedMachine {
     for (const failure of failures) this.#raiseFor(failure);
     const limit = failures.map((failure) => new NoInitialState(failure).limit).find((text) => text !== undefined);
     if (limit) throw new ModelLimit(limit);
+    const unmatched = targets.filter(
+      ({ variable, owner, value }) =>
+        variable.initial.mode !== "value" && !states.some((state) => equal(state.get(variable, owner), value)),
+    );
+    const [outgrown] = unmatched.flatMap(({ variable, value }) => outgrownTypesIn(this.#machine, variable.type, value));
+    if (outgrown) throw new ModelLimit(fixedLimitText(outgrown));
+    if (states.length === 0 && failures[0]?.exceeded) throw limitOf(failures[0]);
     return states;
   }
 

@@ -10,7 +10,7 @@ export type { Item } from "./log/items.ts";
 export { spanOfLine } from "./log/log-errors.ts";
 export { allLoggedVariables } from "./log/logged.ts";
 export type { Mismatch } from "./matcher.ts";
-export { boundingParameters } from "./model/bounds.ts";
+export { boundingParameters, fittedParameters } from "./model/bounds.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export {
   fixedLimitText,

@@ -61,6 +61,8 @@ export interface ChoiceOptions {
 /** A model for following real runs. Without `choices`, no domain is open. */
 export interface OpenModel extends Model {
   readonly choices?: ChoiceOptions;
+  /** The parameters that make a domain open if they set its limit. */
+  readonly bounding?: ReadonlySet<string> | undefined;
 }
 
 /** Why a rejection is not certain: the search must be repeated, perhaps with a larger bound, or cannot decide. */

@@ -22,23 +22,31 @@ export interface FittedParameters {
 }
 
 /**
- * Extends `boundingParameters` by those that end the range of an action's parameter, or of a `pick` with a condition.
- * `MaxId` in `pick id in 1..MaxId where id notin used` is raised if it also sizes a type. `Limit` in
- * `withdraw(cents in 1..Limit)` may be a rule if it does not.
+ * Extends `boundingParameters` by those that end the range of a choice. `MaxId` in `pick id in 1..MaxId where id notin
+ * used` is raised if it also sizes a type. `Limit` in `withdraw(cents in 1..Limit)` may be a rule if it does not, and
+ * `Sides` in `pick face in 1..Sides`, which has no condition, even if it does.
  */
 export function fittedParameters(unit: Unit): FittedParameters {
   const nodes = unit.declarations.flatMap(nodesIn);
-  const ends = nodes.flatMap((node) => {
-    const isChoice = node.kind === "action" || (node.kind === "pick" && node.where !== undefined);
-    return ((isChoice && (node.binders as readonly Binder[] | undefined)) || []).flatMap(({ domain }) =>
-      domain?.kind === "binary" && domain.operator === ".." && domain.right.kind === "name" ? [domain.right] : [],
-    );
-  });
-  const importedNodes = importedParameters(unit).length > 0 ? nodesIn([...usedImports(unit).keys()]) : [];
-  const sizes = [...nodes, ...importedNodes].filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
+  const endsOf = (choices: typeof nodes) =>
+    choices
+      .flatMap(({ binders = [], initial }) => [
+        ...(binders as readonly Binder[]).map(({ domain }) => domain),
+        (initial as { readonly value?: Binder["domain"] } | undefined)?.value,
+      ])
+      .flatMap((one) =>
+        one?.kind === "binary" && one.operator === ".." && one.right.kind === "name" ? one.right : [],
+      );
+  const isChoice = ({ kind, where, initial }: (typeof nodes)[number]): boolean =>
+    kind === "action" ||
+    (kind === "pick" && where !== undefined) ||
+    (kind === "field" && Object(initial).mode === "in");
+  const sizes = nodes.filter(({ kind }) => kind === "rangeType").flatMap(namesIn);
+  const isSize = ({ name }: { readonly name: string }): boolean => sizes.includes(name);
+  const [ends, pickEnds] = [endsOf(nodes.filter(isChoice)), endsOf(nodes.filter(({ kind }) => kind === "pick"))];
   return {
-    raised: boundingParameters(unit, new Set(ends.filter(({ name }) => sizes.includes(name)))),
-    limiting: boundingParameters(unit, new Set(ends)),
+    raised: boundingParameters(unit, new Set(ends.filter(isSize))),
+    limiting: boundingParameters(unit, new Set([...ends, ...pickEnds.filter(isSize)])),
   };
 }
 

@@ -25,8 +25,11 @@ type End = "low" | "high";
 /** Marks the choices that `withWidenedChoices` would extend as open, so that a value beyond one raises a bound. */
 export function withOpenChoices(model: Model, bounding: ReadonlySet<string>, hints: ChoiceHints): OpenModel {
   const { open } = withWidenedChoices(model, model, undefined, bounding).choices!;
-  const isBounded = (domain: Expr): boolean => domain.kind === "domain" && isSizedBy(domain.of, bounding);
-  return { ...model, choices: { open, isBounded, hints } };
+  const isBounded = (domain: Expr): boolean =>
+    domain.kind === "range"
+      ? bounding.has(spanText(domain.high.span))
+      : domain.kind === "domain" && isSizedBy(domain.of, bounding);
+  return { ...model, bounding, choices: { open, isBounded, hints } };
 }
 
 /**
@@ -46,7 +49,7 @@ export function withWidenedChoices(
   const stored = [...model.variables, ...model.messages.flatMap(({ fields }) => fields)].flatMap(({ type }) =>
     sizedTypesIn(type),
   );
-  const limits = new Set([...raised, ...bounding]);
+  const limits = new Set([...raised, ...bounding, ...(model.bounding ?? [])]);
   const open = new Map<Local, (type: Type, end: End) => boolean>();
   const widen = (binders: readonly Binder[], guard: Expr | undefined, body: readonly Stmt[]) =>
     binders.map((binder) => {
@@ -138,10 +141,9 @@ function widerDomain(
   const runsOutAt = (end: "low" | "high") => {
     const isOrdered = limitsAt(end === "low" ? "high" : "low").length > 0;
     if (domain.kind === "domain") return isOrdered || !isRaised;
-    // `pick id in 1..MaxId where id notin used` runs out too, but a range that ends in a number is meant as written.
-    const isNamed = end === "high" && /^\p{L}/u.test(spanText(domain.high.span)) && parts.some(isChosen);
     return (
-      (isOrdered || isNamed) && stored.some((type) => type.kind === "int" && type[end] === constantOf(domain[end]))
+      (isOrdered || (isBounded && end === "high")) &&
+      stored.some((type) => type.kind === "int" && type[end] === constantOf(domain[end]))
     );
   };
   let descends = values.low < 0;

@@ -78,6 +78,7 @@ describe("conform", () => {
       { action: null, set: { k: 8, n: 50_001 } },
     ],
     ["several limited amounts", "action go(c in 1..1000) { n += c }", [unnamed(4500)], unnamed(4499)],
+    ["an initial amount in a range", `durable total: Amount in 1..Max | ${refunds}`, [epoch, close], epoch + 1],
     ["a die", "action go { pick d in 1..6; n += d }", [6, 12], 19],
   ])("fits %s, and rejects a wrong event after them", async (_, body, events, wrong) => {
     const [good, bad] = [await conform(modelOf(body), events), await conform(modelOf(body), [...events, wrong])];
@@ -131,6 +132,7 @@ describe("conform", () => {
     ["a quantifier over all times", later, "invariant Known: exists t in Amount: t = node.n", [epoch], 3],
     ["a map over all times", `durable m: Map<Amount, Bool> = { k: False for k in Amount } | ${later}`, "", [epoch], 3],
     ["an overflow", later, "invariant Square: node.n * node.n >= 0", [epoch], 3],
+    ["a range that may be a die", "action go { pick t in 1..Max; n := t }", "", [epoch], 3],
     ["a small square", "action go(c in Amount) { n := c * c }", "", [49 * 49], 0],
     ["a large square", "action go(c in Amount) { n := c * c }", "", [4999 * 4999], 3],
     ["a parameter that may be a rule", "action go(c in 1..Limit) { n := c }", "param Limit = 2", [4999], 3],
