@@ -34,7 +34,10 @@ export interface FunctionFacts {
   readonly isConstant: boolean;
 }
 
-export const sourceOf = (fn: object): string => Function.prototype.toString.call(fn);
+/** Sentry replaces this method with one that changes its global state, which may be that of a running node. */
+const functionText = Function.prototype.toString;
+
+export const sourceOf = (fn: object): string => functionText.call(fn);
 
 /** Whether a function is built in, bound or a proxy. The text that V8 gives for those is not valid JavaScript. */
 export const isNative = (fn: object): boolean => sourceOf(fn).endsWith("{ [native code] }");

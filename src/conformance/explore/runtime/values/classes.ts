@@ -1,6 +1,7 @@
 /** Names the classes of encoded errors and instances, so that a copy has the class of its original. */
 import { createHash } from "node:crypto";
 import { cached } from "../../../../base/source/index.ts";
+import { sourceOf } from "../../../javascript/index.ts";
 
 const keys = new WeakMap<object, string>();
 const prototypes = new Map<string, object>();
@@ -10,7 +11,7 @@ export const keyOfClass = (prototype: object): string =>
   cached(keys, prototype, () => {
     const made: unknown = prototype.constructor;
     if (typeof made !== "function") return "Object@";
-    const hash = createHash("sha256").update(Function.prototype.toString.call(made)).digest("hex");
+    const hash = createHash("sha256").update(sourceOf(made)).digest("hex");
     return `${made.name}@${hash.slice(0, 8)}`;
   });
 
