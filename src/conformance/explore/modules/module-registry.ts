@@ -275,7 +275,7 @@ export class ModuleRegistry implements NodeModules {
     // In CommonJS, a circular import is undefined until it is assigned. Decorator metadata reads such imports.
     const read = (source: Export) => {
       const result = attempt(() => this.#read(source, false));
-      if (!result.ok && !record.typeScript) throw result.error;
+      if (!result.ok && !record.typeScript?.requiresImports) throw result.error;
       return result.ok ? result.value : undefined;
     };
     for (const [name, source] of live) Object.defineProperty(importer.live, name, { get: () => read(source) });
