@@ -124,9 +124,9 @@ it("stops at Ctrl-C, and leaves the remaining exports undecided", async () => {
 it.each([
   [11, "✗ a waits forever", "() => new Promise(() => {})"],
   [12, "✗ a has an unhandled rejection", 'async () => { Promise.reject(new Error("no")); }'],
-  [150, "? the code cannot be explored", '() => readFile("absent")'],
+  [150, "? the code cannot be explored", '() => rmdir("absent")'],
 ])("exits with %i for: %s", async (code, title, node) => {
-  const source = `import { readFile } from "node:fs/promises";\nexport default { nodes: { a: ${node} } };\n`;
+  const source = `import { rmdir } from "node:fs/promises";\nexport default { nodes: { a: ${node} } };\n`;
   const { exit, text } = await run([write(`exit-${code}.mjs`, source)]);
   expect([exit, text]).toEqual([code, expect.stringContaining(title)]);
 });
@@ -239,8 +239,8 @@ describe("module state", () => {
 
   it.each([
     [
-      "reads.mjs",
-      'import { readFile } from "node:fs/promises"; const id = await readFile(import.meta.filename, "utf8");',
+      "writes.mjs",
+      'import { writeFile } from "node:fs/promises"; const id = import.meta.filename + ".txt"; await writeFile(id, "");',
     ],
     ["dates.mjs", "const id = Date.now(); await new Promise((resolve) => setTimeout(resolve, 5));"],
     ["draws.mjs", "const id = crypto.randomUUID();"],
