@@ -4,8 +4,9 @@
  */
 
 import type { Variables } from "../../base/log/index.ts";
+import { spanText } from "../../base/source/index.ts";
 import { equal, type Refusal, type Step, type Value, type Variant } from "../../checker/interpreter/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
 import { ConversionError } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -51,6 +52,8 @@ export function* outOfRangeParameters(
     if (low <= value && value <= high) continue;
     const reason = `${local.name} = ${value} is outside ${low}..${high}`;
     const location = { span: domain.span, values: [] };
+    // A lower end of 0 or 1 is meant: a negative amount is wrong in a model of any size.
+    const isRule = value < low && /^[01]\s*\.\./.test(spanText(declaredSizeOf(type)?.size ?? domain.span));
     const failure = {
       kind: "error",
       rule: "range",
@@ -58,7 +61,12 @@ export function* outOfRangeParameters(
       exceeded: asked.isInferred ? undefined : type,
       ...location,
     } as const;
-    yield { label: { action, self, parameters: [], picks: [], forged: false }, reason, failure, ...location };
+    yield {
+      label: { action, self, parameters: [], picks: [], forged: false },
+      reason,
+      ...(!isRule && { failure }),
+      ...location,
+    };
   }
 }
 
