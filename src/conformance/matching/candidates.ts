@@ -49,7 +49,7 @@ export class Candidates {
     };
     this.isPartial ||= !made.every(({ integers }) => integers.every(isWithin));
     const witness = within?.witness();
-    if (within) for (const choice of made) this.#sample(choice, within, 0);
+    if (within) for (const choice of made) this.#sample(choice, within, constraints, 0);
     if (witness) this.#addWitness(made, witness);
     const beyond = witness || !isComplete ? undefined : constraints.witness();
     if (beyond) this.failures.push(...rangeErrorsOf(made, beyond));
@@ -109,8 +109,8 @@ export class Candidates {
       cached(this.#values, binder.local, () => []).push(mapTerms(value, (term) => witness.resolve(term)));
   }
 
-  /** Adds the values of a choice whose first `fixed` integers have one value each. */
-  #sample(choice: MadeChoice, constraints: Constraints, fixed: number): void {
+  /** Adds the values of a choice whose first `fixed` integers have one value each. `unlimited` ignores open ends. */
+  #sample(choice: MadeChoice, constraints: Constraints, unlimited: Constraints, fixed: number): void {
     const next = choice.integers[fixed];
     if (!next) {
       this.#addWitness([choice], constraints);
@@ -121,11 +121,12 @@ export class Candidates {
     this.isPartial ||= isSampled;
     const values = [...valuesNearZero([low, high], isSampled ? sampleSize : this.#maxEnumerated)];
     if (isSampled) values.push(...this.#preferred(choice.binder));
-    // An end that a condition sets is often the value that matters, as in a full refund.
-    if (isSampled && high < constraints.intervalOf(next.high)[1]) values.push(high);
+    // An end that a condition sets is often the value that matters, as in a full refund. A value at the end of
+    // the domain could overflow another type, and raise the bound again and again.
+    if (isSampled && unlimited.intervalOf(next.term)[1] < constraints.intervalOf(next.high)[1]) values.push(high);
     for (const value of values) {
       const narrowed = constraints.copy();
-      if (narrowed.equate(next.term, value)) this.#sample(choice, narrowed, fixed + 1);
+      if (narrowed.equate(next.term, value)) this.#sample(choice, narrowed, unlimited, fixed + 1);
     }
   }
 }
