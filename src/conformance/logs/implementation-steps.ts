@@ -41,6 +41,8 @@ export interface FollowUps {
   readonly isIdle: boolean;
   /** The process has variables that are not logged, and later events may depend on them. */
   readonly hasUnloggedVariables: boolean;
+  /** The process has unlogged variables, and all are `optional`. The code probably lacks the features that use them. */
+  readonly omitsOnlyOptional?: boolean;
   /** The node crashed during the step. Only its sent messages are known, and the model may have progressed further. */
   readonly isCut?: boolean;
 }
@@ -62,14 +64,16 @@ export function followUpsOf(
   { set = {}, sent = [], received, loggedVariables }: LoggedStep,
 ): FollowUps {
   const known = cached(actionsByModel, model, () => new Map<string, NodeActions>());
+  const unlogged = model.variables.filter(
+    ({ process, storage, role, name }) =>
+      process === kind && storage !== "ghost" && role !== "up" && role !== "budget" && !loggedVariables?.has(name),
+  );
   return {
     actions: cached(known, self, () => NodeActions.of(model, [{ name: self, kind }], false)),
     mayBeIgnored: received !== undefined && model.networks[received.network]?.discipline === "set",
     isIdle: received !== undefined && Object.keys(set).length === 0 && sent.length === 0,
-    hasUnloggedVariables: model.variables.some(
-      ({ process, storage, role, name }) =>
-        process === kind && storage !== "ghost" && role !== "up" && role !== "budget" && !loggedVariables?.has(name),
-    ),
+    hasUnloggedVariables: unlogged.length > 0,
+    omitsOnlyOptional: unlogged.length > 0 && unlogged.every(({ isOptional }) => isOptional),
   };
 }
 
@@ -220,6 +224,12 @@ const maxGuessedStates = 200;
 /** Returns the step sequences that are consistent with the logged event. */
 export function matchImplementationStep(machine: Machine, event: StepEvent): EventMatches {
   const { followUps, opened, refusals, start, self, sent, received, asked, parametersOf, guessing } = event;
+  if (guessing && followUps.omitsOnlyOptional) {
+    // Guess that the shortest explanation is the right one, as it is if every variable is logged.
+    guessing.isUsed = true;
+    const asIfLogged = { ...followUps, hasUnloggedVariables: false, omitsOnlyOptional: false };
+    return matchImplementationStep(machine, { ...event, followUps: asIfLogged });
+  }
   const { actions, isIdle, isCut: isInterrupted, hasUnloggedVariables } = followUps;
   if (isIdle && !isInterrupted && opened.length === 0 && !refusals.some(({ failure }) => failure))
     return { explanations: [{ steps: [], target: start }] };
