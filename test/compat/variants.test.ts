@@ -64,6 +64,7 @@ describe("a variant that needs a released text", () => {
   it.each([
     "show signature.spec",
     "eval signature.spec R",
+    "eval default.spec backlog --trace default.itf.json",
     "types signature.spec",
     "conform signature.spec run.jsonl",
     "conform signature.spec run.jsonl --json",

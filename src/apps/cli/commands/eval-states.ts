@@ -50,13 +50,23 @@ export function loadStates(path: string, options: StateOptions, host: Host): Pha
     return refuse({ rule: "usage", message: `\`${path}\` has several models`, hint });
   }
 
-  const machine = createMachine(job.model);
+  let machine = createMachine(job.model);
   if (!saved) {
     const { states, failures } = machine.initialStates();
     const initialStates = new Set(states.map((state) => machine.key(state))).size;
     return { value: failures[0] ?? { machine, states: states.slice(0, 1), lastStep: 0, initialStates }, diagnostics };
   }
-  const { trace, reason } = replaySteps(saved.document, machine);
+  let { trace, reason } = replaySteps(saved.document, machine);
+  // As in `--replay`, the trace may have been saved with an earlier text of a bundled model.
+  for (const text of job.releasedTexts()) {
+    const released = reason !== undefined && job.withReleasedText(text, "the trace is stale");
+    if (!released) continue;
+    const other = createMachine(released.model);
+    const replayed = replaySteps(saved.document, other);
+    if (replayed.reason !== undefined) continue;
+    [machine, trace, reason] = [other, replayed.trace, undefined];
+    host.onFallback?.(released.model.deprecations[0]!);
+  }
   const states = trace ? [trace.initial, ...trace.steps.map(({ target }) => target)] : [];
   return { value: { machine, states, lastStep: saved.document.states.length - 1, staleReason: reason }, diagnostics };
 }
