@@ -25,6 +25,8 @@ interface SearchSettings {
   readonly checkpoint: (() => void) | undefined;
   /** Present if every action accesses only its own process. It tells when one node may advance before the others. */
   readonly local?: Pick<Moves, "next" | "isSettled" | "isOpen"> | undefined;
+  /** Set if the successor function ignores the ordering heuristics, so that a restart would only repeat work. */
+  readonly hasOneOrder?: boolean;
   /** Receives the committed search nodes, in order. */
   readonly commit: (places: readonly SearchNode[]) => void;
   /** Called at the end of the log. Returns an error message if the final state is not acceptable. */
@@ -108,8 +110,8 @@ export class Search {
     let stack: Frame[] = [begin()];
     for (let frame = stack.at(-1); frame; frame = stack.at(-1)) {
       if (
-        this.#nodesWithoutProgress >
-        initialBudget * budgetGrowth ** Math.floor(this.#restarts / preferences.length)
+        !this.#settings.hasOneOrder &&
+        this.#nodesWithoutProgress > initialBudget * budgetGrowth ** Math.floor(this.#restarts / preferences.length)
       ) {
         this.#restarts += 1;
         this.#nodesWithoutProgress = 0;

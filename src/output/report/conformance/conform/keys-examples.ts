@@ -135,7 +135,7 @@ export function exampleLines(report: KeysReport, group: FailureGroup, paint: Pai
   const { key, failure } = group.example;
   const all = exampleSteps(report, group);
   const steps = all.slice(-maxStepsShown);
-  const lines = wrap(groupTitle(report, group), width - 2).map((line) => `  ${paint.bad(line)}`);
+  const lines: string[] = [];
   if (report.conformance.log.hasKeys)
     lines.push(`  ${group.keys.size > 1 ? "shortest example" : "key"}: ${paint.strong(crop(key, maxKeyLength))}`);
   const omitted = failure.from.explained + 1 - steps.filter(({ file }) => file !== undefined).length;

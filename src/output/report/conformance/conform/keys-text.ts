@@ -32,7 +32,8 @@ function failureLines(report: KeysReport, paint: Paint, width: number): readonly
   const lines: string[] = [];
   let shown = 0;
   for (const group of failures) {
-    const example = exampleLines(report, group, paint, width);
+    const title = wrap(groupTitle(report, group), width - 2).map((line) => `  ${paint.bad(line)}`);
+    const example = [...title, ...exampleLines(report, group, paint, width)];
     if (shown > 0 && lines.length + example.length > maxExampleLines) break;
     lines.push("", ...example);
     shown += 1;

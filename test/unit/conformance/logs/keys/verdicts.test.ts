@@ -160,6 +160,12 @@ it("leaves a hard key undecided, and decides the others", async () => {
   });
 });
 
+it("decides a long key whose neighbouring events may be swapped", async () => {
+  const refunds = Array.from({ length: 3000 }, (_, at) => `refund:${at + 1}@${at}`).join(" ");
+  const keys = { long: `create:9000000@0 pay:9000000@0 ${refunds} cancel@9000` };
+  expect(outcomes(await checkOrders(keys, { lag: 1 }, { maxStates: 1 }))).toEqual({ long: "rejected" });
+});
+
 describe("the model of a key", () => {
   it("has its invariants, step invariants and assertions checked, ghosts included", async () => {
     const model = `state n: 0..3 = 0
