@@ -209,7 +209,10 @@ class KeysCheck {
       const lag = smallestLag(search, reordered.lag);
       if (needsCopies(search)) results.assumedCopies.push(key);
       if (lag > 0) Object.assign(reordered, { keys: reordered.keys + 1, lag: Math.max(reordered.lag, lag) });
-      conforming = { actions: search.actions, isUnfinished: this.#model.isUnfinished(search.result.last!.state) };
+      conforming = {
+        actions: search.actions.slice(),
+        isUnfinished: this.#model.isUnfinished(search.result.last!.state),
+      };
       if (isShareable && search.allowance.slack === asSorted && this.#shared.size < maxSharedSequences)
         this.#shared.set(sequence, conforming);
     }

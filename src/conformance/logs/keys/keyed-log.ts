@@ -35,6 +35,7 @@ export interface DamagedLine {
   readonly problem: string;
 }
 
+const maxCopiedEvents = 8;
 const maxMessages = 1000;
 const maxSharedContents = 200_000;
 
@@ -148,7 +149,9 @@ export class KeyedLog {
     const events = this.keys.get(key ?? "");
     if (events) {
       checkComparable(events[0]!, event);
-      events.push(event);
+      // `push` reserves room for 16 more events, which most keys never have.
+      if (events.length < maxCopiedEvents) this.keys.set(key ?? "", events.concat(event));
+      else events.push(event);
     } else this.keys.set(detached(key ?? ""), [event]);
     this.events += 1;
     this.firstTime = Math.min(this.firstTime, event.time ?? Infinity);
