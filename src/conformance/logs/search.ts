@@ -25,8 +25,11 @@ interface SearchSettings {
   readonly checkpoint: (() => void) | undefined;
   /** Present if every action accesses only its own process. It tells when one node may advance before the others. */
   readonly local?: Pick<Moves, "next" | "isSettled" | "isOpen"> | undefined;
-  /** Set if the successor function ignores the ordering heuristics, so that a restart would only repeat work. */
-  readonly hasOneOrder?: boolean;
+  /**
+   * Whether to search without restarts, and without forgetting visited search nodes. It suits a successor function that
+   * ignores the ordering heuristics and limits its own work.
+   */
+  readonly isSinglePass?: boolean;
   /** Receives the committed search nodes, in order. */
   readonly commit: (places: readonly SearchNode[]) => void;
   /** Called at the end of the log. Returns an error message if the final state is not acceptable. */
@@ -110,7 +113,7 @@ export class Search {
     let stack: Frame[] = [begin()];
     for (let frame = stack.at(-1); frame; frame = stack.at(-1)) {
       if (
-        !this.#settings.hasOneOrder &&
+        !this.#settings.isSinglePass &&
         this.#nodesWithoutProgress > initialBudget * budgetGrowth ** Math.floor(this.#restarts / preferences.length)
       ) {
         this.#restarts += 1;
@@ -182,6 +185,8 @@ export class Search {
       this.#restarts = 0;
     }
     this.#roots = [searchNode];
+    // The last alternative often rejoins a path that has failed. Forgetting those paths would take quadratic time.
+    if (this.#settings.isSinglePass) return;
     if (this.#visited.size > 0) this.#visited.clear();
     this.#hasBacktracked = false;
   }

@@ -34,7 +34,7 @@ export class KeySearch {
     const moves = new KeyMoves(model, order, allowance);
     this.result = new Search(moves, {
       maxSearchNodes: Infinity,
-      hasOneOrder: true,
+      isSinglePass: true,
       checkpoint: model.settings.checkpoint,
       commit: (path) => {
         for (const searchNode of path) this.#follow(searchNode);
