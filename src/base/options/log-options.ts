@@ -13,7 +13,7 @@ export const conform = {
   ...group("Limits", {
     maxStates: {
       ...shared.maxStates,
-      help: "maximum number of search nodes (default: 1,000,000; with `read`, 50,000 per key)",
+      help: "maximum number of search nodes (default: 1,000,000), or with `read`, of steps per key (50,000)",
     },
     signal: shared.signal,
     maxTime: { ...shared.maxTime, type: types.positiveSeconds },
