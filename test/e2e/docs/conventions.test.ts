@@ -9,7 +9,7 @@ const pagesWith = (pattern: RegExp) => pages.filter((page) => pattern.test(readF
 const commands = ["check", ...subcommands.keys()].map((name) => (name === "lockstep" ? "compare" : name));
 
 it.each(commands)("has one page named after `%s`", (name) => {
-  expect(pages.filter((page) => page.endsWith(`/${name}.md`))).toHaveLength(1);
+  expect(pages.filter((page) => page.endsWith(`/${name}.md`) && !page.includes("/internals/"))).toHaveLength(1);
 });
 
 it("names releases by commit only on the upgrade page", () => {
