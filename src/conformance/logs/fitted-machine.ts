@@ -138,7 +138,7 @@ export class FittedMachine {
         ),
       ),
     );
-    const visible = failures.filter(({ state, action }) => this.#mayAdvance(state, action, targets, []));
+    const visible = failures.filter(({ state, action }) => this.mayAdvance(state, action, targets, []));
     for (const { failure } of visible) this.#raiseFor(failure);
     const doubt = machine.choices.reconsider(states);
     if (doubt?.kind === "unknown") throw new ModelLimit(doubt.reason);
@@ -162,10 +162,8 @@ export class FittedMachine {
   }
 
   /** Whether the action may give a variable its target, if types are unlimited and the `unknown` variables arbitrary. */
-  #mayAdvance(state: State, action: Action, targets: readonly TargetValue[], unknown: readonly Variable[]): boolean {
-    const slots = unknown.flatMap((variable) =>
-      (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner })),
-    );
+  mayAdvance(state: State, action: Action, targets: readonly TargetValue[], unknown: readonly Variable[]): boolean {
+    const slots = slotsOf(unknown);
     return targets.some(
       (target) =>
         summaryOf(action).writes.has(target.variable) &&
@@ -175,6 +173,12 @@ export class FittedMachine {
           slots,
         ),
     );
+  }
+
+  /** Whether the action may have any step, if types are unlimited and the `unknown` integer variables arbitrary. */
+  mayBeEnabled(state: State, action: Action, unknown: readonly Variable[]): boolean {
+    const observation: Observation = { extent: "part", targets: [] };
+    return this.#machine.choices.mayTake({ state, filter: { action }, observation }, slotsOf(unknown));
   }
 
   /** Whether a hidden step that a limit prevents may lead to a visible one, as a fifth retry leads to giving up. */
@@ -188,7 +192,7 @@ export class FittedMachine {
       for (const one of model.actions)
         if (variablesOf([one.parameters, one.guard, one.body]).has(variable))
           for (const written of hiddenWrites(one)) affected.add(written);
-    return states.some((from) => model.actions.some((one) => this.#mayAdvance(from, one, targets, [...affected])));
+    return states.some((from) => model.actions.some((one) => this.mayAdvance(from, one, targets, [...affected])));
   }
 
   #raiseOrStop(failure: Failure): never {
@@ -215,6 +219,9 @@ export class FittedMachine {
     return limitedMachine(this.#bounds.applyTo(model), undefined);
   }
 }
+
+const slotsOf = (variables: readonly Variable[]) =>
+  variables.flatMap((variable) => (variable.process?.members ?? [undefined]).map((owner) => ({ variable, owner })));
 
 const limitOf = ({ exceeded, message }: Failure): ModelLimit =>
   new ModelLimit(exceeded && declaredSizeOf(exceeded) ? fixedLimitText(exceeded) : message);

@@ -40,6 +40,9 @@ export interface SearchLimits {
   readonly findsAll: boolean;
 }
 
+/** An action with a wide choice can lead to the same states again and again, so steps count towards the limit too. */
+const maxStepsPerState = 10;
+
 export class ChangeSearch {
   readonly rule: Rule;
   /** The last nodes of the paths that explain the change. */
@@ -51,6 +54,7 @@ export class ChangeSearch {
   readonly #fitted: FittedMachine;
   readonly #change: Change;
   readonly #nodes = new Map<string, PathNode>();
+  #steps = 0;
   readonly #queue: PathNode[] = [];
   /** Whether a step on a path may give a shown variable a value that is neither the old nor the new one. */
   readonly #hasUnknownValues: boolean;
@@ -87,7 +91,8 @@ export class ChangeSearch {
       const open = queue.slice(start).filter((node) => !this.#endsAt(node));
       start = queue.length;
       for (const node of open) {
-        if (queue.length > limit || (this.ends.length > 0 && !findsAll)) return this;
+        const isOverBudget = queue.length > limit || this.#steps > maxStepsPerState * limit;
+        if (isOverBudget || (this.ends.length > 0 && !findsAll)) return this;
         for (const action of this.#fitted.machine.model.actions) {
           this.#take(node, action);
           yield;
@@ -112,6 +117,7 @@ export class ChangeSearch {
     const fitted = this.#fitted;
     const { origin } = from;
     for (const { target: state } of this.#stepsOf(from, action)) {
+      this.#steps++;
       const isVisible = this.#change.tracked.some(
         ({ variable, owner }) => !equal(state.get(variable, owner), from.state.get(variable, owner)),
       );

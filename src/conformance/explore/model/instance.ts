@@ -14,6 +14,7 @@ import type { ModelCoverage } from "./coverage.ts";
 import { hasValues, type Projection } from "./projections.ts";
 import { changeText, propertyFailure, rejectionOf } from "./rejection.ts";
 import type { ModelViolation } from "./results.ts";
+import { isRuledOut } from "./ruled-out.ts";
 import { anySteps, oneStep, type Rule } from "./rules.ts";
 
 export interface Instance {
@@ -85,11 +86,17 @@ export class InstanceFollower {
       !before?.projection || before.values.some((one) => one.variable === variable && one.owner === owner);
     const starts = before?.states ?? this.#fitted.initialStates(targets);
     const change = { starts, targets, tracked: targets.filter(wasShown) };
-    const searches = yield* this.#search(change, this.#rules);
+    const isForbidden =
+      before?.projection !== undefined &&
+      !this.#isWhole(change.tracked) &&
+      isRuledOut(this.#fitted, starts[0]!, change, this.#rules);
+    // A short search still finds the states from which the rejection is explained.
+    const searches = yield* this.#search(change, this.#rules, isForbidden ? maxStatesInFirstPass : maxStatesPerChange);
     const after = this.#accepted(before, change, searches, projection);
     if (after) return after;
     const text = changeText(this.#fitted, change, before?.projection, projection);
-    this.#confirmRejection(before, change, searches, text);
+    if (isForbidden) this.#fitted.reconsider(starts, targets);
+    else this.#confirmRejection(before, change, searches, text);
     return yield* rejectionOf(this.#fitted, change, searches, text);
   }
 
@@ -135,10 +142,10 @@ export class InstanceFollower {
   }
 
   /** Searches under each rule in turn. It stops at the first that explains the change, unless all states are needed. */
-  *#search(change: Change, rules: readonly Rule[]): Pausable<readonly ChangeSearch[]> {
+  *#search(change: Change, rules: readonly Rule[], limit = maxStatesPerChange): Pausable<readonly ChangeSearch[]> {
     const findsAll = this.#findsAll && !this.#isWhole(change.targets);
     const searches: ChangeSearch[] = [];
-    for (const maxStates of findsAll ? [maxStatesPerChange] : [maxStatesInFirstPass, maxStatesPerChange])
+    for (const maxStates of findsAll ? [limit] : new Set([maxStatesInFirstPass, limit]))
       for (const [at, rule] of rules.entries()) {
         if (searches[at]?.isExhausted) continue;
         const search = yield* new ChangeSearch(this.#fitted, change, rule).run({ maxStates, findsAll });
@@ -171,7 +178,7 @@ export class InstanceFollower {
     if (before?.isPartial && !this.#findsAll) throw new NearestStatesFailed();
     if (before?.isPartial || searches.some(({ isExhausted }) => !isExhausted))
       throw new ModelLimit(
-        `no path ${text} was found in ${maxStatesPerChange.toLocaleString("en")} states of ${this.#fitted.machine.model.name}`,
+        `no path ${text} was found within the budget of ${maxStatesPerChange.toLocaleString("en")} states of ${this.#fitted.machine.model.name}`,
       );
     this.#fitted.reconsider([...new Set(searches.flatMap(({ states }) => states))], targets);
   }

@@ -213,6 +213,11 @@ describe("real values", () => {
     expect(lifted).toEqual([]);
   });
 
+  it("of a hidden variable do not delay a rejection", async () => {
+    const shown = ["Absent", "Pending", "Paid", "Cancelled"].map((status, at) => ({ status, total: at && 2_500_000 }));
+    expect((await fails(order, shown, { sequences: [["create", "pay"]] })).message).toContain("cancel is not enabled");
+  });
+
   it("appear in the false guard", async () => {
     const { message } = await fails(order, [...paid, row("Paid", 3000), row("Paid", 6000)]);
     expect(message).toContain("refund(3000) is not enabled");
@@ -220,7 +225,7 @@ describe("real values", () => {
   });
 
   it("may be epoch times, also in the initial state", async () => {
-    const text = `model Lease param MaxTime = 3 type Time = 0..MaxTime state n: Time in Time
+    const text = `model Lease param MaxTime = 3 state n: 0..MaxTime in 0..MaxTime
       action renew(time in 0..MaxTime) when time > n { n := time }`;
     const now = 1_893_456_000_000;
     await passes(text, counts(now, now + 30_000));
