@@ -115,7 +115,11 @@ function open<R>(
   if (traceFile === undefined) return { log, trace: undefined, start };
   const last = log.starts.at(-1);
   const events = log.entries.flatMap((entry) => entry.events);
-  const past = { restarted: last !== undefined, complete: last?.traced === true && last.boot === boot };
+  const past = {
+    restarted: last !== undefined,
+    complete: last?.traced === true && last.boot === boot,
+    tracedStart: last?.traced ? log.starts.length : undefined,
+  };
   const traces = new Map<string, NodeTrace>();
   for (const process of processes) {
     const file = process === identity.node ? traceFile : join(dirname(traceFile), `${process}.jsonl`);

@@ -26,6 +26,8 @@ export interface Past {
   readonly restarted: boolean;
   /** Whether the trace is known to contain everything that the last run wrote. */
   readonly complete: boolean;
+  /** The number of the last start, from 1, if that run wrote a trace. */
+  readonly tracedStart?: number | undefined;
 }
 
 type AfterRestart = Pick<FaultLine & { fault: "restart" }, "set" | "msg" | "continues">;
@@ -39,6 +41,8 @@ export class NodeTrace {
   #known: VectorClock = {};
   /** The number of the last start recorded in the trace. */
   #start = 0;
+  /** Whether the existing trace had an `end` line. */
+  #wasClosed = false;
 
   private constructor(node: string, storage: Storage, logsTime: boolean) {
     this.#node = node;
@@ -61,8 +65,10 @@ export class NodeTrace {
       storage.truncate(0);
       trace.#put(header);
     } else for (const line of rest) trace.#count(line);
+    // A trace that the last run closed has lost nothing in a reboot. The `end` of an earlier run proves nothing.
+    const isComplete = past.complete || (trace.#wasClosed && Math.max(1, trace.#start) === past.tracedStart);
     for (const line of past.events) trace.#restore(line);
-    if (past.restarted && (!past.complete || begins)) trace.#gap();
+    if (past.restarted && (!isComplete || begins)) trace.#gap();
     return trace;
   }
 
@@ -161,7 +167,8 @@ export class NodeTrace {
       const to = bytes.indexOf(0x0a, from) + 1;
       const line = parseLine(bytes.toString("utf8", from, to));
       if (line === undefined || (from === 0 && !isSameSystem(line, header))) return undefined;
-      if ("end" in line && to === whole) whole = from;
+      this.#wasClosed = "end" in line && to === whole;
+      if (this.#wasClosed) whole = from;
       else lines.push(line);
       from = to;
     }

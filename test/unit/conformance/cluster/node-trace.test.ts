@@ -291,3 +291,15 @@ it("earlier client traces are included when the system resumes", () => {
   expect(names(fresh)).toEqual(["clients"]);
   fresh.close();
 });
+
+describe("a closed trace after a reboot", () => {
+  it.each([
+    ["has no gap if the last run closed it", 1, false],
+    ["has a gap if the lines of a later run were lost", 2, true],
+    ["has a gap if the last run wrote no trace", undefined, true],
+  ])("%s", (_title, tracedStart, hasGap) => {
+    open(first).close();
+    open({ ...again, complete: false, tracedStart }).close();
+    expect(readFileSync(file, "utf8").includes('"gap"')).toBe(hasGap);
+  });
+});
