@@ -89,6 +89,8 @@ export class DelaySearch implements Search {
       // A later schedule may still fail, but endless ones are too slow to try them all.
       if (tooLong && branch.move && this.#settings.maxDepth === undefined) break;
       this.counts.runs++;
+      // The instances are at the end of the last schedule. Keeping them would only slow down the garbage collector.
+      for (const { table } of this.#checked.system.nodes) table.dropInstances();
       const finding = yield* this.#follow(branch);
       if (!finding) this.#tally[branch.delays]!.passed++;
       else if ("cause" in finding && finding.cause === "maxDepth") tooLong ??= { finding, index: this.#index };

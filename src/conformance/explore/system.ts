@@ -138,8 +138,7 @@ export class System {
     };
     const afterStep = () => {
       code.sharedState.look("sample");
-      if (settings.reduce !== false && (!plan.makesWholeRuns || reductions.readsHeap))
-        code.modules?.afterStep(reductions.readsHeap);
+      if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
       reductions.afterStep(this.nodes);
     };
     const common = {

@@ -213,6 +213,11 @@ export class NodeTable {
     };
   }
 
+  /** Frees the instances that were kept to save replays. */
+  dropInstances(): void {
+    this.#live.clear();
+  }
+
   /** Throws a `NodeError` if the node does not behave in the same way when its longest history is run again. */
   repeatLongestHistory(): void {
     this.#replay(
