@@ -1,9 +1,11 @@
 // `npm run bench -- --databases`: measures `explore` on PostgreSQL, on Linux, after `npm run test:install`. The CPU time is
 // that of this process and of the server.
+import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
+import { applications } from "../test/clients/tickets/system.js";
 
 /** The CPU seconds of a process and of all its descendants, including those that have ended. */
-function cpuSeconds(pid = process.pid) {
+export function cpuSeconds(pid = process.pid) {
   try {
     const read = (file) => readFileSync(`/proc/${pid}/${file}`, "utf8");
     const ticks = read("stat").split(") ")[1].split(" ").slice(11, 15);
@@ -64,4 +66,7 @@ export async function measureDatabases() {
   const payments = await postgres({ setup: `${accounts} create table paid (id text primary key)` });
   for (const faults of [{ fail: 1 }, { crash: 1 }, { crash: 1, fail: 1 }])
     await search(`2 retried payments, ${Object.keys(faults).join(" and ")}`, payments, 2, payment, faults);
+  for (const name of Object.keys(applications))
+    for (const variant of ["lost update", "locked"])
+      execFileSync(process.execPath, [`${import.meta.dirname}/application.js`, name, variant], { stdio: "inherit" });
 }

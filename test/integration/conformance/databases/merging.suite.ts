@@ -90,6 +90,7 @@ export function mergingTests(sample: Sample): void {
       );
       const expected = await outcomesOf(exact, nodes, { faults });
       expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
+      expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
     },
   );
 }

@@ -107,6 +107,22 @@ it("says that random runs leave schedules unchecked", async () => {
   expect(text).toContain("not checked: other schedules");
 });
 
+it("states the bound of --delays, which replaces the search that the file selects", async () => {
+  const file = write("bounded.mjs", `${counter}export const a = { ...one, seeds: 2 }, b = { ...one, delays: 0 };\n`);
+  const explored = async (...flags) => JSON.parse((await run([file, "--json", ...flags])).text).explored;
+  const bounded = { mode: "bounded", bounds: { delays: 1 }, statistics: { schedules: 3 } };
+  expect(await explored("--delays", "1")).toMatchObject([bounded, bounded]);
+  expect(await explored("--delays", "all")).toMatchObject([{ mode: "exhaustive" }, { mode: "exhaustive" }]);
+  expect(await explored("--seeds", "1")).toMatchObject([{ mode: "random" }, { mode: "random" }]);
+  const { exit, text } = await run([file, "--only", "b", "--junit", inFolder("bounded.xml")]);
+  expect([exit, text.split("\n")[0]]).toEqual([
+    0,
+    "✓ b holds in all 3 schedules with at most 0 delays, without faults",
+  ]);
+  expect(readFileSync(inFolder("bounded.xml"), "utf8")).toContain("3 schedules with at most 0 delays");
+  expect((await run([racy, "--delays", "0"])).text).toContain("again  check explore racy.mjs --delays 0\n");
+});
+
 it("is inconclusive at a limit, and names the flag that raises it", async () => {
   const { exit, text } = await run([racy, "--max-states", "3"]);
   expect([exit, text]).toEqual([3, expect.stringMatching(/^\? racy\.mjs is inconclusive[\s\S]*`--max-states`/)]);

@@ -94,7 +94,8 @@ describe("the outcome", () => {
   });
 
   it("has a trace that replays, and is not called shortest, for a large system", async () => {
-    const options = { ...writers("abcdefghij", 30), delays: 1, atEnd: avoiding("abcdefghij".repeat(30)) };
+    const large = writers("abcdefgh", 8);
+    const options = { ...large, stores: { log: { add() {} } }, delays: 1, atEnd: ({ a }) => a !== undefined };
     const { isShortest, steps, replay } = await counterexampleOf(options);
     expect(isShortest).toBe(false);
     expect((await counterexampleOf({ ...options, replay })).steps).toEqual(steps);

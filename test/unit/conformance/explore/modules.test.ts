@@ -1,7 +1,7 @@
 /** `load`: each node and restart has its own modules, which behave as they do in Node. */
 import { execFileSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { explore } from "../../../../src/index.ts";
 import { counterexampleOf, endsOf, Log, outcomeOf } from "./outcomes.ts";
 import { project } from "./project.ts";
@@ -366,6 +366,17 @@ describe("a package", () => {
       stalls: [7],
     });
     expect(await endsOf(options, ({ a }) => a)).toEqual(["0", "7"]);
+  });
+
+  it("prints nothing if it catches the exception with which the search starts again", async () => {
+    const file = project({
+      "main.cjs": 'try { module.exports = require("p"); } catch { console.log("npm install p"); }',
+      "node_modules/p/index.js": "exports.value = 1;",
+    });
+    const log = vi.spyOn(console, "log");
+    onTestFinished(() => log.mockRestore());
+    expect(await endsOf({ nodes: { a: ({ load }) => load(file).value }, share: ["p"] }, ({ a }) => a)).toEqual(["1"]);
+    expect(log).not.toHaveBeenCalled();
   });
 
   it("is loaded once if `share` names it", async () => {

@@ -1,0 +1,25 @@
+/** Five customers want the last four seats, from one node. The tests and the benchmarks share this scenario. */
+
+export const applications = {
+  Sequelize: new URL("sequelize.js", import.meta.url),
+  "NestJS and TypeORM": new URL("../nest/tickets.ts", import.meta.url),
+};
+
+export const setup = `
+  create table users (id serial primary key, name text unique);
+  create table shows (id serial primary key, seats int);
+  create table tickets (id serial primary key, buyer int);
+  insert into users (name) values ('a'), ('b'), ('c'), ('d'), ('e');
+  insert into shows (seats) values (4)`;
+
+async function buy(_, name) {
+  const headers = { "content-type": "application/json" };
+  return (await fetch("http://api/tickets", { method: "POST", headers, body: JSON.stringify({ name }) })).status;
+}
+
+export const ticketSystem = (db, application, locks) => ({
+  stores: { db },
+  env: { DATABASE_URL: db.url, LOCKS: locks ? "1" : undefined },
+  nodes: { api: async ({ load }) => void (await load(application)), a: buy, b: buy, c: buy, d: buy, e: buy },
+  atEnd: ({ db }) => db.tickets.length === 4 && db.shows[0].seats === 0,
+});

@@ -1,0 +1,36 @@
+/** A verdict shows what the requests have reached, and notices if the server has rejected them all. */
+import { createServer } from "node:http";
+import { expect, it } from "vitest";
+import { outcomeOf } from "./outcomes.ts";
+
+/** The server uses its store at start-up, and for a path that ends in `/read`. Each path starts with its status. */
+const systemOf = (paths: string[]) => ({
+  stores: { db: new Map() },
+  nodes: {
+    async app({ db }) {
+      await db.set("ready", true);
+      createServer(async ({ url }, response) => {
+        if (url.endsWith("/read")) await db.get("ready");
+        response.writeHead(Number(url.split("/")[1])).end();
+      }).listen(3000);
+    },
+    client: () => Promise.all(paths.map(async (path) => (await fetch(`http://app/${path}`)).status)),
+  },
+});
+
+it.each([{}, { delays: 1 }, { seeds: 2 }])("warns of requests that are all rejected, with %j", async (search) => {
+  const system = { ...systemOf(["403", "401"]), ...search };
+  expect(await outcomeOf(system)).toMatchObject({
+    verdict: "holds",
+    statuses: [401, 403],
+    warnings: [expect.stringContaining("every request was rejected before it reached a store, with status 401 or 403")],
+  });
+  expect(await outcomeOf({ ...system, strict: true })).toMatchObject({ verdict: "inconclusive", cause: "allRejected" });
+});
+
+it.each(["200", "409/read"])("accepts a rejected request beside one for /%s", async (path) => {
+  expect(await outcomeOf({ ...systemOf(["403", path]), strict: true })).toMatchObject({
+    verdict: "holds",
+    warnings: [],
+  });
+});
