@@ -4,7 +4,7 @@ import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import type { FittedMachine } from "../logs/index.ts";
 import type { Runner } from "../search/index.ts";
 import { conditionWarnings } from "./conditions.ts";
-import { Counts } from "./findings.ts";
+import { Counts, isUnexplorable } from "./findings.ts";
 import { ModelFollower } from "./model/follower.ts";
 import type { Settings } from "./options.ts";
 import type { ExploreOutcome, SavedFailure, ViolationKind } from "./outcome.ts";
@@ -17,7 +17,7 @@ import {
   testNodeInternals,
   withRuntime,
 } from "./runtime/index.ts";
-import { isUnexplorable, SearchAttempt, type Verdict } from "./search-attempt.ts";
+import { SearchAttempt, type Verdict } from "./search-attempt.ts";
 import { SearchPlan } from "./search-plan.ts";
 import { sharedWithCheck } from "./sharing/shared-state.ts";
 import { type StartTime, startTimesOf } from "./start-time.ts";

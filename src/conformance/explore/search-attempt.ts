@@ -10,6 +10,7 @@ import {
   type Finding,
   formatCount,
   type Inconclusive,
+  isUnexplorable,
   type Search,
   smallerSearchAdvice,
   type Violated,
@@ -24,7 +25,8 @@ import { NodeError, Restart, type Runtime } from "./runtime/index.ts";
 import { isFirstFormat, savedFailureOf } from "./saved-failure.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import type { StartTime } from "./start-time.ts";
-import { UnexplorableError } from "./stores/index.ts";
+import { settleStatementLines } from "./statement-trace.ts";
+import type { UnexplorableError } from "./stores/index.ts";
 import { finalStateOf, traceOf } from "./trace.ts";
 import type { UserCode } from "./user-code.ts";
 import { sourceOf } from "./violations.ts";
@@ -45,9 +47,6 @@ type OwnFields<Outcome> = Outcome extends unknown ? Omit<Outcome, Exclude<keyof 
 
 /** The part of an outcome that depends on its verdict. */
 export type Verdict = OwnFields<ExploreOutcome>;
-
-export const isUnexplorable = (problem: unknown): problem is NodeError | UnexplorableError =>
-  (problem instanceof NodeError && !(problem instanceof Restart)) || problem instanceof UnexplorableError;
 
 /** The number of steps that are shown of an endless run without a cycle. */
 const lastSteps = 12;
@@ -228,6 +227,7 @@ export class SearchAttempt {
       ? (["always", "atEnd"] as const).filter((kind) => plan.results[kind].has(true))
       : undefined;
     this.thrown = thrown;
+    yield* settleStatementLines(run);
     const counterexample = {
       violation,
       steps: yield* traceOf(run, inspector),

@@ -1,15 +1,39 @@
 /** Gives a trace with servers one step for each statement, and leaves out the steps of drivers and pools in between. */
 import { cached } from "../../base/source/index.ts";
 import type { StatementText } from "../databases/index.ts";
+import type { Pausable } from "../search/index.ts";
+import { isUnexplorable } from "./findings.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
 import { changesCatalogue, isCatalogueQuery, isConnectionSetup } from "./routine-statements.ts";
 import { columns } from "./rows.ts";
-import type { RunStep } from "./run.ts";
+import type { Run, RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
 import { bytesOf, isClose, type ServerTableStep, statementOf } from "./servers/index.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
+
+/**
+ * Delivers the servers' answers that are still on their way at the end of a run, without adding steps to it. The line of a
+ * statement is only a guess until its node has the answer (see `statement-lines.ts`).
+ */
+export function* settleStatementLines({ row: last, checked: { system } }: Run): Pausable<void> {
+  const row = last.slice();
+  for (const node of system.nodes)
+    for (;;) {
+      const { regular } = node.movesOf(system.valueOf(row, node));
+      const answer = regular.find(({ kind, call }) => kind === "answer" && call!.request.connection);
+      if (!answer) break;
+      try {
+        system.apply(row.slice(), answer, 0, row);
+      } catch (problem) {
+        // A step after the failure must not replace it with an error.
+        if (isUnexplorable(problem)) break;
+        throw problem;
+      }
+      yield;
+    }
+}
 
 export class StatementTrace {
   readonly steps: TraceStep[] = [];
