@@ -1,6 +1,6 @@
 /** Rewrites JavaScript without changing what it does. */
 import { transformSync } from "esbuild";
-import { parseFile } from "../../../../src/conformance/javascript/index.ts";
+import { isInFunction, parseFile } from "../../../../src/conformance/javascript/index.ts";
 
 /** `toss` gives the seeded choices. */
 type Respelling = (text: string, toss: () => boolean) => string;
@@ -25,9 +25,10 @@ const aliasedNames = ["globalThis", "global", "Date", "Math", "process", "crypto
 /** Reaches globals through variables of other names, and writes some properties as strings. */
 const aliased: Respelling = (text, toss) => {
   const { references, paths } = parseFile(text, "a.js")!;
+  // An alias of `Date` would keep the real clock where the original code sees a fake one.
+  const names = aliasedNames.filter((name) => name !== "Date" || !text.includes("useFakeTimers"));
   const uses = references.filter(
-    ({ name, scope, parent }) =>
-      !scope && aliasedNames.includes(name) && /Member|Call|New|Declarator/.test(parent.node.type),
+    ({ name, scope, parent }) => !scope && names.includes(name) && /Member|Call|New|Declarator/.test(parent.node.type),
   );
   const edits = uses.map(({ node, name }): Edit => [node.start, node.end, `the_${name}`]);
   for (const { node } of paths) {
@@ -50,5 +51,11 @@ export const respellings: Readonly<Record<string, Respelling>> = {
   "without semicolons": withoutSemicolons,
   minified: (text, toss) => transformSync(text, { minify: true, keepNames: toss() }).code,
   aliased,
-  transpiled: (text, toss) => transformSync(text, { target: toss() ? "es2016" : "es2019", supported }).code,
+  transpiled(text, toss) {
+    // For ES2016, esbuild would turn a top-level `await` into an invalid `yield`.
+    const awaits = parseFile(text, "a.js")!.paths.some(
+      (path) => path.node.type === "AwaitExpression" && !isInFunction(path),
+    );
+    return transformSync(text, { target: toss() && !awaits ? "es2016" : "es2019", supported }).code;
+  },
 };
