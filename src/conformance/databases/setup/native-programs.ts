@@ -32,9 +32,12 @@ export const findProgram = (name: string, path = ""): string | undefined =>
     .map((folder) => join(folder, name))
     .find((file) => existsSync(file));
 
-/** The last value of an option that is written `-p 1`, `-p1`, `--port 1` or `--port=1`, or `port=1` in a connection string. */
+/** The last value of an option that is written `-p 1`, `-qp1`, `--port 1` or `--port=1`, or `port=1` in a connection string. */
 function optionIn(args: readonly string[], letter: string, name: string): string | undefined {
-  const pattern = new RegExp(`(?:^| )-(?:${letter} ?|-${name}[ =])(\\S+)|(?:^|[ =])${name}=(\\S+)`, "g");
+  const pattern = new RegExp(
+    `(?:^| )-(?:[1aAbeEnqtwWxX]*${letter} ?|-${name}[ =])(\\S+)|(?:^|[ =])${name}=(\\S+)`,
+    "g",
+  );
   const last = [...args.join(" ").matchAll(pattern)].at(-1);
   return last?.[1] ?? last?.[2];
 }
@@ -47,6 +50,9 @@ export class ProgramCheck {
   readonly #env: NodeJS.ProcessEnv;
   readonly #folders: Set<string>;
   readonly #seen = new Set<string>();
+  /** What the shell text has assigned so far. Only the wrapper of `node` in `PATH` restores a dropped preload. */
+  #dropsPreload = false;
+  #changesPath = false;
 
   constructor(policy: SetupPolicy, env: NodeJS.ProcessEnv, cwd: string) {
     this.#policy = policy;
@@ -57,7 +63,15 @@ export class ProgramCheck {
   /** The reasons not to start a program. */
   *command([program = "", ...args]: readonly string[]): Generator<Refusal> {
     const name = basename(program);
-    if (this.#policy.allowed.includes(name) || this.#isNode(program)) return;
+    if (this.#policy.allowed.includes(name)) return;
+    if (this.#isNode(program)) {
+      if (this.#dropsPreload && (this.#changesPath || /\/node$|^nodejs$/.test(program)))
+        yield {
+          what: `starts \`${name}\` with a NODE_OPTIONS that lacks $NODE_OPTIONS, which removes the guard`,
+          entry: name,
+        };
+      return;
+    }
     const script = args.findIndex((one) => /^-\w*c$/.test(one));
     if (shells.test(name) && script >= 0) yield* this.#shellText(args.slice(script + 1).join(" "));
     else if (name === "env" && args.some((one) => /^(?:-i?|--ignore-environment)$/.test(one)))
@@ -102,6 +116,10 @@ export class ProgramCheck {
     const prefix = start < 0 ? words : words.slice(0, start);
     yield* this.#foreign("sets a variable to the address", this.#addressesIn(prefix.join("\n")));
     yield* this.#files("sh", prefix.flatMap(pathsIn));
+    for (const word of prefix) {
+      if (word.startsWith("NODE_OPTIONS=")) this.#dropsPreload = !word.includes(basename(this.#policy.preload));
+      this.#changesPath ||= word.startsWith("PATH=");
+    }
     if (start >= 0) yield* this.command(words.slice(start));
   }
 
@@ -121,23 +139,31 @@ export class ProgramCheck {
     const scripts = given.flatMap((one, at) =>
       isSql(at) ? [one] : this.#pathsOf(one.replace(/^--file=|^-f/, "")).map(textAt),
     );
-    const reconnects = scripts.flatMap((text) => text?.replace(/["']/g, "").match(/^\s*\\c(?:onnect)? .*/gm) ?? []);
-    for (const args of [given.filter((_, at) => !isSql(at)), ...reconnects.map((line) => [line])]) {
-      const service = /\bservice=\S+/.exec(args.join(" ")) ?? [];
-      const host = optionIn(args, "h", "host(?:addr)?") ?? this.#env.PGHOST;
-      const port = optionIn(args, "p", "port") ?? this.#env.PGPORT;
-      yield* this.#foreign(verb, [
-        ...urlsIn(args.join(" ")).map(({ address }) => address),
-        ...service,
-        `${host}:${port}`,
-      ]);
-    }
+    const args = given.filter((_, at) => !isSql(at));
+    yield* this.#foreign(verb, [...this.#libpqAddresses(args), ...scripts.flatMap((text) => this.#reconnectsIn(text))]);
   }
 
-  /** Checks the files with these names, and those that they name in turn. SQL, data and JavaScript files are left out. */
+  #libpqAddresses(args: readonly string[]): readonly string[] {
+    const service = /\bservice=\S+/.exec(args.join(" ")) ?? [];
+    const host = optionIn(args, "h", "host(?:addr)?") ?? this.#env.PGHOST;
+    const port = optionIn(args, "p", "port") ?? this.#env.PGPORT;
+    return [...urlsIn(args.join(" ")).map(({ address }) => address), ...service, `${host}:${port}`];
+  }
+
+  /** The addresses of psql's `\connect` lines, which take a connection string or `DATABASE USER HOST PORT`. */
+  #reconnectsIn(script = ""): readonly string[] {
+    return (script.replace(/["']/g, "").match(/^[ \t]*\\c(?:onnect)? .*/gm) ?? []).flatMap((line) => {
+      const [host = "-", port = "-"] = line.includes("=") ? [] : line.trim().split(/\s+/).slice(3);
+      return this.#libpqAddresses([line, host === "-" ? "" : `host=${host}`, port === "-" ? "" : `port=${port}`]);
+    });
+  }
+
+  /** Checks the files with these names, and those that they name in turn. URLs in SQL, data and JavaScript files do not count. */
   *#files(program: string, names: readonly string[]): Generator<Refusal> {
     for (const file of names.flatMap((name) => this.#pathsOf(name))) {
       const shown = relative(".", file);
+      if (file.endsWith(".sql"))
+        yield* this.#foreign(`reads \`${shown}\`, which connects to`, this.#reconnectsIn(textAt(file)));
       const isData = /\.(?:sql|csv|md|[cm]?[jt]sx?)$/.test(file) && !/^(?:bun|deno)$/.test(program);
       if (this.#seen.has(file) || isData || this.#policy.allowed.includes(basename(file))) continue;
       this.#seen.add(file);

@@ -60,6 +60,9 @@ it.each(
     "psql with a URL": shell(`psql ${own.url} ${drop}`),
     "psql with a computed port": shell(`psql -p $((${own.port - 1} + 1)) ${own.database} ${drop}`),
     "psql with \\connect": shell("psql -f reset.sql"),
+    "psql with grouped flags": shell(`psql -qp ${own.port} ${own.database} ${drop}`),
+    "psql with a positional \\connect": shell(`psql -c '\\c ${own.database} - - ${own.port}' ${drop}`),
+    "psql with a piped script": shell("cat reset.sql | psql"),
     "a shell script that reads .env": shell("sh reset.sh"),
     "a Python script with a configuration file": shell("python3 reset.py"),
   }),
@@ -112,6 +115,11 @@ it("reports a `setup` that does not await its work, and still guards that work",
   resume();
   await expect.poll(warnings).toContain(refusal);
 });
+
+it("refuses a command that would start Node without the guard", () =>
+  expect(startPostgres(shell(`NODE_OPTIONS=--no-warnings ${process.execPath} ${wipe} config.json`))).rejects.toThrow(
+    "removes the guard",
+  ));
 
 it("checks redis-cli, which reads no variables", async () => {
   const cache = await startRedis("set kept 1");
