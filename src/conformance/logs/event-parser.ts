@@ -105,9 +105,11 @@ export class EventParser {
   }
 
   #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): ParsedEvent {
-    const kind = this.#processOf(event.node);
     const { logged } = this.#header;
     const names = this.#actionNames(event.action);
+    // An event that names neither an action nor a variable would let a misspelt node take any top-level action.
+    const needsProcess = !names && Object.keys(event.set ?? {}).length === 0 && this.#model.processes.length > 0;
+    const kind = needsProcess ? this.#kindOf(event.node) : this.#processOf(event.node);
     const isStep = kind !== undefined && logged.steps === true && names === undefined;
     const held = isStep ? this.#heldOf(event) : undefined;
     const sequence =
