@@ -64,6 +64,17 @@ export class EventOrder {
     );
   }
 
+  /** Whether an event has a lower version than one that it is too late to overtake. */
+  contradictsVersions(slack: number): boolean {
+    const { events } = this;
+    let [passed, highest] = [0, -Infinity];
+    return events.some((event) => {
+      for (; this.rankOf(events[passed]!) + slack < this.rankOf(event); passed++)
+        highest = Math.max(highest, events[passed]!.version ?? highest);
+      return (event.version ?? highest) < highest;
+    });
+  }
+
   /**
    * Returns the indexes of the events that may come next. Of several interchangeable events only the first is listed,
    * because taking it leaves the others at least as much freedom.

@@ -32,6 +32,8 @@ export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog):
   if (model.values.members.size > 0) model.values.members.clear();
   const sorted = order.isSortedValid ? new KeySearch(model, order, { slack: asSorted, maxSteps }) : undefined;
   if (sorted?.isAccepted) return { kind: "conforms", search: sorted };
+  if (order.contradictsVersions(slackOf(model, order)))
+    return { kind: "undecided", reason: "versions contradict times; raise `lag`, or give every event a `version`" };
   const search = decisive(new KeySearch(model, order, { slack: slackOf(model, order), maxSteps }));
   if (search.isAccepted) return { kind: "conforms", search };
   if (search.result.verdict === "unknown") return undecided(search);

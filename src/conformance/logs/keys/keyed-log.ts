@@ -121,7 +121,7 @@ export class KeyedLog {
       const content = this.#shared(event.content);
       const isUnique = id !== undefined || version !== undefined;
       const mayRepeat = (isUnique || time !== undefined) && this.#mapping.repeats !== false;
-      const identity = mayRepeat ? hash(id === undefined ? text : id + content, part) : undefined;
+      const identity = mayRepeat ? hash(id === undefined ? text : `${version} ${id}${content}`, part) : undefined;
       this.#addEvent(event.key, { content, time, version, file, line, entry, identity, isUnique });
       part += 1;
     }

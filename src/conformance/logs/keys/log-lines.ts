@@ -20,17 +20,18 @@ export interface LogFile {
 export type LogLine = JsonObject | string;
 
 const anyLine: JsonFormat<LogLine> = {
-  interpret: ({ value }) => ({ value: withoutDockerEnvelope(value) }),
+  interpret: ({ value }) => withoutDockerEnvelope(value),
   interpretText: (text) => text,
   resembles: () => false,
 };
 
-/** Docker's `json-file` driver wraps each line that a program writes. */
-function withoutDockerEnvelope(record: JsonObject): LogLine {
+/** Docker's `json-file` driver wraps each line that a program writes, and splits one of more than 16 KB. */
+function withoutDockerEnvelope(record: JsonObject): { readonly value: LogLine } | { readonly problem: string } {
   const { log, stream } = record;
-  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return record;
+  if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return { value: record };
   const parsed = log.startsWith("{") ? parseJson(log) : undefined;
-  return parsed && "value" in parsed && isObject(parsed.value) ? parsed.value : log.trimEnd();
+  if (parsed && "value" in parsed && isObject(parsed.value)) return { value: parsed.value };
+  return log.startsWith('{"') ? { problem: "the record in `log` is incomplete" } : { value: log.trimEnd() };
 }
 
 export const readLogLines = ({ open }: LogFile, ledger: Ledger): Iterable<JsonEntry<LogLine>> =>

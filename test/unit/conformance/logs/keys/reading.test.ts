@@ -69,3 +69,34 @@ it("refuses several logs that nothing orders", async () => {
   await expect(conform(orderModel, logs, { mapping: { read } })).rejects.toThrow("nothing orders");
   await expect(conform(orderModel, logs)).rejects.toThrow("only with a mapping that has `read`");
 });
+
+const [create, pay, ship] = [
+  { action: "create", args: { cents: 5 } },
+  { action: "pay", args: { cents: 5 } },
+  { action: "ship" },
+];
+
+it.each([
+  [
+    "a record that Docker has split",
+    "unknown",
+    [create, { log: '{"act', stream: "stdout" }, { log: 'ion":"ship"}\n', stream: "stdout" }],
+  ],
+  [
+    "versions that contradict times",
+    "unknown",
+    [
+      { ...create, time: 0 },
+      { ...pay, time: 100, version: 3 },
+      { ...ship, time: 200, version: 2 },
+    ],
+  ],
+  [
+    "one id with two versions",
+    "rejected",
+    [create, pay, ship, ship].map((event, version) => ({ ...event, version, id: "r" })),
+  ],
+])("does not accept %s", async (_name, verdict, lines) => {
+  const mapping = { read: (line) => (line.action ? line : undefined), lag: 10 };
+  expect(await conform(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
+});
