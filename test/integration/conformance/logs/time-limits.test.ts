@@ -88,7 +88,9 @@ describe("a time limit", () => {
   });
 
   it("stops a step with a huge parameter space", async () => {
-    const guess = "action guess { pick a in 1..1000, b in 1..1000, c in 1..1000 where a + b + c = 0 { count := 0 } }";
+    // Domains of this size are enumerated. Larger ones are solved.
+    const guess =
+      "action guess { pick a in 1..200, b in 1..200, c in 1..200, d in 1..200 where a + b + c + d = 0 { count := 0 } }";
     const { code, result, text } = await timed(model("", guess), logWith("up", "guess"))(40);
     expect([code, result.stopped?.phase]).toEqual([3, "search"]);
     expect(text).toContain("explained 1 of 2 events, up to node 1");
@@ -104,7 +106,7 @@ describe("a time limit", () => {
 });
 
 it("an event with too many unlogged arguments is undecided even without a time limit, and decided once they are logged", () => {
-  const text = model("", "action guess(a in 1..1000, b in 1..1000, c in 1..1000) when a + b + c = 3 { }");
+  const text = model("", "action guess(a in 1..200, b in 1..200, c in 1..200) when a + b + c = 3 { }");
   const verdictWith = (args: object) =>
     verdictOf(
       checkLog(text, logOf("Counter", ["node"], [{ node: "node", action: "guess", args }]), {
@@ -117,6 +119,14 @@ it("an event with too many unlogged arguments is undecided even without a time l
     "accepted",
     "rejected",
   ]);
+});
+
+it.each([
+  [3, "accepted"],
+  [0, "rejected"],
+])("solves for large unlogged arguments whose sum is %d", (sum, verdict) => {
+  const text = model("", `action guess(a in 1..1000, b in 1..1000, c in 1..1000) when a + b + c = ${sum} { }`);
+  expect(verdictOf(checkLog(text, logWith("guess"), { limits: { instances: 5000 } }))).toBe(verdict);
 });
 
 it("an interrupt exits with 130 in every phase, and keeps earlier findings", async () => {
