@@ -25,6 +25,9 @@ const unnamedGlobalsBudget = { functions: 100, values: 20_000 };
 /** The frozen copy of the built-in functions that Node's own modules use, and the variables that lead into a loader. */
 export const platformVariable = /^(?:primordials|require|jitiImport|__vite_ssr_(?:dynamic_import|import_meta)__)$/;
 
+/** Vitest's tables of all mocks in the process. Through them, one spy would reach the code of unrelated tests. */
+const mockRegistries = ["REGISTERED_MOCKS", "MOCK_CONFIGS", "MOCK_RESTORE"];
+
 /** Node's own modules keep copies of the built-in functions under such names. The last two identify its timers. */
 const nodeVariable =
   /^(?:primordials|internalBinding|(?:Array|Function|Promise|String)Prototype[A-Z]\w+|ObjectDefinePropert(?:y|ies)|ObjectSetPrototypeOf|ERR_INVALID_ARG_TYPE|knownTimersById|timerListQueue)$/;
@@ -265,6 +268,7 @@ export class Reachable {
     this.variables.set(fn, variables);
     for (const variable of variables) {
       if (platformVariable.test(variable.name) || variable.value === realm) continue;
+      if (variable.isTopLevel && mockRegistries.includes(variable.name)) continue;
       this.#from = { holder: fn, variable: variable.name, isTopLevel: variable.isTopLevel };
       const target = this.#targetOf(variable.value);
       if (!isModule(target)) this.#follow(variable.value, variable.name, fn, true);

@@ -261,6 +261,11 @@ const harmless: { readonly [what: string]: () => Process } = {
   "a spy": () => ({ ...server, step: vi.fn(server.step) }),
 };
 
+it("does not inspect the mocks of other tests through a spy", async () => {
+  for (let count = 0; count < 100; count++) vi.fn(() => count);
+  expect(await lockstep("lock.spec", { Server: harmless["a spy"]() })).not.toHaveProperty("warnings");
+});
+
 it.each(Object.entries(harmless))("accepts %s", async (_what, make) => {
   expect(await lockstep("lock.spec", { Server: make() })).toEqual(await lockstep("lock.spec", { Server: server }));
 });
