@@ -46,6 +46,7 @@ export class RunningSystem {
   readonly #addresses: ReadonlyMap<string, Address>;
   readonly #records: ClientRecords;
   readonly #shell: Shell;
+  #isStopped = false;
 
   /**
    * `model` is the path of the protocol's model file. `dieAfter` maps a node to the number of effects after which it
@@ -138,12 +139,7 @@ export class RunningSystem {
 
   /** Stops the system, and checks the merged trace against the model with the given settings. */
   async verdict(settings?: string): Promise<string> {
-    this.#shell.close();
-    for (const node of [...this.#nodes.values()]) {
-      node.stop();
-      await node.ended;
-    }
-    this.#records.close();
+    await this.#stop();
     const processes = this.system.nodes.flatMap(({ me }) => Object.values<string>(me.names));
     const traces = processes.map((name) => path.join(this.folder, `${name}.jsonl`));
     const whole = path.join(this.folder, "trace.jsonl");
@@ -151,8 +147,21 @@ export class RunningSystem {
     return verdictOf(checkLog(this.#model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
   }
 
-  remove(): void {
+  /** Stops the system and deletes its files. A link that stayed open would go on reconnecting during other tests. */
+  async remove(): Promise<void> {
+    await this.#stop();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  async #stop(): Promise<void> {
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    this.#shell.close();
+    for (const node of [...this.#nodes.values()]) {
+      node.stop();
+      await node.ended;
+    }
+    this.#records.close();
   }
 }
 

@@ -38,7 +38,7 @@ async function killed(code: Process, dieAfter: number): Promise<string> {
   await running.ask("c2: Request server");
   // Allowing duplication in the model must not hide the bug: this network duplicates nothing.
   const verdict = await running.verdict("duplication.total = 1");
-  running.remove();
+  await running.remove();
   return verdict;
 }
 

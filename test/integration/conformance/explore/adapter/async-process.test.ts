@@ -56,7 +56,7 @@ describe("the lock service", () => {
       expect(await system.ask("c2: try")).toContain("Refuse");
       expect(await system.verdict()).toBe("accepted");
     } finally {
-      system.remove();
+      await system.remove();
     }
   });
 
