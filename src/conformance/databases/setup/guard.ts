@@ -41,11 +41,18 @@ function isNewSocket(path: string, { startTime }: SetupPolicy): boolean {
 
 /** The sockets that were checked when they connected. */
 const checkedSockets = new WeakSet<Socket>();
+/** The clock for the age of a connection. `explore` replaces `process.uptime` while it runs. */
+export const { uptime } = process;
+/** When each of the other sockets connected. One that is older than the guard has no entry. */
+const connectTimes = new WeakMap<Socket, number>();
 
 export function guardConnections(findSetup: FindSetup): void {
   wrap(Socket.prototype, "connect", function connect(socket: Socket, given, original) {
     const setup = findSetup();
-    if (!setup) return original();
+    if (!setup) {
+      connectTimes.set(socket, uptime());
+      return original();
+    }
     const { text } = destinationOf(given);
     const isOtherPipe = text.includes("/") && !/PGSQL|redis|valkey|mysql|mongo/.test(text);
     if (text.startsWith(`${absentHost}:`))
@@ -73,13 +80,18 @@ function isDatabaseRequest(chunk: unknown): boolean {
  * Guards the connections that were opened outside `setup`, such as those of a pool that a module created on import.
  *
  * A client may queue a request, and send it later from its own async context: pg does so while another query is running.
- * So as long as `findRunning` returns a `setup`, a database request is refused whichever code sends it, unless it
- * goes to a port that `isPrivate` accepts: a concurrent test may be filling its own store.
+ * `findUnfinished` returns a `setup` that may have queued a request on a connection of the given age. As long as there
+ * is one, a database request is refused whichever code sends it, unless it goes to a port that `isPrivate` accepts: a
+ * concurrent test may be filling its own store.
  */
-export function guardWrites(findSetup: FindSetup, findRunning: FindSetup, isPrivate: (port: number) => boolean): void {
+export function guardWrites(
+  findSetup: FindSetup,
+  findUnfinished: (connectTime: number) => GuardedSetup | undefined,
+  isPrivate: (port: number) => boolean,
+): void {
   const write: Around = (socket: Socket & { server?: object }, [data], original) => {
     const owner = findSetup();
-    const setup = owner ?? findRunning();
+    const setup = owner ?? findUnfinished(connectTimes.get(socket) ?? 0);
     if (!setup || socket.server || checkedSockets.has(socket)) return original();
     const chunks: unknown[] = Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data];
     const check = () => {

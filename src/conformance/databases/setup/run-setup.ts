@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promiseHooks } from "node:v8";
 import { ServerError, type ServerKind } from "../core/server.ts";
 import { setupVariables, textAt } from "./environment.ts";
-import { type GuardedSetup, guardChildren, guardConnections, guardWrites } from "./guard.ts";
+import { type GuardedSetup, guardChildren, guardConnections, guardWrites, uptime } from "./guard.ts";
 import { type Refusal, refusalsFile, type SetupPolicy } from "./policy.ts";
 import { writeWrappers } from "./wrappers.ts";
 
@@ -21,6 +22,8 @@ export interface SetupOptions extends Pick<SetupPolicy, "kind" | "url" | "allowe
 /** Follows the work that a `setup` has started. Undefined until the guard is installed. */
 let context: AsyncLocalStorage<GuardedSetup> | undefined;
 let running: GuardedSetup | undefined;
+/** The `setup` functions that have ended while a promise of theirs is still pending, with the time at which they ended. */
+const unfinished = new Map<GuardedSetup, number>();
 
 function installGuard(): AsyncLocalStorage<GuardedSetup> {
   const storage = new AsyncLocalStorage<GuardedSetup>();
@@ -28,11 +31,27 @@ function installGuard(): AsyncLocalStorage<GuardedSetup> {
   guardConnections(findSetup);
   guardWrites(
     findSetup,
-    () => running,
+    (connectTime) => running ?? [...unfinished].find(([, endTime]) => connectTime < endTime)?.[0],
     (port) => openStores.has(port),
   );
   guardChildren(findSetup);
   return storage;
+}
+
+/**
+ * Tracks the promises that `setup` creates. The caller calls the result when `setup` has ended, which keeps it in
+ * `unfinished` until they have all settled. For example, `() => { pool.query(sql) }` leaves the query's promise.
+ */
+function trackPromises(setup: GuardedSetup): () => void {
+  const pending = new Set<Promise<unknown>>();
+  const stopInit = promiseHooks.onInit((promise) => context!.getStore() === setup && pending.add(promise));
+  const stopSettled = promiseHooks.onSettled((promise) => pending.delete(promise) && finish());
+  const finish = () => pending.size === 0 && unfinished.delete(setup) && stopSettled();
+  return () => {
+    stopInit();
+    unfinished.set(setup, uptime());
+    finish();
+  };
 }
 
 const messageOf = (subject: string, { what, entry }: Refusal): string =>
@@ -81,7 +100,7 @@ export async function runSetup(setup: (url: string) => unknown, { env, ...option
       policy,
       refuse(refusal) {
         if (running !== guarded && !failure)
-          process.emitWarning(`work that \`setup\` did not await ${refusal.what}, and was stopped`);
+          process.emitWarning(messageOf("work that `setup` did not await was stopped, because it", refusal));
         const error = new ServerError(messageOf("it", refusal));
         fail(error);
         return error;
@@ -90,6 +109,7 @@ export async function runSetup(setup: (url: string) => unknown, { env, ...option
       onConnect: (socket) => void (running === guarded && sockets.push(socket)),
     };
     running = guarded;
+    restores.push(trackPromises(guarded));
     context!.run(guarded, async () => setup(policy.url)).then(end, fail);
   });
   running = undefined;

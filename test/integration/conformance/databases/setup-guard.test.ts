@@ -86,7 +86,8 @@ it.each(
   expect(warnings()).toBe("");
 });
 
-it.each(["idle", "busy"])("stops a request on an earlier connection that is %s", async (state) => {
+/** Connects to the developer's database. A busy client waits for a lock until `release` is called. */
+async function earlierClient(state) {
   // Code outside `setup` may use any store, so this client needs an address that is not a store's.
   const relay = net
     .createServer((socket) => socket.pipe(net.connect(own.port, own.host)).pipe(socket))
@@ -98,8 +99,28 @@ it.each(["idle", "busy"])("stops a request on an earlier connection that is %s",
   onTestFinished(() => void client.connection.stream.destroy());
   await holder.query("select pg_advisory_lock(1)");
   if (state === "busy") void client.query("select pg_advisory_xact_lock(1)");
+  return { client, port, release: () => holder.connection.stream.destroy() };
+}
+
+it("leaves an earlier connection usable after a `setup` that has awaited its work", async () => {
+  const { client, release } = await earlierClient("idle");
+  release();
+  await startPostgres((url) => rowsAt(url, "create table migrated ()"));
+  expect((await client.query("table customer")).rowCount).toBe(1);
+});
+
+it("stops a request that is still queued on an earlier connection when `setup` returns", async () => {
+  const warnings = watchWarnings();
+  const { client, port, release } = await earlierClient("busy");
+  await startPostgres(() => void client.query("drop table customer").catch(() => {}));
+  release();
+  await expect.poll(warnings, { timeout: 60_000 }).toContain(`uses an open connection to 127.0.0.1:${port},`);
+});
+
+it.each(["idle", "busy"])("stops a request on an earlier connection that is %s", async (state) => {
+  const { client, port, release } = await earlierClient(state);
   const setup = () => {
-    holder.connection.stream.destroy();
+    release();
     return client.query("drop table customer");
   };
   await expect(startPostgres(setup)).rejects.toThrow(`uses an open connection to 127.0.0.1:${port},`);
