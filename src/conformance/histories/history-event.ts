@@ -6,7 +6,7 @@ import { envelopeFields, type Interpretation, newerLogProblem, parseTimestamp } 
 import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";
 import { callOfInput, type IntervalRecord, intervalRecordOf, neverReturned } from "./interval-record.ts";
 import type { Call, Time } from "./operation.ts";
-import { isTransaction } from "./transactions.ts";
+import { isTransaction, withReadPlaceholders } from "./transactions.ts";
 
 export interface HistoryEvent {
   readonly kind: "invoke" | "ok" | "fail" | "info";
@@ -141,7 +141,10 @@ export class EventReader {
   }
 
   #jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
-    const { f = null, value } = record;
+    const { f = null } = record;
+    const name = wordOf(f);
+    const mayOmitValues = kind !== "ok" && (name === "txn" || name === "") && record.value !== undefined;
+    const value = mayOmitValues ? withReadPlaceholders(record.value!) : record.value;
     this.#hasProcesses ||= "process" in record;
     // Elle accepts a sequence of transactions without processes.
     const { process = !this.#hasProcesses && isTransaction(value) ? 0 : null } = record;
@@ -149,7 +152,6 @@ export class EventReader {
     const client = typeof process === "string" ? wordOf(process) : canonical(process);
     const [from, to] = timesOf(record.time ?? timeFieldOf(record));
     const index = typeof record.index === "number" ? record.index : undefined;
-    const name = wordOf(f);
     if (kind === "ok")
       for (const field in record) {
         const isKnown = jepsenBookkeeping.has(field) || this.#invocationFields.has(field);

@@ -18,6 +18,17 @@ export const modeOf = ([mode]: readonly Datum[]): string | undefined =>
 export const isTransaction = (value: Datum | undefined): value is readonly MicroOperation[] =>
   isList(value) && value.length > 0 && value.every((item) => isList(item) && item.length === 3 && modeOf(item));
 
+/**
+ * Completes each read that is invoked without a placeholder, from `[:r :x]` to `[:r :x nil]`, also in the pair
+ * `[key transaction]`. Any other value is returned as it is.
+ */
+export function withReadPlaceholders(invoked: Datum): Datum {
+  if (!isList(invoked)) return invoked;
+  if (invoked.length === 2 && !isList(invoked[0])) return [invoked[0]!, withReadPlaceholders(invoked[1]!)];
+  const whole = invoked.map((one) => (isList(one) && one.length === 2 && modeOf(one) === "r" ? [...one, null] : one));
+  return isTransaction(whole) ? whole : invoked;
+}
+
 const shortened = (micro: MicroOperation): MicroOperation =>
   /^(?:read|write)$/.test(wordOf(micro[0])) ? [`:${modeOf(micro)}`, micro[1], micro[2]] : micro;
 
