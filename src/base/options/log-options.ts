@@ -52,8 +52,16 @@ export const history = {
     },
     isolation: {
       flag: "--isolation <level>",
-      type: types.oneOf("read-committed", "snapshot-isolation", "serializable", "strict-serializable"),
-      help: "level that transactions must satisfy: read-committed, snapshot-isolation, serializable or strict-serializable (default)",
+      type: types.oneOf(
+        "read-committed",
+        "snapshot-isolation",
+        "strong-session-snapshot-isolation",
+        "repeatable-read",
+        "serializable",
+        "strong-session-serializable",
+        "strict-serializable",
+      ),
+      help: "level that transactions must satisfy: read-committed, snapshot-isolation, strong-session-snapshot-isolation, repeatable-read, serializable, strong-session-serializable or strict-serializable (default)",
     },
     initial: { flag: "--initial <value>", help: "initial value of the object, as JSON or a plain string" },
   }),

@@ -1,13 +1,38 @@
 /** The isolation levels of transactions, and the anomalies that violate them. */
 import type { Operation } from "./operation.ts";
 
-export type Isolation = "read-committed" | "snapshot-isolation" | "serializable" | "strict-serializable";
+export interface IsolationLevel {
+  /** What a transaction may read: any committed versions, one snapshot, or the state just before its own commit. */
+  readonly reads: "committed" | "snapshot" | "latest";
+  /** Which completed transactions a new one must follow: those of its own client, or all. By default, none. */
+  readonly order?: "process" | "realtime";
+}
+
+export type Isolation =
+  | "read-committed"
+  | "snapshot-isolation"
+  | "strong-session-snapshot-isolation"
+  | "repeatable-read"
+  | "serializable"
+  | "strong-session-serializable"
+  | "strict-serializable";
+
+export const isolationLevels: Readonly<Record<Isolation, IsolationLevel>> = {
+  "read-committed": { reads: "committed" },
+  "snapshot-isolation": { reads: "snapshot" },
+  "strong-session-snapshot-isolation": { reads: "snapshot", order: "process" },
+  // Adya's PL-2.99 differs from serializability only for reads by predicate, which these histories do not have.
+  "repeatable-read": { reads: "latest" },
+  serializable: { reads: "latest" },
+  "strong-session-serializable": { reads: "latest", order: "process" },
+  "strict-serializable": { reads: "latest", order: "realtime" },
+};
 
 /** Whether the level is weaker than linearizability. Such a level puts no constraint on real time. */
 export const isWeakIsolation = (level: Isolation | undefined): boolean =>
   level !== undefined && level !== "strict-serializable";
 
-export type DependencyKind = "ww" | "wr" | "rw" | "realtime";
+export type DependencyKind = "ww" | "wr" | "rw" | "process" | "realtime";
 
 export const anomalyDescriptions = {
   G0: "write cycle",

@@ -14,14 +14,17 @@ import {
   type HistoryCheckOptions,
   type HistoryOptions,
   type HistoryResult,
+  hasOverlapInSession,
   type InterpretedHistory,
   inferInitialValue,
+  isolationLevels,
   isWeakIsolation,
   locateViolation,
   type Operation,
   prepareHistory,
   readHistory,
   withoutRealTime,
+  withSessionChains,
 } from "../../../conformance/histories/index.ts";
 import { graphCheckOf } from "../../../conformance/histories/isolation/index.ts";
 import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
@@ -167,7 +170,7 @@ class Phases {
     if (deciding.verdict === "unknown") {
       const limit =
         deciding.check.verdict === "violated"
-          ? "it is not serializable, and only the dependency graph can check a weaker level"
+          ? "no serial order was found, and only the dependency graph can check a weaker level"
           : reasons[watch.limit ?? deciding.check.limit ?? "time"];
       return { diagnostics, explanation: reportOf({ limit }) };
     }
@@ -221,11 +224,13 @@ class Phases {
     const strict = await this.#search(operations, { object });
     if (strict.verdict !== "violated" || !isWeakIsolation(isolation))
       return { check: strict, verdict: strict.verdict, method: "search" };
-    const concurrent = withoutRealTime(operations);
+    const { reads, order } = isolationLevels[isolation];
+    const concurrent = order ? withSessionChains(withoutRealTime(operations)) : withoutRealTime(operations);
     const same = await this.#phase("preparing", () => specification.objectFor(concurrent, options.initial, options));
     assert(typeof same !== "string", "an object does not depend on the order of its operations");
     const check = await this.#search(concurrent, { object: same });
-    const isOpen = check.verdict === "violated" && isolation !== "serializable";
+    // The search asks for more than a level with snapshots does, and also orders a client's overlapping operations.
+    const isOpen = check.verdict === "violated" && (reads !== "latest" || (order && hasOverlapInSession(operations)));
     return { check, verdict: isOpen ? "unknown" : check.verdict, method: "search" };
   }
 

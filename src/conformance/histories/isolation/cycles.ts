@@ -19,10 +19,10 @@ const patterns: readonly Pattern[] = [
  */
 const maxWork = 2_000_000;
 
-/** Cycles without real-time edges come first. With `onlyG1`, anti-dependencies and real time are left out. */
+/** Cycles without process and real-time edges come first. With `onlyG1`, those and anti-dependencies are left out. */
 export function findCycle(graph: Graph, onlyG1: boolean): readonly Edge[] | undefined {
-  const withRealTime = patterns.map(([first, others]): Pattern => [first, [...others, "realtime"]]);
-  for (const pattern of onlyG1 ? patterns.slice(0, 2) : [...patterns, ...withRealTime]) {
+  const withOrders = patterns.map(([first, others]): Pattern => [first, [...others, "process", "realtime"]]);
+  for (const pattern of onlyG1 ? patterns.slice(0, 2) : [...patterns, ...withOrders]) {
     const cycle = shortCycle(graph, pattern);
     if (cycle) return cycle;
   }

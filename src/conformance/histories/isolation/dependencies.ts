@@ -1,6 +1,7 @@
 /** Derives the dependencies that hold in every version order, and the writes whose order the reads leave open. */
 import type { Datum } from "../datum.ts";
-import type { Isolation } from "../isolation-levels.ts";
+import type { DependencyKind, IsolationLevel } from "../isolation-levels.ts";
+import { sessionsOf } from "../sessions.ts";
 import { type Edge, Graph } from "./graph.ts";
 import type { Transaction } from "./transaction.ts";
 import type { KeyVersions, Version, Versions, Write } from "./versions.ts";
@@ -23,13 +24,20 @@ export class Dependencies {
   readonly #hasAntiDependencies: boolean;
 
   /** With `lag`, a transaction follows all that completed more than this many events before its invocation. */
-  constructor(transactions: readonly Transaction[], versions: Versions, isolation: Isolation, lag?: number) {
-    this.graph = new Graph(transactions, isolation === "snapshot-isolation");
+  constructor(
+    transactions: readonly Transaction[],
+    versions: Versions,
+    { reads, order }: IsolationLevel,
+    lag?: number,
+  ) {
+    this.graph = new Graph(transactions, reads === "snapshot");
     this.#versions = versions;
-    this.#hasAntiDependencies = isolation !== "read-committed";
+    this.#hasAntiDependencies = reads !== "committed";
     for (const key of versions.keys.values()) this.#addKey(key);
     const committed = transactions.filter((one) => versions.committed.has(one));
-    if (lag !== undefined) this.#addRealTime(committed, lag);
+    if (order === "realtime" || lag !== undefined) this.#addTimeOrder("realtime", committed, lag);
+    if (order === "process")
+      for (const session of sessionsOf(committed, (one) => one.operation)) this.#addTimeOrder("process", session);
   }
 
   #addKey(versions: KeyVersions): void {
@@ -90,7 +98,7 @@ export class Dependencies {
   }
 
   /** Links the completions to a path of auxiliary nodes, and that path to the later invocations. */
-  #addRealTime(committed: readonly Transaction[], lag: number): void {
+  #addTimeOrder(kind: DependencyKind, committed: readonly Transaction[], lag = 0): void {
     const { graph } = this;
     const completed = committed.filter(({ operation }) => operation.outcome === "ok");
     const byEnd = completed.toSorted((a, b) => a.operation.end - b.operation.end);
@@ -101,7 +109,7 @@ export class Dependencies {
       if (hasEnded()) {
         const next = graph.addNode();
         if (now !== undefined) graph.add({ from: now, to: next, kind: "link" });
-        while (hasEnded()) graph.add({ from: graph.commit(byEnd[passed++]!), to: next, kind: "realtime" });
+        while (hasEnded()) graph.add({ from: graph.commit(byEnd[passed++]!), to: next, kind });
         now = next;
       }
       if (now !== undefined) graph.add({ from: now, to: graph.start(transaction), kind: "link" });
@@ -111,7 +119,7 @@ export class Dependencies {
       const { chain } = transaction.operation;
       if (chain === undefined) continue;
       const before = lastOfChain.get(chain);
-      if (before) graph.add(graph.edge("realtime", before, transaction));
+      if (before) graph.add(graph.edge(kind, before, transaction));
       lastOfChain.set(chain, transaction);
     }
   }

@@ -4,6 +4,11 @@ import type { Edge, Graph } from "./graph.ts";
 import { type Transaction, transactionText, valueText, type Workload } from "./transaction.ts";
 import type { InvalidRead } from "./versions.ts";
 
+const orderNames = new Map([
+  ["process", "a client's own order"],
+  ["realtime", "real time"],
+]);
+
 const named = (transactions: readonly Transaction[]): IsolationAnomaly["transactions"] =>
   transactions.map(({ operation }, at) => ({ name: `T${at + 1}`, operation, text: transactionText(operation) }));
 
@@ -28,7 +33,8 @@ export function explainCycle(
     const inferred = edge.isInferred ? " (the opposite order of the two writes also leads to a cycle)" : "";
     return { from, to, kind: edge.kind as DependencyKind, reason: reasonFor(edge, from, to, workload) + inferred };
   });
-  const description = anomalyDescriptions[name] + (countOf("realtime", steps) > 0 ? ", through real time" : "");
+  const order = steps.map(({ kind }) => orderNames.get(kind)).find(Boolean);
+  const description = anomalyDescriptions[name] + (order ? `, through ${order}` : "");
   return { name, description, transactions: named(transactions), cycle };
 }
 
@@ -57,7 +63,7 @@ const rotated = (edges: readonly Edge[], first: number): readonly Edge[] => [
   ...edges.slice(0, first),
 ];
 
-/** Removes the links, and joins edges that follow the versions of one key or real time, since both are transitive. */
+/** Removes the links, and joins edges that follow the versions of one key, a session or real time: each is transitive. */
 function shortened(edges: readonly Edge[], graph: Graph): readonly Edge[] {
   const join = (all: readonly Edge[], canJoin: (one: Edge, next: Edge) => boolean) => {
     const joined: Edge[] = [];
@@ -75,13 +81,14 @@ function shortened(edges: readonly Edge[], graph: Graph): readonly Edge[] {
   const direct = join(rotated(edges, first), (_, next) => next.kind === "link");
   return join(direct, (one, next) => {
     if (graph.transactionAt(one.from) === graph.transactionAt(next.to)) return false;
-    if (one.kind === "realtime") return next.kind === "realtime";
+    if (orderNames.has(one.kind)) return next.kind === one.kind;
     return next.kind === "ww" && one.later === next.earlier;
   });
 }
 
 function reasonFor({ kind, key, earlier, later }: Edge, from: string, to: string, workload: Workload): string {
   if (kind === "realtime") return `${from} completed before ${to} was invoked`;
+  if (kind === "process") return `one client completed ${from} before it invoked ${to}`;
   const isList = workload.kind === "lists";
   const wrote = isList ? "appended" : "wrote";
   const [place, value] = [`key ${valueText(key!)}`, valueText(earlier!.value)];

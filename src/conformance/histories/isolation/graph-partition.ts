@@ -3,15 +3,16 @@ import { assert } from "../../../base/source/index.ts";
 import type { Anomaly } from "../anomaly.ts";
 import type { GraphCheckFor } from "../check.ts";
 import type { Datum } from "../datum.ts";
-import type { Isolation, IsolationAnomaly } from "../isolation-levels.ts";
+import { type Isolation, type IsolationAnomaly, type IsolationLevel, isolationLevels } from "../isolation-levels.ts";
 import type { Operation } from "../operation.ts";
 import type { PartitionCheck, PartitionResult } from "../partition.ts";
+import { sessionsOf } from "../sessions.ts";
 import { findCycle } from "./cycles.ts";
 import { Dependencies } from "./dependencies.ts";
 import { explainConflict, explainCycle, explainRead } from "./explain.ts";
 import { verifyExecution } from "./replay.ts";
 import { TopologicalOrder } from "./topological-order.ts";
-import { transactionsOf, transactionText, type Workload, workloadOf } from "./transaction.ts";
+import { type Transaction, transactionsOf, transactionText, type Workload, workloadOf } from "./transaction.ts";
 import { VersionSearch } from "./version-search.ts";
 import { Versions } from "./versions.ts";
 
@@ -45,7 +46,7 @@ class GraphPartition implements PartitionCheck {
     this.#key = key;
     this.#operations = operations;
     this.ends = operations.filter(({ outcome }) => outcome === "ok").length;
-    this.#steps = this.#decide(workload, isolation);
+    this.#steps = this.#decide(workload, isolationLevels[isolation]);
   }
 
   get bytes(): number {
@@ -69,18 +70,12 @@ class GraphPartition implements PartitionCheck {
     }
   }
 
-  *#decide(workload: Workload, isolation: Isolation): Generator<void, IsolationAnomaly | undefined> {
+  *#decide(workload: Workload, level: IsolationLevel): Generator<void, IsolationAnomaly | undefined> {
     const transactions = transactionsOf(this.#operations, workload);
-    const isStrict = isolation === "strict-serializable";
     const versions = new Versions(transactions, workload);
     const { invalidRead, committed } = versions;
     if (invalidRead && invalidRead.name !== "incompatible order") return explainRead(invalidRead);
-    const { graph, unordered, lostUpdate } = new Dependencies(
-      transactions,
-      versions,
-      isolation,
-      isStrict ? 0 : undefined,
-    );
+    const { graph, unordered, lostUpdate } = new Dependencies(transactions, versions, level);
     if (lostUpdate) {
       const worse = invalidRead ? undefined : findCycle(graph, true);
       return explainCycle(worse ?? lostUpdate, graph, workload, worse ? undefined : "lost update");
@@ -98,17 +93,24 @@ class GraphPartition implements PartitionCheck {
     }
     // Without real time, a wrong guess may be refuted only far away. An order that respects it is also valid, so try that first.
     let timely: TopologicalOrder | undefined;
-    for (const lag of isStrict || unordered.length === 0 ? [] : lags)
-      timely ??= yield* this.#tryToOrder(new Dependencies(transactions, versions, isolation, lag), byEnd);
+    if (level.order !== "realtime" && unordered.length > 0) {
+      for (const lag of lags)
+        timely ??= yield* this.#tryToOrder(new Dependencies(transactions, versions, level, lag), byEnd);
+      // If the file lists one client after another, each client's own order is all that is left of real time.
+      timely ??= yield* this.#tryToOrder(
+        new Dependencies(transactions, versions, { ...level, order: "process" }),
+        interleaveSessions(completed).map((one) => graph.commit(one)),
+      );
+    }
     this.#search = new VersionSearch(graph, order);
     const cycles = timely ? undefined : yield* this.#search.run(unordered);
     if (cycles) return explainConflict(cycles, graph, workload);
 
     const found = timely ?? order;
     const commits = [...committed].map((one) => graph.commit(one));
-    if (isolation !== "read-committed") {
+    if (level.reads !== "committed") {
       const starts = [...committed].map((one) => graph.start(one));
-      verifyExecution(found.transactionsAt([...starts, ...commits]), workload, isStrict);
+      verifyExecution(found.transactionsAt([...starts, ...commits]), workload, level);
     }
     this.#order = found.transactionsAt(commits).map(({ operation }) => operation);
     return undefined;
@@ -151,6 +153,13 @@ class GraphPartition implements PartitionCheck {
     return this.summary();
   }
 }
+
+/** Orders the transactions as if all clients had started together, ended together, and worked at a steady rate. */
+const interleaveSessions = (transactions: readonly Transaction[]): readonly Transaction[] =>
+  sessionsOf(transactions, (one) => one.operation)
+    .flatMap((session) => session.map((one, at) => ({ one, progress: (at + 0.5) / session.length })))
+    .sort((a, b) => a.progress - b.progress)
+    .map(({ one }) => one);
 
 /** The anomaly in the terms of the search: none of its transactions can come first, and the last response reveals it. */
 function asViolation({ transactions, cycle, reason }: IsolationAnomaly): Anomaly {

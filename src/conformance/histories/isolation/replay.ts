@@ -1,18 +1,28 @@
 /** Verifies an execution by running its transactions on a store, independently of the graph that produced it. */
 import { assert, cached } from "../../../base/source/index.ts";
 import { type Datum, sameDatum } from "../datum.ts";
+import type { IsolationLevel } from "../isolation-levels.ts";
 import { type Identity, identityOf, itemsOf, type Transaction, type Workload } from "./transaction.ts";
 
 /** Each transaction occurs twice in `events`: it reads its snapshot at the first, and commits at the second. */
-export function verifyExecution(events: readonly Transaction[], { kind, initial }: Workload, isStrict: boolean): void {
+export function verifyExecution(
+  events: readonly Transaction[],
+  { kind, initial }: Workload,
+  { order }: IsolationLevel,
+): void {
   /** All values that have been committed to each key. */
   const store = new Map<Identity, Datum[]>();
   const running = new Map<Transaction, Map<Identity, Datum[]>>();
   const locked = new Set<Identity>();
-  let latestBegin = Number.NEGATIVE_INFINITY;
+  /** The latest invocation among the transactions that have started: by client for sessions, or else under one key. */
+  const latestBegins = new Map<string, number>();
   for (const transaction of events) {
     const buffered = running.get(transaction);
+    const { client, begin, end, outcome } = transaction.operation;
+    const group = order === "process" ? client : "";
+    const latestBegin = Math.max(latestBegins.get(group) ?? begin, begin);
     if (buffered) {
+      assert(!order || latestBegin < end, "the execution violates the order that the level requires");
       for (const [key, values] of buffered) {
         const committed = cached(store, key, () => []);
         for (const value of values) committed.push(value);
@@ -21,8 +31,7 @@ export function verifyExecution(events: readonly Transaction[], { kind, initial 
       running.delete(transaction);
       continue;
     }
-    latestBegin = Math.max(latestBegin, transaction.operation.begin);
-    assert(!isStrict || latestBegin < transaction.operation.end, "the execution violates the real-time order");
+    if (order === "realtime" || outcome === "ok") latestBegins.set(group, latestBegin);
     const writes = new Map<Identity, Datum[]>();
     running.set(transaction, writes);
     for (const { isWrite, key, value } of transaction.accesses) {

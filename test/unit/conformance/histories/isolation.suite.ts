@@ -7,14 +7,27 @@ import { jsonLines, randomIntegers, transactionEvents } from "./random-transacti
 
 export const levels = ["read-committed", "snapshot-isolation", "serializable", "strict-serializable"] as const;
 
-/** `states` holds the store after each commit so far, as the values written to each key. */
-function hasCommitOrder(remaining, kind, level, states = [{}]): boolean {
+/** The levels that are not part of that sequence from weak to strong. */
+export const otherLevels = ["strong-session-snapshot-isolation", "repeatable-read", "strong-session-serializable"];
+
+/**
+ * `states` holds the store after each commit so far, as the values written to each key. `lastCommits` has the index
+ * in `states` of each client's latest successful commit.
+ */
+function hasCommitOrder(remaining, kind, level, states = [{}], lastCommits = {}): boolean {
   if (remaining.every(({ outcome }) => outcome !== "ok")) return true;
   const latest = states.at(-1);
   return remaining.some((next) => {
     if (next.outcome === "fail") return false;
     if (level === "strict-serializable" && remaining.some((one) => one.outcome === "ok" && one.end < next.begin))
       return false;
+    const inSession = level.startsWith("strong-session") && next.outcome === "ok";
+    if (
+      inSession &&
+      remaining.some((one) => one.outcome === "ok" && one.client === next.client && one.end < next.begin)
+    )
+      return false;
+    const snapshots = states.slice(inSession ? lastCommits[next.client] : 0);
     const own = {};
     const reads = [];
     for (const [mode, key, value] of next.result ?? next.call.value) {
@@ -31,7 +44,7 @@ function hasCommitOrder(remaining, kind, level, states = [{}]): boolean {
     const isAllowed =
       level === "read-committed"
         ? reads.every((read) => states.some(read))
-        : (level === "snapshot-isolation" ? states : [latest]).some(isSnapshot);
+        : (level.endsWith("snapshot-isolation") ? snapshots : [latest]).some(isSnapshot);
     if (!isAllowed) return false;
     const after = { ...latest };
     for (const key in own) after[key] = [...(latest[key] ?? []), ...own[key]];
@@ -40,6 +53,7 @@ function hasCommitOrder(remaining, kind, level, states = [{}]): boolean {
       kind,
       level,
       [...states, after],
+      inSession ? { ...lastCommits, [next.client]: states.length } : lastCommits,
     );
   });
 }
@@ -50,7 +64,7 @@ const check = (operations, kind, isolation) =>
 
 export function isolationTests(sample: Sample): void {
   it.each(["lists", "registers"])("agrees with brute force on small histories of %s, at every level", (kind) => {
-    const levelsSatisfied = new Set<number>();
+    const levelsSatisfied = new Set<string>();
     for (const seed of sample.seeds(sample.isExtended ? 20_000 : 600)) {
       const random = randomIntegers(-seed);
       const reads = ["latest", "snapshot", "any", "any"][random(4)];
@@ -58,14 +72,17 @@ export function isolationTests(sample: Sample): void {
       const operations = operationsOf(
         transactionEvents(seed, { kind, reads, ...sizes, timeouts: 10, lies: 15 * random(2) }),
       );
-      const expected = levels.map((level) => hasCommitOrder(operations, kind, level));
-      const found = levels.map((level) => check(operations, kind, level).verdict);
+      const all = [...levels, ...otherLevels];
+      const expected = all.map((level) => hasCommitOrder(operations, kind, level));
+      const found = all.map((level) => check(operations, kind, level).verdict);
       expect(found, `seed ${seed}`).toEqual(expected.map((holds) => (holds ? "linearizable" : "violated")));
       if (expected[1] && !expected[2])
         expect(check(operations, kind, "serializable").partitions[0].anomaly.name, `seed ${seed}`).toBe("G2");
-      levelsSatisfied.add(expected.filter(Boolean).length);
+      levelsSatisfied.add(expected.map(Number).join(""));
     }
-    expect(levelsSatisfied.size).toBe(levels.length + 1);
+    expect([...levelsSatisfied]).toEqual(
+      expect.arrayContaining(["0000000", "1000000", "1100100", "1110010", "1110111", "1111111"]),
+    );
   });
 
   it.each(["lists", "registers"])(

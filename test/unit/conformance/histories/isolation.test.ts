@@ -2,16 +2,18 @@
 import { expect, it } from "vitest";
 import { standardSample } from "../../../sample.ts";
 import { event, op, runHistory } from "./history-command.ts";
-import { isolationTests, levels } from "./isolation.suite.ts";
+import { isolationTests, levels, otherLevels } from "./isolation.suite.ts";
 import { jsonLines, transactionEvents } from "./random-transactions.js";
 
 const serial = (...transactions: string[]) => transactions.map((text) => op("txn", `[${text}]`)).join("");
 const ending = (type: string, text: string) => event("invoke", "txn", `[${text}]`) + event(type, "txn", `[${text}]`);
 const skew = serial("[:r :x nil] [:w :y 1]", "[:r :y nil] [:w :x 1]");
 
-async function outcomes(history: string, ...options: string[]) {
+const outcomes = (history: string, ...options: string[]) => outcomesAt(levels, history, ...options);
+
+async function outcomesAt(chosen: readonly string[], history: string, ...options: string[]) {
   const found = [];
-  for (const level of levels) {
+  for (const level of chosen) {
     const { exit, output } = await runHistory(history, ["--isolation", level, "--json", ...options]);
     found.push(JSON.parse(output).results[0]?.partitions[0].anomaly?.name ?? exit);
   }
@@ -48,6 +50,25 @@ it.each([
   ["no transactions", op("write", "1"), [151, 151, 151, 0]],
 ])("judges a history with %s", async (_, history, expected) => {
   expect(await outcomes(history)).toEqual(expected);
+});
+
+const byOther = (history: string) => history.replaceAll(":process 0", ":process 1");
+
+it.each([
+  ["a client that misses its own write", serial("[:w :x 1]", "[:r :x nil]"), ["G-single", 0, "G-single"]],
+  ["a client that misses another's write", serial("[:w :x 1]") + byOther(serial("[:r :x nil]")), [0, 0, 0]],
+  ["write skew", serial("[:r :x nil] [:w :y 1]") + byOther(serial("[:r :y nil] [:w :x 1]")), [0, "G2", "G2"]],
+  ["its own repeated value, missed", serial("[:w :x 1]", "[:w :x 1]", "[:r :x nil]"), [3, 0, 12]],
+  ["another's repeated value, missed", serial("[:w :x 1]", "[:w :x 1]") + byOther(serial("[:r :x nil]")), [0, 0, 0]],
+])("judges sessions and repeatable read for %s", async (_, history, expected) => {
+  expect(await outcomesAt(otherLevels, history)).toEqual(expected);
+});
+
+it("accepts a read without a placeholder, but not a completion without its value", async () => {
+  const read = (result: string) =>
+    serial("[:w :x 1]") + event("invoke", "txn", "[[:r :x]]") + event("ok", "txn", result);
+  expect(await outcomes(read("[[:r :x nil]]"))).toEqual([0, 0, 0, "G-single"]);
+  expect((await runHistory(read("[[:r :x]]"))).exit).toBe(151);
 });
 
 it("starts registers with --initial", async () => {

@@ -60,7 +60,7 @@ export function historyContent(report: HistoryReport) {
         ? []
         : [
             isWeakIsolation(isolation)
-              ? "no serial order explains all reads"
+              ? "no serial order that this level allows explains all reads"
               : `the violation was not located: ${limit}`,
           ],
     };

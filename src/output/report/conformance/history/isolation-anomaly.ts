@@ -9,7 +9,10 @@ import {
 export const isolationTitles: Readonly<Record<Isolation, string>> = {
   "read-committed": "read committed",
   "snapshot-isolation": "snapshot isolation",
+  "strong-session-snapshot-isolation": "strong session snapshot isolation",
+  "repeatable-read": "repeatable read",
   serializable: "serializability",
+  "strong-session-serializable": "strong session serializability",
   "strict-serializable": "strict serializability",
 };
 
