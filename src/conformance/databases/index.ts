@@ -6,6 +6,7 @@ export {
   type Reply,
   ServerError,
   type ServerKind,
+  type ServerOmission,
   type ServerRequest,
   type StatementText,
   UnmergeableError,

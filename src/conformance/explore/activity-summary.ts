@@ -3,10 +3,11 @@ import type { CheckedSystem } from "./checked-system.ts";
 import { maxSpins } from "./event-loop.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { idleRounds } from "./idle-timers.ts";
+import { type OmissionSite, omissionsOf } from "./omissions.ts";
 import type { Settings } from "./options.ts";
-import type { ExploreOutcome } from "./outcome.ts";
+import type { ExploreOutcome, Omission } from "./outcome.ts";
 import type { UserCode } from "./user-code.ts";
-import { messageOf } from "./violations.ts";
+import { messageOf, sourceOf } from "./violations.ts";
 
 const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
@@ -108,6 +109,15 @@ export class ActivitySummary {
       advice:
         "the search works on copies, and runs the code many times; read them from the argument, as in `({ db }) => …`",
     };
+  }
+
+  omissions({ runtime, servers }: UserCode): Omission[] {
+    const sites: OmissionSite[] = [];
+    for (const { who, signal, site } of runtime.signalListeners.values())
+      sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
+    for (const [owner, { omissions }] of servers)
+      for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
+    return omissionsOf(sites, this.#settings);
   }
 
   assumptions({ runtime, modules, servers }: UserCode): string[] {

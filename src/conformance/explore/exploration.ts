@@ -95,6 +95,7 @@ class Exploration {
     const requested = Object.entries({ always, atEnd, model: as, invariant }).flatMap(([kind, given]) =>
       given ? [kind] : [],
     );
+    const omissions = verdict.verdict === "violated" ? [] : (activity?.omissions(this.#code) ?? []);
     const outcome: ExploreOutcome = {
       ...verdict,
       mode: this.#mode,
@@ -111,7 +112,14 @@ class Exploration {
         ...(now === undefined ? {} : { now }),
       },
       assumptions:
-        verdict.verdict === "violated" ? [] : [...(activity?.assumptions(this.#code) ?? []), ...this.#code.assumptions],
+        verdict.verdict === "violated"
+          ? []
+          : [
+              ...omissions.map(({ message }) => message),
+              ...(activity?.assumptions(this.#code) ?? []),
+              ...this.#code.assumptions,
+            ],
+      ...(omissions.length > 0 && { omissions }),
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
       warnings: [
         ...(activity?.warnings({ verdict: verdict.verdict, mode: this.#mode }) ?? []),

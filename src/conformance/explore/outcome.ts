@@ -207,6 +207,17 @@ export type InconclusiveCause =
   /** The model was not searched far enough to accept or reject a step. */
   | "modelBudget";
 
+/** Something that the code depends on, and that the search has left out. */
+export interface Omission {
+  /** Such as `signal` or `sessionLock`. Later versions may add kinds. */
+  readonly kind: string;
+  /** The first statement or signal of that kind. */
+  readonly subject: string;
+  readonly source?: SourceLine;
+  /** What was left out, and what to do about it. It is also one of the `assumptions`. */
+  readonly message: string;
+}
+
 interface OutcomeBase {
   /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
   readonly mode: "exhaustive" | "bounded" | "random" | "replay";
@@ -223,6 +234,8 @@ interface OutcomeBase {
   readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
+  /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
+  readonly omissions?: readonly Omission[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */
   readonly warnings: readonly string[];
   readonly statistics: ExploreStatistics;

@@ -67,6 +67,13 @@ export interface DataChange {
   readonly after?: string;
 }
 
+/**
+ * A behaviour of a real server that the search may leave out. `explore/omissions.ts` has the wording of each.
+ *
+ *     sessionLock   the request takes a lock that ends with its session
+ */
+export type ServerOmission = "sessionLock";
+
 /** The same history must give the same reply. */
 export interface Reply {
   /** All output for the session so far, including pushed messages. Empty if the request is blocked. */
@@ -75,6 +82,8 @@ export interface Reply {
   /** Whether the server may push messages to the session from now on. */
   readonly listens?: boolean;
   readonly usesRandom?: boolean;
+  /** What the request touches that the search may leave out. The verdict names it, with the statement. */
+  readonly omissions?: readonly ServerOmission[];
   /** The answer in a few words, for traces. Empty if it says nothing new. */
   readonly summary: string;
   readonly isError?: boolean;

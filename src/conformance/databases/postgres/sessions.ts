@@ -67,6 +67,7 @@ export class Sessions {
       isBlocked: kind !== "receive" && session.running !== undefined,
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
+      omissions: code.includes("advisory_lock") ? ["sessionLock"] : [],
       summary: isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
       changes: session.running ? [] : events.flatMap((event) => changesOf(event, this.copy.schema)),

@@ -10,7 +10,7 @@ import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
 import { watchOutsidePromises } from "./globals/outside-promises.ts";
 import { Patches } from "./globals/patches.ts";
-import { hookProcess } from "./globals/process.ts";
+import { hookProcess, type SignalListeners } from "./globals/process.ts";
 import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
 import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
@@ -63,6 +63,7 @@ export class Runtime {
   readonly realNow = realNow;
   readonly hosts = new HttpHosts();
   readonly disk = new DiskSnapshot();
+  readonly signalListeners: SignalListeners = new Map();
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
@@ -158,18 +159,19 @@ export class Runtime {
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.#addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
-    for (const realm of [...this.#realms].reverse())
+    for (const realm of [...this.#realms].reverse()) {
+      hookProcess(patches, realm, this.signalListeners);
       for (const hook of [
         hookReadings,
         hookTimers,
         hookFetch,
         hookOutput,
-        hookProcess,
         hookWebAssembly,
         hookUnannouncedWork,
         hookErrorStacks,
       ])
         hook(patches, realm);
+    }
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();
     for (const scope of this.#scopes) scope.hookCaptured(patches, { ...readingSubstitutes, fetch: virtualFetch });

@@ -5,6 +5,7 @@ import {
   type Entry,
   type Server,
   ServerError,
+  type ServerOmission,
   type ServerRequest,
   type ServerStep,
   type StateFacts,
@@ -29,6 +30,8 @@ export class ServerSearch {
   isExact: boolean;
   /** What has made merging unsafe. */
   unmergeable: string | undefined;
+  /** The first statement that has touched each kind of omission. */
+  readonly omissions = new Map<ServerOmission, string>();
   /** What the clock shows at the virtual time 0. */
   startTime = Number.NaN;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
@@ -85,6 +88,8 @@ export class ServerSearch {
     const asked = attempt(() => this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, request)));
     if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
     const step = asked.value;
+    for (const omission of step.reply.omissions ?? [])
+      cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
     return step;
   }

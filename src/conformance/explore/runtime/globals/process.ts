@@ -1,10 +1,18 @@
 /** Gives each node its own `process.env` and async contexts, and keeps it from affecting the real process. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { currentActivity } from "../step/activity.ts";
+import type { CallSite } from "../../../interception/index.ts";
+import { callerSite } from "../errors/source-lines.ts";
+import { currentActivity, outsideActivity } from "../step/activity.ts";
 import type { Realm } from "../values/realm.ts";
 import type { Patches } from "./patches.ts";
 
-export function hookProcess(patches: Patches, { process }: Realm): void {
+/** The first listener for a signal that each file has added. None of them ever runs, which the verdict says. */
+export type SignalListeners = Map<
+  string | undefined,
+  { readonly who: string; readonly signal: string; readonly site: CallSite }
+>;
+
+export function hookProcess(patches: Patches, { process }: Realm, listeners: SignalListeners): void {
   for (const key of ["exit", "abort", "kill"])
     patches.hook(process, key, ({ activity }) => {
       const advice = "That would affect the test. Throw an error or return instead.";
@@ -12,11 +20,14 @@ export function hookProcess(patches: Patches, { process }: Realm): void {
     });
   // A node gets no signal, and a crash runs no exit handler.
   for (const key of ["on", "once", "addListener", "prependListener", "prependOnceListener"])
-    patches.hook(process, key, ({ self, original }, event: unknown) =>
-      /^(?:SIG[A-Z\d]+|exit|beforeExit|uncaughtException\w*|unhandledRejection|warning)$/.test(String(event))
-        ? self
-        : original(),
-    );
+    patches.hook(process, key, ({ activity, self, original }, event: unknown) => {
+      const name = String(event);
+      if (/^(?:exit|beforeExit|uncaughtException\w*|unhandledRejection|warning)$/.test(name)) return self;
+      if (!/^SIG[A-Z\d]+$/.test(name)) return original();
+      const site = activity.isReplay ? undefined : outsideActivity(callerSite);
+      if (site && !listeners.has(site.file)) listeners.set(site.file, { who: activity.who, signal: name, site });
+      return self;
+    });
   patches.interceptReads(process, "env", (real) => currentActivity()?.node?.process.envOver(real as object) ?? real);
   patches.hook(AsyncLocalStorage.prototype, "_enable", ({ activity, self, original }) => {
     activity.node?.process.adoptStorage(self as AsyncLocalStorage<unknown>);

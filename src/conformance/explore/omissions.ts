@@ -1,0 +1,45 @@
+/**
+ * What a search leaves out although the code depends on it, such as a signal for which a node listens. Each kind becomes
+ * one line of the verdict's assumptions, however often the code touches it, with the first place and what to do.
+ */
+import { relative } from "node:path";
+import type { ServerOmission } from "../databases/index.ts";
+import type { Settings } from "./options.ts";
+import type { Omission, SourceLine } from "./outcome.ts";
+
+/** A place at which the code touches something that the search leaves out. */
+export interface OmissionSite {
+  readonly kind: ServerOmission | "signal";
+  /** The store, or a description of the code, such as `node shop`. */
+  readonly owner: string;
+  /** The statement or the signal. */
+  readonly subject: string;
+  readonly source?: SourceLine;
+}
+
+/** Returns the line of the verdict, or undefined if the settings cover that kind. `subject` is quoted and shortened. */
+type Wording = (owner: string, subject: string, settings: Settings) => string | undefined;
+
+const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
+  signal: (owner, subject) =>
+    `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
+  sessionLock: (owner, subject) =>
+    `${owner} never ends an idle session, which would release the lock of ${subject} under its holder`,
+};
+
+const maxSubjectLength = 60;
+
+function subjectText({ subject, source }: OmissionSite): string {
+  const text = subject.length > maxSubjectLength ? `${subject.slice(0, maxSubjectLength - 1)}…` : subject;
+  return `\`${text}\`${source ? ` at ${relative(".", source.file)}:${source.line}` : ""}`;
+}
+
+/** One omission for each kind among `sites`, in a fixed order. A line of the user's is preferred to one of a package. */
+export function omissionsOf(sites: readonly OmissionSite[], settings: Settings): Omission[] {
+  return Object.entries(wordings).flatMap(([kind, wording]) => {
+    const all = sites.filter((site) => site.kind === kind);
+    const site = all.find(({ source }) => !source?.file.includes("node_modules")) ?? all[0];
+    const message = site && wording(site.owner, subjectText(site), settings);
+    return message ? { kind, subject: site.subject, ...(site.source && { source: site.source }), message } : [];
+  });
+}
