@@ -6,6 +6,7 @@ export type { WithChecks } from "./api/code-checks.ts";
 export { type ConformOptions, type ConformResult, conform, type LogSource } from "./api/conform.ts";
 export {
   type PostgresData,
+  type PostgresOptions,
   postgres,
   type RedisData,
   redis,

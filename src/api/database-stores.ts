@@ -32,6 +32,15 @@ export interface ServerOptions {
   readonly now?: Date | number | string;
 }
 
+/** Options of {@link postgres}. */
+export interface PostgresOptions extends ServerOptions {
+  /**
+   * Where a request that writes pauses, so that others can overlap with it: before it commits (`"commits"`, the default),
+   * also before each writing statement and after each row (`"rows"`), or nowhere (`"none"`), which misses common races.
+   */
+  readonly overlap?: "commits" | "rows" | "none";
+}
+
 /** A private server. Nodes connect to it with their own clients, and conditions see its committed `Data`. */
 export interface ServerStore<Data> {
   readonly url: string;
@@ -68,7 +77,7 @@ export type RedisData = Record<string, any>;
  *   atEnd: ({ db }) => db.bookings.length === 1,
  * });
  */
-export function postgres<Data = PostgresData>(options: ServerOptions = {}): Promise<ServerStore<Data>> {
+export function postgres<Data = PostgresData>(options: PostgresOptions = {}): Promise<ServerStore<Data>> {
   return enqueue("postgres", options, callerOf(postgres));
 }
 
@@ -78,11 +87,11 @@ export function redis<Data = RedisData>(options: ServerOptions = {}): Promise<Se
 }
 
 /** An address is never quoted, since it may hold a password. */
-function problemWith(options: unknown): string | undefined {
+function problemWith(kind: ServerKind, options: unknown): string | undefined {
   const isAddress = (name: string) => /^(?:url|uri|connection\w*|host|port|database|socket)$/.test(name);
   if (!isOptionsObject(options) || Object.keys(options).some(isAddress))
     return "expected options such as `{ setup }`. Lockstep starts a private server, and accepts no URL of an existing one";
-  const validated = validateOptions("server", options);
+  const validated = validateOptions(kind === "postgres" ? kind : "server", options);
   return "problem" in validated ? validated.problem : undefined;
 }
 
@@ -90,11 +99,11 @@ let sharedThread: DatabaseThread | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Each `setup` has the environment to itself. */
-async function enqueue<Data>(kind: ServerKind, options: ServerOptions, caller: Caller): Promise<ServerStore<Data>> {
+async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller: Caller): Promise<ServerStore<Data>> {
   const activity = currentActivity();
   if (activity)
     throw activity.refuse("usage", `calls \`${kind}()\``, `Call it before the search: \`const db = await ${kind}()\`.`);
-  const problem = problemWith(options);
+  const problem = problemWith(kind, options);
   if (problem) throw errorAt(caller, `${kind}(): ${problem}`);
   const entry: { store?: ServerStore<Data> } = {};
   createdStores.push(entry);
@@ -110,7 +119,7 @@ async function enqueue<Data>(kind: ServerKind, options: ServerOptions, caller: C
 
 async function createStore<Data>(
   kind: ServerKind,
-  { setup, allow = [], bin, exact = false, now: time }: ServerOptions,
+  { setup, allow = [], bin, exact = false, now: time, overlap = "commits" }: PostgresOptions,
 ): Promise<ServerStore<Data>> {
   if (!sharedThread || sharedThread.failure)
     sharedThread = new DatabaseThread(join(files.packageFolder, "dist", "database-thread.js"));
@@ -120,6 +129,7 @@ async function createStore<Data>(
     bin: bin && resolve(bin),
     env: { ...process.env },
     now: now ?? epoch,
+    overlap,
   });
   openStores.set(port, { kind, hasSetupFunction: typeof setup === "function" });
   const close = async () => {
@@ -147,6 +157,6 @@ async function createStore<Data>(
   const { hostname: host, username: user, password, pathname } = new URL(url);
   const store = Object.freeze({ url, host, port, user, password, database: pathname.slice(1), close });
   for (const constant of [store, close]) heldValues.set(constant, () => []);
-  servers.set(store, { kind, port, thread, isExact: exact, now });
+  servers.set(store, { kind, port, thread, isExact: exact, now, overlap });
   return store;
 }

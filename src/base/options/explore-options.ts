@@ -58,6 +58,8 @@ export const server = {
   now: { library: time },
 };
 
+export const postgres = { ...server, overlap: { library: types.oneOf("commits", "rows", "none") } };
+
 export const explore = {
   stores: { library: types.record("an object such as `{ db: new Map() }`") },
   nodes: { library: types.record("an object of functions, such as `{ app: ({ db }) => run(db) }`") },

@@ -1,14 +1,15 @@
 /** Connects the objects that `postgres` and `redis` return to their servers. */
-import type { ServerKind } from "./core/server.ts";
+import type { Overlap, ServerKind } from "./core/server.ts";
 import type { DatabaseThread } from "./thread-client.ts";
 
 export interface Server {
   readonly kind: ServerKind;
   readonly port: number;
   readonly thread: DatabaseThread;
-  /** The options `exact` and `now`. */
+  /** The options `exact`, `now` and `overlap`. */
   readonly isExact: boolean;
   readonly now: number | undefined;
+  readonly overlap: Overlap;
 }
 
 export const servers = new WeakMap<object, Server>();

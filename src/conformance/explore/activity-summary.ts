@@ -12,6 +12,12 @@ import { messageOf, sourceOf } from "./violations.ts";
 const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
 
+const overlapAssumptions = {
+  commits: "a request was interrupted only at a lock and before its commit",
+  rows: "a request was interrupted only at a lock, around each row that it writes, and before its commit",
+  none: 'a request and its commit ran as one step, which PostgreSQL does not guarantee; remove `overlap: "none"` to find races within a statement',
+} as const;
+
 /** Random runs use one system after the other, and only this summary of them is kept. */
 export class ActivitySummary {
   nodeStates = 0;
@@ -123,10 +129,12 @@ export class ActivitySummary {
   assumptions({ runtime, modules, servers }: UserCode): string[] {
     const { random, seeds, replay } = this.#settings;
     const assumptions: string[] = [];
-    if (servers.size > 0)
-      assumptions.push(
-        `in ${[...servers.keys()].join(", ")}, a statement is atomic unless it blocks, and so is a query with several statements`,
+    for (const [overlap, text] of Object.entries(overlapAssumptions)) {
+      const names = [...servers].flatMap(([name, { server }]) =>
+        server.kind === "postgres" && server.overlap === overlap ? name : [],
       );
+      if (names.length > 0) assumptions.push(`in ${names.join(", ")}, ${text}`);
+    }
     if (this.#mergedServers.size > 0)
       assumptions.push(
         `states of ${[...this.#mergedServers].join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,

@@ -14,7 +14,7 @@ import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
 import type { Run } from "./run.ts";
 import type { SearchPlan } from "./search-plan.ts";
-import { findShortest } from "./shortening.ts";
+import { closePauses, findShortest } from "./shortening.ts";
 
 /** The bounded search that precedes an exhaustive one. It ends early if a run is this long, and probably endless. */
 const opening = { delays: 1, endlessDepth: 2000 };
@@ -72,9 +72,10 @@ export class DelaysFirst implements Search {
       if (earlier) return earlier;
       throw problem;
     }
-    if (!finding || "cause" in finding || finding.isShortest) return finding;
+    if (!finding || "cause" in finding) return finding;
     this.found = finding;
-    return (yield* this.#shortest(finding.run)) ?? finding;
+    if (!finding.isShortest) this.found = (yield* this.#shortest(finding.run)) ?? finding;
+    return yield* closePauses(this.found);
   }
 
   current(): Pausable<Run> {

@@ -36,6 +36,8 @@ export interface StatementResult {
   /** Whether the statement waits after this step, and whether it has waited before it. */
   readonly isBlocked: boolean;
   readonly isResumed: boolean;
+  /** Set if it waits for no lock, but is overtaken by the steps that follow. `text` then says how far it has got. */
+  readonly isPaused?: boolean;
   /** The sessions that hold the locks for which it waits. */
   readonly waitsFor: readonly string[];
 }

@@ -34,13 +34,9 @@ export class RandomRuns implements Search {
   }
 
   *run(): Pausable<Finding | undefined> {
-    const seeds = this.#settings.seeds!;
-    const count = typeof seeds === "number" ? seeds : seeds.length;
     let unfinished: Finding | undefined;
-    for (let at = 0; at < count; at++) {
-      const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
-      this.counts.runs++;
-      const finding = yield* this.#runSeed(seed);
+    for (const { seed, overlaps } of this.#selectedRuns()) {
+      const finding = yield* this.#runSeed(seed, overlaps);
       if (finding && "failure" in finding) {
         this.found = { ...finding, seed };
         return { ...(yield* shrink(finding)), seed };
@@ -75,8 +71,25 @@ export class RandomRuns implements Search {
     return this.#run;
   }
 
+  /**
+   * Each seed first selects a run in which nothing happens during a pause, which keeps the seeds in users' tests valid. The
+   * seeds whose runs had a pause then each select a second run, in which requests overlap. A seed counts as one run.
+   */
+  *#selectedRuns(): Generator<{ readonly seed: number; readonly overlaps: boolean }> {
+    const seeds = this.#settings.seeds!;
+    const count = typeof seeds === "number" ? seeds : seeds.length;
+    const pausing: number[] = [];
+    for (let at = 0; at < count; at++) {
+      const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
+      this.counts.runs++;
+      yield { seed, overlaps: false };
+      if (this.#run!.steps.some(({ storeStep }) => storeStep?.isPaused)) pausing.push(seed);
+    }
+    for (const seed of pausing) yield { seed, overlaps: true };
+  }
+
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
-  *#runSeed(seed: number): Pausable<Finding | undefined> {
+  *#runSeed(seed: number, overlaps: boolean): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
     const usesRandom = () => {
       const { nodes, servers } = this.#run!.checked.system;
@@ -84,14 +97,14 @@ export class RandomRuns implements Search {
     };
     if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, new WeightedScheduler(seed));
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed), overlaps);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed));
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed), overlaps);
   }
 
-  *#walk(checked: CheckedSystem, scheduler: Scheduler): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler, overlaps = true): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
     const run = new Run(checked);
@@ -112,6 +125,7 @@ export class RandomRuns implements Search {
       if (!move) return undefined;
       if (run.steps.length >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, scheduler.below);
+      if (!overlaps) run.skipPauses(move);
       counts.transitions++;
       yield;
     }

@@ -18,6 +18,7 @@ import {
   type PendingCall as NodeCall,
   type NodeEffect,
 } from "./runtime/index.ts";
+import { arrivalOf, isPause } from "./saved-failure.ts";
 import type { Answer, StoreStep } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";
@@ -108,6 +109,8 @@ export class Run {
   readonly #system: System;
   readonly #records: Map<NodeColumn, NodeRecord>;
   readonly #callCounts = new Map<string, number>();
+  /** The arrivals of the requests that have ended where a label expected a pause, as when a fixed statement writes nothing. */
+  readonly #endedEarly = new Set<string>();
   #calls = 0;
   #timers = 0;
   #chains = 0;
@@ -121,8 +124,18 @@ export class Run {
     this.#records = new Map(checked.system.nodes.map((node) => [node, new NodeRecord()]));
   }
 
+  /**
+   * The steps, as `takeLabelled` takes them. `arrive CALL` runs a request until it ends or waits for a lock, and `pause CALL`
+   * only until its next pause. So a pause has a label only if something happens before the request gets that far.
+   */
   get labels(): readonly string[] {
-    return this.steps.map(({ label }) => label);
+    const labels: string[] = [];
+    for (const { label, storeStep } of this.steps) {
+      if (!storeStep?.isPaused)
+        while (isPause(labels.at(-1) ?? "") && arrivalOf(labels.at(-1)!) === label) labels.pop();
+      labels.push(storeStep?.isPaused ? label.replace("arrive", "pause") : label);
+    }
+    return labels;
   }
 
   /** Checks the current row, and lists its moves unless it has a violation. */
@@ -143,9 +156,19 @@ export class Run {
 
   /** Takes the move with this label, and returns whether there is one. */
   takeLabelled(label: string): boolean {
-    const wanted = label.replace(/ with random [-+e\d., ]+$/, "");
+    const arrival = arrivalOf(label);
+    if (this.#endedEarly.has(arrival)) return true;
+    const wanted = arrival.replace(/ with random [-+e\d., ]+$/, "");
     const move = this.moves.find((one) => this.labelOf(one) === wanted);
-    return move !== undefined && this.#takeIf(move, () => this.#fullLabelOf(move) === label);
+    if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival)) return false;
+    if (!isPause(label)) this.skipPauses(move);
+    else if (!this.steps.at(-1)!.storeStep?.isBlocked) this.#endedEarly.add(arrival);
+    return true;
+  }
+
+  /** If the move that was just taken has paused a request, resumes that request until it ends, waits or violates something. */
+  skipPauses(move: NodeMove): void {
+    while (this.steps.at(-1)!.storeStep?.isPaused && !this.examine()) this.take(move);
   }
 
   /** Takes a move that leads to this row. */

@@ -2,16 +2,23 @@
 import type { SavedFailure } from "./outcome.ts";
 
 /** Increase it when the labels change, and keep reading the older ones. */
-const version = 2;
+const version = 3;
 const format = `lockstep/explore/${version}`;
 
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
 export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
 
+/** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
+export const isPause = (label: string): boolean => label.startsWith("pause ");
+
+/** The label that runs the same request without a pause. Any other label is returned as it is. */
+export const arrivalOf = (label: string): string => label.replace(/^pause /, "arrive ");
+
 type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
-  format,
+  // The oldest format that can hold the steps, so that more versions can read it.
+  format: steps.some(isPause) ? format : "lockstep/explore/2",
   ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,

@@ -1,10 +1,12 @@
-/** Two ways to find a shorter failure than a known one. Each has a budget, in the unit of `effort.ts`. */
+/** Ways to find a shorter failure than a known one. Each has a budget, in the unit of `effort.ts`. */
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { effortOf } from "./effort.ts";
 import type { ExhaustiveSearch } from "./exhaustive-search.ts";
-import type { Violated } from "./findings.ts";
+import { isRefusal, type Violated } from "./findings.ts";
 import { Run } from "./run.ts";
+import { arrivalOf, isPause } from "./saved-failure.ts";
+import type { Failure } from "./violations.ts";
 
 /**
  * The search for a shortest failure may always spend `least`. It goes on up to `most` while its forecast stays below
@@ -40,24 +42,53 @@ export function* findShortest(
 
 /** Leaves out one step after the other, together with the steps that need it, as long as the run fails in the same way. */
 export function* shrink(violated: Violated): Pausable<Violated> {
+  return yield* closePauses(yield* simplify(violated, (labels, at) => [labels.toSpliced(at, 1)]));
+}
+
+/** Lets each paused request run in one piece, at its start or else at its end, unless the failure needs the overlap. */
+export const closePauses = (violated: Violated): Pausable<Violated> =>
+  simplify(violated, (labels, at) =>
+    isPause(labels[at]!) ? [labels.with(at, arrivalOf(labels[at]!)), labels.toSpliced(at, 1)] : [],
+  );
+
+/** Tries the variants for each label, from the last to the first, and keeps those that are no longer and fail in the same way. */
+function* simplify(
+  violated: Violated,
+  variantsAt: (labels: readonly string[], at: number) => readonly (readonly string[])[],
+): Pausable<Violated> {
   const { checked } = violated.run;
   const { kind, node, source } = violated.failure;
   const maxEffort = effortOf(checked.system) + shrinkBudget.effort;
   let best = violated;
+  let { labels } = best.run;
   let steps = 0;
-  for (let omitted = best.run.steps.length - 1; omitted >= 0; omitted--) {
-    if (steps >= shrinkBudget.steps || effortOf(checked.system) >= maxEffort) break;
-    const run = new Run(checked);
+  for (let at = labels.length - 1; at >= 0; at = Math.min(at, labels.length) - 1)
+    for (const variant of variantsAt(labels, at)) {
+      if (steps >= shrinkBudget.steps || effortOf(checked.system) >= maxEffort) return best;
+      const run = new Run(checked);
+      const failure = yield* failureAlong(run, variant);
+      steps += labels.length;
+      if (failure?.kind !== kind || failure.node !== node || failure.source?.line !== source?.line) continue;
+      if (run.steps.length > best.run.steps.length) continue;
+      best = { ...best, failure, run };
+      labels = run.labels;
+      break;
+    }
+  return best;
+}
+
+/** Takes those of the steps that are possible, up to the first failure. A refused step must not replace a known failure. */
+function* failureAlong(run: Run, labels: readonly string[]): Pausable<Failure | undefined> {
+  try {
     let failure = run.examine();
-    for (const [at, label] of best.run.labels.entries()) {
-      steps++;
+    for (const label of labels) {
       if (failure) break;
-      if (at !== omitted && run.takeLabelled(label)) failure = run.examine();
+      if (run.takeLabelled(label)) failure = run.examine();
       yield;
     }
-    if (failure?.kind !== kind || failure.node !== node || failure.source?.line !== source?.line) continue;
-    best = { failure, run };
-    omitted = Math.min(omitted, run.steps.length);
+    return failure;
+  } catch (problem) {
+    if (isRefusal(problem)) return undefined;
+    throw problem;
   }
-  return best;
 }

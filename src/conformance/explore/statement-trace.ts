@@ -96,7 +96,7 @@ export class StatementTrace {
   ): void {
     const server = this.#system.servers[actor]!;
     const connection = call!.connection!;
-    const { summary, isError = false, isBlocked = false, changes } = (storeStep as ServerTableStep).reply;
+    const { summary, isError = false, isBlocked = false, isPaused, changes } = (storeStep as ServerTableStep).reply;
     const session = server.sessionOf(before[columns.actors + actor]!, connection);
     const isResumed = call!.method === "send" && session?.resumesAt !== undefined;
     const { text, isPreparation } = this.#texts.get(event.call.id)!;
@@ -107,13 +107,28 @@ export class StatementTrace {
     const waitsFor = server
       .holdersFor(after[columns.actors + actor]!, connection)
       .map((one) => this.#sessionName(one, server.name));
-    const result = { text: summary, isError, isBlocked, isResumed, waitsFor };
+    const start = this.#removePauseOf(event.call);
+    const result = {
+      text: summary,
+      isError,
+      isBlocked,
+      isResumed: start?.isResumed ?? isResumed,
+      ...(isPaused && { isPaused }),
+      waitsFor,
+    };
     this.steps.push({
       ...step,
       event: { ...event, result },
       effects: [],
-      changes: changes?.slice(0, maxChanges) ?? step.changes,
+      changes: changes ? [...(start?.changes ?? []), ...changes].slice(0, maxChanges) : step.changes,
     });
+  }
+
+  /** Removes the last step if it is a pause of this call, since the trace shows nothing that happens during that pause. */
+  #removePauseOf({ id }: TraceCall): (Pick<TraceStep, "changes"> & { readonly isResumed: boolean }) | undefined {
+    const event = this.steps.at(-1)?.event;
+    if (event?.kind !== "arrive" || event.call.id !== id || !event.result?.isPaused) return undefined;
+    return { changes: this.steps.pop()!.changes, isResumed: event.result.isResumed };
   }
 
   #isRoutine(sql: string, connection: string): boolean {

@@ -5,6 +5,9 @@
 
 export type ServerKind = "postgres" | "redis";
 
+/** Where a request to PostgreSQL pauses, so that others can run: nowhere, before it commits, or also around each row. */
+export type Overlap = "none" | "commits" | "rows";
+
 /** The server cannot be started, or a request does something that the search cannot control. The message is for users. */
 export class ServerError extends Error {}
 
@@ -79,6 +82,8 @@ export interface Reply {
   /** All output for the session so far, including pushed messages. Empty if the request is blocked. */
   readonly bytes: string;
   readonly isBlocked?: boolean;
+  /** Whether it is blocked only so that other requests can overlap with it. `summary` then says how far it has got. */
+  readonly isPaused?: boolean;
   /** Whether the server may push messages to the session from now on. */
   readonly listens?: boolean;
   readonly usesRandom?: boolean;
@@ -156,4 +161,5 @@ export interface MachineOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** What the server's clock shows during `setup`. */
   readonly now: number;
+  readonly overlap: Overlap;
 }

@@ -5,6 +5,7 @@ import { findProgram } from "../core/programs.ts";
 import { type MachineOptions, ServerError } from "../core/server.ts";
 import { Backend } from "./backend.ts";
 import { instrumentation } from "./instrumentation.ts";
+import { pauseFunctions } from "./pauses.ts";
 import { timeoutNames } from "./sql-text.ts";
 
 const product = "PostgreSQL";
@@ -70,7 +71,7 @@ export class Cluster {
         `\`${program}\` is ${product} ${version}; install version ${minVersion} or later, or set \`bin\``,
       );
     }
-    await template.query(instrumentation).finally(() => template.close());
+    await template.query(instrumentation + pauseFunctions).finally(() => template.close());
     const cluster = new Cluster(server, await Backend.open(server, "postgres"));
     clusters.set(program, cluster);
     return cluster;

@@ -9,7 +9,18 @@ import { clockKeywords } from "./sql-text.ts";
 /** The SQLSTATE of those messages. */
 export const eventCode = "LS001";
 
+/** A request pauses: before a commit, before a statement writes to a table, or after it has written the row `content`. */
+export type PauseEvent = readonly [
+  kind: "pause",
+  point: "commit" | "table" | "row",
+  oid: string,
+  name: string,
+  content: string | null,
+  position: string | null,
+];
+
 export type ServerEvent =
+  | PauseEvent
   /** A statement is about to write to a table. */
   | readonly [kind: "table", oid: string]
   /** A row has changed. Its versions are JSON, and `position` is the new one's `ctid`. */
@@ -30,9 +41,9 @@ export type ServerEvent =
 export const clockSequences = ["clock", "statement_start", "transaction_start", "seed"] as const;
 
 const isSearching = "current_setting('lockstep.searching') = 'on'";
-const report = (parts: string): string =>
+export const report = (parts: string): string =>
   `raise info using errcode = '${eventCode}', message = json_build_array(${parts})::text`;
-const valueIn = (sequence: string): string => `pg_sequence_last_value('lockstep.${sequence}')`;
+export const valueIn = (sequence: string): string => `pg_sequence_last_value('lockstep.${sequence}')`;
 const timeIn = (sequence: string): string => `(timestamptz 'epoch' + ${valueIn(sequence)} * interval '1 ms')`;
 const uuid = (version: number, hex = "lockstep.draw()"): string =>
   `overlay(overlay(${hex} placing '${version}' from 13) placing '8' from 17)::uuid`;
@@ -127,6 +138,9 @@ begin
   if tg_level = 'STATEMENT' then ${report("'table', tg_relid")};
   else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end, md5(concat(old, new))")};
   end if;
+  if tg_level = 'ROW' or tg_op = 'TRUNCATE' then perform lockstep.pause_at_commit();
+  elsif ${valueIn("pause_rows")} is not null then perform lockstep.pause('table', tg_relid);
+  end if;
   return null;
 end $$;
 
@@ -138,6 +152,7 @@ begin
   execute format(create_trigger, 'lockstep_table', 'before insert or update or delete or truncate', t, 'statement');
   if (select relkind = 'r' from pg_class where oid = t) then
     execute format(create_trigger, 'lockstep_row', 'after insert or update or delete', t, 'row');
+    perform lockstep.pause_at_rows(t);
   end if;
 end $$;
 
@@ -149,7 +164,9 @@ begin
   elsif exists (select from pg_event_trigger_ddl_commands()) then
     ${report("'ddl'")};
     perform lockstep.watch(objid) from pg_event_trigger_ddl_commands() where object_type = 'table' and command_tag ~ '^(CREATE|SELECT)';
+  else return;
   end if;
+  perform lockstep.pause_at_commit();
 end $$;
 create event trigger lockstep_ddl on ddl_command_end execute function lockstep.report_ddl();
 create event trigger lockstep_drop on sql_drop execute function lockstep.report_ddl();

@@ -16,9 +16,11 @@ const holdersSql = `select w.pid, json_agg(h.pid) from pg_locks w join pg_locks 
   where w.pid = any ($1::int[]) and not w.granted and h.granted and h.pid = any (pg_blocking_pids(w.pid)) group by 1`;
 
 export async function waitsOf(copy: WorkingCopy, sessions: Iterable<Session>, sql = waitsSql): Promise<Waits> {
-  const pids = [...sessions].flatMap(({ running, backend }) => (running ? backend.pid : []));
+  const pids = [...sessions].flatMap(({ running, backend }) => (running && !running.pause ? backend.pid : []));
   const rows = pids.length > 0 ? await copy.query(sql, `{${pids}}`) : [];
-  return new Map(rows.map(([pid, holders]) => [Number(pid), JSON.parse(holders!)]));
+  // A request that waits for the admin connection has reached a pause, whose event has not arrived yet.
+  const isSession = (pid: number): boolean => pid !== copy.admin.pid;
+  return new Map(rows.map(([pid, holders]) => [Number(pid), JSON.parse(holders!).filter(isSession)]));
 }
 
 function isOnCycle(pid: number, waits: Waits): boolean {
@@ -44,7 +46,7 @@ export interface WaitEnd {
 
 /** Any member of a deadlock may be its victim. */
 export function endOfWait({ backend: { pid }, running, timeouts }: Session, waits: Waits): WaitEnd {
-  if (waits.get(pid)!.length === 0) return { at: Number.NEGATIVE_INFINITY };
+  if (running!.pause || waits.get(pid)!.length === 0) return { at: Number.NEGATIVE_INFINITY };
   if (isOnCycle(pid, waits)) return { at: Number.NEGATIVE_INFINITY, error: ["40P01", "deadlock detected"] };
   const { start, waitStart, code } = running!;
   if (/lockstep\.lock_timeout|set_config ?\( ?'lock_timeout/.test(code))

@@ -1,11 +1,19 @@
 /** A PostgreSQL store: the database that `setup` fills, and the working copy of it in which searches run. */
 import { bytesOf, textOf } from "../core/bytes.ts";
-import { type Machine, type MachineOptions, type Reply, ServerError, type ServerRequest } from "../core/server.ts";
+import {
+  type Machine,
+  type MachineOptions,
+  type Overlap,
+  type Reply,
+  ServerError,
+  type ServerRequest,
+} from "../core/server.ts";
 import { Backend, rowsOf, SqlError, socketPathOf } from "./backend.ts";
 import { Cluster } from "./cluster.ts";
 import { clockSequences } from "./instrumentation.ts";
 import { message } from "./messages.ts";
 import { type ObservedStep, observe, type PostgresObservation } from "./observe.ts";
+import { enableRowPauses } from "./pauses.ts";
 import { Sessions } from "./sessions.ts";
 import { createSetupFilter, withVirtualClock } from "./sql-text.ts";
 import { WorkingCopy } from "./working-copy.ts";
@@ -15,7 +23,8 @@ const copyWithRows = /^(copy .* from stdin\b.*;\r?\n)([\s\S]*?)^\\\.$/gim;
 
 export async function createPostgresMachine(options: MachineOptions): Promise<Machine<PostgresObservation>> {
   const cluster = await Cluster.of(options);
-  const machine = new PostgresMachine(cluster, await cluster.copy("template1"));
+  const machine = new PostgresMachine(cluster, await cluster.copy("template1"), options.overlap);
+  if (options.overlap === "rows") await machine.runScript(enableRowPauses);
   await machine.runScript(`select ${clockSequences.map((name) => `setval('lockstep.${name}', ${options.now})`)}`);
   return machine;
 }
@@ -25,10 +34,12 @@ class PostgresMachine implements Machine<PostgresObservation> {
   readonly createSetupFilter = createSetupFilter;
   readonly #cluster: Cluster;
   readonly #database: string;
+  readonly #overlap: Overlap;
   /** Exists during a search. */
   #sessions: Sessions | undefined;
 
-  constructor(cluster: Cluster, database: string) {
+  constructor(cluster: Cluster, database: string, overlap: Overlap) {
+    this.#overlap = overlap;
     this.#cluster = cluster;
     this.#database = database;
     this.socketPath = socketPathOf(cluster.server);
@@ -81,6 +92,7 @@ class PostgresMachine implements Machine<PostgresObservation> {
       this.#cluster.server,
       await WorkingCopy.of(this.#cluster, this.#database),
       this.#database,
+      this.#overlap,
     );
     this.#sessions.isExact = isExact;
   }

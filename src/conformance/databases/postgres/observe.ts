@@ -25,8 +25,11 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
   const waits = await waitsOf(copy, open.values());
   await refuseQueueCycles(copy, open.values(), waits);
   const facts = Array.from(open.keys(), (id) => factsOf(id, open, waits));
+  // A paused ALTER TABLE holds a lock that would make the rows unreadable, which costs a new copy of the database.
   const keepsRows =
-    step && !isExact && !copy.hasDdl && !mayHaveCommitted(effects, open.get(step.request.session), step.request);
+    step &&
+    (step.reply.isPaused || !(isExact || copy.hasDdl)) &&
+    !mayHaveCommitted(effects, open.get(step.request.session), step.request);
   const readable = await copy.read(keepsRows ? step.before.data.tables : undefined);
   if (!readable) await sessions.releaseAll();
   const data = readable ?? (await copy.read(undefined))!;
@@ -118,6 +121,7 @@ function keyStepOf(
     earlier === "none" &&
     !session?.listens &&
     tags.every((tag) => /^(?:BEGIN|START TRANSACTION|SET)$/.test(tag));
+  const pause = session?.running?.pause;
   const isClosed = kind === "close";
   return {
     session: id,
@@ -125,7 +129,8 @@ function keyStepOf(
       kind === "send" || (session?.running && session.running.start !== request.now)
         ? [request.settings, request.bytes, request.now]
         : undefined,
-    answer: reply.bytes,
+    answer: pause?.answer ?? reply.bytes,
+    pause: pause && { isAtCommit: pause.event[1] === "commit", row: pause.event.slice(3, 5) },
     writes: events.flatMap((event): unknown[] => {
       if (event[0] === "row") return [[...event.slice(2, 5), event[6]]];
       return event[0] === "table" && code.includes("truncate") ? ["truncate"] : [];

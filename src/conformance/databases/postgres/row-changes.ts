@@ -1,7 +1,7 @@
 /** Describes the rows that a statement has written, by their primary keys. */
 import { parse, stringify } from "lossless-json";
 import type { DataChange } from "../core/server.ts";
-import type { ServerEvent } from "./instrumentation.ts";
+import type { PauseEvent, ServerEvent } from "./instrumentation.ts";
 import type { Schema } from "./schema.ts";
 
 type Row = ReadonlyMap<string, string>;
@@ -20,6 +20,13 @@ const differences = (parent: string, old: Row, now: Row): DataChange[] =>
     const inner = before?.[0] === "{" && after?.[0] === "{" ? differences(path, rowOf(before)!, rowOf(after)!) : [];
     return inner.length > 0 ? inner : { path, ...(before && { before }), ...(after && { after }) };
   });
+
+/** Says how far a paused request has got. */
+export function progressAt([, point, oid, name, content]: PauseEvent, schema: Schema): string {
+  if (point === "commit") return "has not committed yet";
+  if (point === "table") return `is about to write to ${schema.tables.get(oid)?.name ?? name}`;
+  return `has got as far as ${changesOf(["row", oid, name, null, content, null, ""], schema)[0]!.path}`;
+}
 
 /** An update gives one change for each column, such as `account[id 1].balance`. */
 export function changesOf(event: ServerEvent, { tables }: Schema): DataChange[] {

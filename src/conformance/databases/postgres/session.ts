@@ -1,7 +1,7 @@
 /** One client's session on a real backend: its running request, and the state that outlasts a request. */
 import { ServerError } from "../core/server.ts";
 import { type Backend, isReady, rowsOf } from "./backend.ts";
-import { eventCode, type ServerEvent } from "./instrumentation.ts";
+import { eventCode, type PauseEvent, type ServerEvent } from "./instrumentation.ts";
 import { decodeAll, int32, joined, type Message, message, messagesIn, sqlOf, statementNameOf } from "./messages.ts";
 import { refusalText, rewriteMessage, timeoutNames } from "./sql-text.ts";
 import type { Write } from "./state-key.ts";
@@ -21,6 +21,10 @@ export interface RunningRequest {
   readonly start: number;
   /** When it last began to wait for a lock. */
   waitStart: number;
+  /** The pause at which it stands, with the number of its lock, and the part of the answer that precedes it. */
+  pause?: { readonly event: PauseEvent; readonly number: number; readonly answer: string } | undefined;
+  /** How many events, and how many bytes of its answer, it had sent at its latest pause. */
+  reported: { readonly events: number; readonly bytes: number };
   isDone(input: string): boolean;
 }
 
@@ -41,9 +45,18 @@ function normalized(one: Message, hasDdl: boolean): Message {
   if (type === "A") return { ...one, body: int32(2) + body.slice(4) };
   if (type === "E" && body.includes("\0C40001\0"))
     return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/ \d+/g, "")) };
+  // Two sessions have created the same object, and the duplicate key may include the id of a new schema or table.
+  if (type === "E" && body.includes("\0spg_catalog\0"))
+    return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/\b\d{5,}\b/g, "0")) };
+  // Such as "cache lookup failed for relation 16502", after another session has dropped it.
+  if (type === "E" && body.includes("\0CXX000\0"))
+    return { ...one, body: body.replace(/\0M[^\0]*/, (text) => text.replace(/\b\d{5,}\b/g, "0")) };
   if (type !== "T" || !hasDdl) return one;
   return { ...one, body: body.slice(0, 2) + body.slice(2).replace(/([^\0]*\0).{4}(.{14})/gs, "$1\0\0\0\0$2") };
 }
+
+const forClient = (answer: readonly Message[], hasDdl: boolean): Message[] =>
+  answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, hasDdl)));
 
 export class Session {
   readonly backend: Backend;
@@ -113,12 +126,36 @@ export class Session {
     return { sql: [...texts, ...(this.storedSql ? [this.storedSql] : [])].join("\n;"), isKnown };
   }
 
+  /** Whether a request is a bare COMMIT, or the Sync that ends a pipeline. An unusual spelling only costs a pause. */
+  onlyCommits(messages: readonly Message[]): boolean {
+    return (
+      messages.every(({ type }) => type !== "Q" && type !== "E") ||
+      /^\s*(?:commit|end)(?: work| transaction)?[\s;]*$/i.test(this.sqlIn(messages).sql)
+    );
+  }
+
+  /** Whether the running request has reported a further pause. Its backend sends nothing after that event. */
+  hasReachedPause(input: string): boolean {
+    const added = input.slice(this.running!.reported.bytes);
+    return added.includes('["pause"') && eventsIn(messagesIn(added).slice(-1))[0]?.[0] === "pause";
+  }
+
+  /** Records that the running request stands at that pause. */
+  pause(number: number, hasDdl: boolean): void {
+    const { input } = this.backend;
+    const messages = messagesIn(input);
+    const events = eventsIn(messages);
+    this.running!.pause = { event: events.at(-1) as PauseEvent, number, answer: joined(forClient(messages, hasDdl)) };
+    this.running!.reported = { events: events.length, bytes: input.length };
+  }
+
   start(messages: readonly Message[], code: string, now: number): void {
     this.running = {
       messages,
       code,
       start: now,
       waitStart: now,
+      reported: { events: 0, bytes: 0 },
       isDone: this.#endOf(messages),
     };
     const bytes = joined(messages.map(rewriteMessage));
@@ -150,17 +187,14 @@ export class Session {
       else if (one.type === "Q" || (one.type === "E" && ready && !isSuspended)) this.statements.delete("");
       if (/(?:^|;)\s*(?:prepare|declare)\b/i.test(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
     }
-    const output = [
-      ...this.outbox.splice(0),
-      ...answer.flatMap((one) => (isEvent(one) ? [] : normalized(one, hasDdl))),
-    ];
+    const output = [...this.outbox.splice(0), ...forClient(answer, hasDdl)];
     if (this.#setsTimeouts && this.#canBeAsked) this.timeouts = await this.#readTimeouts();
     if (this.#setsIsolation && this.#canBeAsked && (this.isolation === undefined || !this.isInTransaction))
       this.isolation = await this.#readIsolation();
     return output;
   }
 
-  /** Interrupts the running request, whose backend may be paused, and returns its answer. */
+  /** Interrupts the running request, whose backend may be stopped, and returns its answer. */
   async cancel(): Promise<Message[]> {
     const { backend } = this;
     // An idle backend ignores the signal, and PL/pgSQL may catch it.

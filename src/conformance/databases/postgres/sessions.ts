@@ -1,17 +1,18 @@
 /**
  * Runs the requests of all sessions on one working copy. Only one backend runs at a time: one that waits for a lock is
- * paused until the search resumes it, because waiters would otherwise race inside the server.
+ * stopped until the search resumes it, because waiters would otherwise race inside the server.
  */
 import { setImmediate } from "node:timers/promises";
 import { cached } from "../../../base/source/index.ts";
 import type { PrivateServer } from "../core/private-server.ts";
-import { type Reply, ServerError, type ServerRequest, UnmergeableError } from "../core/server.ts";
+import { type Overlap, type Reply, ServerError, type ServerRequest, UnmergeableError } from "../core/server.ts";
 import { Backend } from "./backend.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
 import { decodeAll, joined, type Message, messagesIn } from "./messages.ts";
+import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
-import { changesOf } from "./row-changes.ts";
+import { changesOf, progressAt } from "./row-changes.ts";
 import { eventsIn, Session, type Spare } from "./session.ts";
 import { refusalOf, refusalText, rewriteSettings } from "./sql-text.ts";
 import { positionOf, type WorkingCopy } from "./working-copy.ts";
@@ -39,10 +40,12 @@ export class Sessions {
   isExact = false;
   readonly #server: PrivateServer;
   readonly #database: string;
+  readonly #pauses: Pauses;
   readonly #spares = new Map<string, Spare[]>();
 
   /** `database` is the name that clients know. */
-  constructor(server: PrivateServer, copy: WorkingCopy, database: string) {
+  constructor(server: PrivateServer, copy: WorkingCopy, database: string, overlap: Overlap) {
+    this.#pauses = new Pauses(copy.admin, overlap);
     this.#server = server;
     this.copy = copy;
     this.#database = database;
@@ -55,29 +58,35 @@ export class Sessions {
       if (time <= now)
         throw new ServerError(refusalText(`the end of a session by \`${name}\``, "raise that timeout, or set it to 0"));
     const session = this.open.get(id) ?? (await this.#openSession(request));
+    const reported = session.running?.reported.events ?? 0;
     let output: Message[] = [];
     if (kind === "receive") output = session.outbox.splice(0);
     else if (kind !== "close") output = await this.#run(session, request, expected);
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
     for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
     const { events, tags, code } = this.effects;
+    const pause = kind === "receive" ? undefined : session.running?.pause;
+    const unreported = session.running && !pause ? [] : events.slice(reported);
     const isRolledBack = tags.at(-1) === "ROLLBACK" && /^ ?commit/.test(code);
     return {
       bytes: joined(output),
       isBlocked: kind !== "receive" && session.running !== undefined,
+      isPaused: pause !== undefined,
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
       omissions: code.includes("advisory_lock") ? ["sessionLock"] : [],
-      summary: isRolledBack ? "ROLLBACK" : summaryOf(output),
+      summary: pause ? progressAt(pause.event, this.copy.schema) : isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
-      changes: session.running ? [] : events.flatMap((event) => changesOf(event, this.copy.schema)),
+      changes: unreported.flatMap((event) => changesOf(event, this.copy.schema)),
     };
   }
 
   async releaseAll(): Promise<void> {
+    if ([...this.open.values()].some(({ running }) => running)) await this.#pauses.disable();
     for (const session of this.open.values())
       if (session.running) for (const event of eventsIn(await session.cancel())) this.copy.note(event);
     await Promise.all(Array.from(this.open.keys(), (id) => this.#release(id)));
+    await this.#pauses.reset();
   }
 
   async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {
@@ -113,7 +122,7 @@ export class Sessions {
     cached(this.#spares, session.settings, () => []).push(session.spare);
   }
 
-  /** Runs a request until it ends or waits for a lock. */
+  /** Runs a request until it ends, pauses or waits for a lock. */
   async #run(
     session: Session,
     { kind, bytes, now, seed }: ServerRequest,
@@ -123,16 +132,24 @@ export class Sessions {
     const { backend } = session;
     if (!session.isInTransaction) session.transactionStart = now;
     await copy.setClocks([now, session.running?.start ?? now, session.transactionStart, seed]);
-    if (kind === "send") this.#start(session, messagesIn(bytes), now);
+    const { messages = messagesIn(bytes), pause } = session.running ?? {};
+    await this.#pauses.prepare(session.onlyCommits(messages), pause?.number);
+    if (kind === "send") this.#start(session, messages, now);
+    else if (pause) session.running!.pause = undefined;
     else {
       const { error } = endOfWait(session, await waitsOf(copy, this.open.values()));
-      if (error) return this.#finish(session, await failWait(session, error), now);
+      if (error) {
+        await this.#pauses.disable();
+        return this.#finish(session, await failWait(session, error), now);
+      }
       process.kill(backend.pid, "SIGCONT");
     }
     const running = session.running!;
     const isBlocked = async () => (await waitsOf(copy, [session])).get(backend.pid)!.length > 0;
     const patience = expected ? 20 : 1;
-    while (!(expected?.isBlocked ? running.isDone(backend.input) : await backend.until(running.isDone, patience)))
+    const hasStopped = (input: string): boolean => running.isDone(input) || session.hasReachedPause(input);
+    const expectsLock = expected?.isBlocked && !expected.isPaused;
+    while (!(expectsLock ? hasStopped(backend.input) : await backend.until(hasStopped, patience)))
       if (await isBlocked()) {
         this.#server.pause(backend.pid);
         running.waitStart = now;
@@ -141,7 +158,11 @@ export class Sessions {
         await this.#noteEffects(session, messagesIn(backend.input));
         return [];
       }
-    return this.#finish(session, backend.takeMessages(), now);
+    if (running.isDone(backend.input)) return this.#finish(session, backend.takeMessages(), now);
+    await this.#noteEffects(session, messagesIn(backend.input));
+    this.#noteWrites(session);
+    session.pause(this.#pauses.claim(), copy.hasDdl);
+    return [];
   }
 
   #start(session: Session, messages: readonly Message[], now: number): void {
@@ -156,12 +177,17 @@ export class Sessions {
 
   async #finish(session: Session, answer: readonly Message[], now: number): Promise<Message[]> {
     await this.#noteEffects(session, answer);
+    this.#noteWrites(session);
     const output = await session.finish(answer, this.copy.hasDdl, now);
-    for (const event of this.effects.events)
-      if (event[0] === "row" && event[5] !== null)
-        session.writes.push({ oid: event[1], position: positionOf(event[5]) });
     if (!session.isInTransaction) session.writes = [];
     return output;
+  }
+
+  /** Remembers the positions of the rows that the running request has written since its latest pause. */
+  #noteWrites({ writes, running }: Session): void {
+    for (const event of this.effects.events.slice(running!.reported.events))
+      if ((event[0] === "row" || event[0] === "pause") && event[5] !== null)
+        writes.push({ oid: event[0] === "row" ? event[1] : event[2], position: positionOf(event[5]) });
   }
 
   async #noteEffects(session: Session, answer: readonly Message[]): Promise<void> {

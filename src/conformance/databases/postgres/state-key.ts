@@ -52,6 +52,8 @@ export interface KeyStep extends Pick<Transaction, "sensitivity" | "customizes" 
   readonly writes: readonly unknown[];
   /** The sessions for which it waits afterwards. */
   readonly blockers: readonly number[];
+  /** Set if it ends at a pause. `answer` and `writes` are then those so far. */
+  readonly pause: { readonly isAtCommit: boolean; readonly row: unknown } | undefined;
   /** Whether it neither sees nor affects others, like a BEGIN, which takes no snapshot. */
   readonly isPrivate: boolean;
   /** Whether it may leave something behind that its writes do not show, such as a row lock. */
@@ -105,7 +107,12 @@ function ownAfter(past: Past, step: KeyStep): Transaction {
     );
   const rows = [...new Set([...(own?.waiting?.rows ?? []), rowsKey(before)])];
   const commits = own?.waiting?.commits ?? [];
-  const waiting = step.blockers.length > 0 ? { rows, commits, blockers: digest(describe(step.blockers)) } : undefined;
+  // A request that has only its commit left is like a finished statement in an open transaction. One that contains a
+  // COMMIT may go on afterwards, with what it has read in its variables.
+  const isMidway = step.pause !== undefined && (!step.pause.isAtCommit || step.mayCommit);
+  if (isMidway) log = digest(log, step.pause, step.answer, step.writes, rowsKey(before), commits);
+  const waiting =
+    isMidway || step.blockers.length > 0 ? { rows, commits, blockers: digest(describe(step.blockers)) } : undefined;
   // A statement that has waited for a commit may have locked a row that then failed its condition.
   const isSelfContained = step.isPrivate || (sensitivity === "none" && !step.hidesEffects && commits.length === 0);
   if (!waiting) log = digest(log, step.answer, step.writes, isSelfContained || [rows, commits]);

@@ -105,6 +105,7 @@ export class ServerTable {
         error: undefined,
         readsClock: true,
         isBlocked: reply.isBlocked,
+        isPaused: reply.isPaused,
         reply,
       };
     });

@@ -59,6 +59,8 @@ export interface StoreStep {
   readonly readsClock: boolean;
   /** Whether the call stays in flight, without an answer. */
   readonly isBlocked?: boolean | undefined;
+  /** Whether it is blocked only so that other calls can overlap with it. It can then go on at once. */
+  readonly isPaused?: boolean | undefined;
 }
 
 interface Origin {

@@ -89,7 +89,7 @@ describe("faults", () => {
 
   it("do not break an idempotent payment, and the verdict names its assumptions", async () => {
     const options = systemOf(db, [({ pay }) => pay("k")], { faults: { fail: 1, crash: 1 }, atEnd: paysOnce });
-    expect((await explore(options)).assumptions.join()).toMatch(/atomic unless it blocks.*states of db were merged/);
+    expect((await explore(options)).assumptions.join()).toMatch(/before its commit.*states of db were merged/);
     expect((await explore({ ...options, faults: {}, reduce: false })).assumptions).toHaveLength(1);
   });
 });

@@ -55,11 +55,14 @@ export function statementRow(event: TraceEvent, namesServer: boolean, shorten: S
   if (event.kind === "fail")
     return row(`loses its connection ${event.hasArrived ? "and the answer to" : "during"} ${brief}`);
   if (event.kind !== "arrive") return row(method === "send" ? `gets the answer to ${brief}` : "gets a message");
-  const { text, isError, isBlocked, isResumed, waitsFor } = event.result!;
+  const { text, isError, isBlocked, isResumed, isPaused, waitsFor } = event.result!;
   if (method === "receive") return row("is sent a message", shorten(text));
   if (method !== "send") return row("the server ends its session", "open work is discarded");
   const what = isResumed ? `resumes ${brief}` : statementText(statement, shorten);
   const waiting = waitsFor.length > 0 ? `waits for ${waitsFor.join(" and ")}` : "waits";
   const answer = isError ? `error: ${crop(text, maxStatementWidth)}` : text && `returns ${shorten(text)}`;
-  return row(event.isAbandoned ? `${what} (abandoned)` : what, isBlocked ? waiting : answer);
+  return row(
+    event.isAbandoned ? `${what} (abandoned)` : what,
+    isPaused ? crop(text, maxStatementWidth) : isBlocked ? waiting : answer,
+  );
 }
