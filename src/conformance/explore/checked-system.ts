@@ -1,6 +1,7 @@
 /** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
 
 import { Condition } from "./conditions.ts";
+import type { Progress } from "./enabled-moves.ts";
 import type { ModelFollower } from "./model/follower.ts";
 import type { Observation } from "./model/projections.ts";
 import type { NodeMove } from "./node-column.ts";
@@ -10,7 +11,7 @@ import { columns, type Row } from "./rows.ts";
 import { describeArguments, errorSite } from "./runtime/index.ts";
 import { awaitedStatement } from "./servers/index.ts";
 import { UnexplorableError } from "./stores/index.ts";
-import { type Progress, System, type SystemOptions } from "./system.ts";
+import { System, type SystemOptions } from "./system.ts";
 import { type Failure, messageOf, sourceOf } from "./violations.ts";
 
 export class CheckedSystem {
@@ -56,7 +57,7 @@ export class CheckedSystem {
     if (row[columns.violation] !== 0) return system.failureOf(row);
     const failure = this.#always?.of(row);
     if (failure) return failure;
-    this.progress = system.listMoves(row);
+    this.progress = system.enabled.list(row);
     if (this.progress !== "end") return undefined;
     return this.#deadlockIn(row) ?? this.#atEnd?.of(row) ?? undefined;
   }

@@ -189,7 +189,7 @@ export class DelaySearch implements Search {
     );
     const faults = faultsIn(row);
     for (const other of others) this.#postpone(other, faults);
-    for (const fault of system.moves.slice(system.regularCount, system.moveCount))
+    for (const fault of system.enabled.moves.slice(system.enabled.regularCount, system.enabled.moveCount))
       this.#postpone(branchOf(fault, []), fault === system.clock.furtherAdvance ? faults : faults + 1);
     return next;
   }

@@ -61,8 +61,8 @@ export class ExhaustiveSearch implements Search {
     if (failure) return failure;
     counts.addProgress(checked);
     const { system } = checked;
-    const { moveCount } = system;
-    const moves = system.hasServers ? system.moves.slice(0, moveCount) : system.moves;
+    const { moveCount } = system.enabled;
+    const moves = system.hasServers ? system.enabled.moves.slice(0, moveCount) : system.enabled.moves;
     counts.transitions += moveCount;
     for (let at = 0; at < moveCount; at++)
       if (system.takeShortcut(row, moves[at]!, target)) rows.add(target, index);

@@ -9,13 +9,13 @@ import type { System } from "./system.ts";
 
 const maxSteps = 40;
 
-/** Overwrites `system.moves`. Returns false if a step was refused, which is too slow to repeat. */
+/** Overwrites `system.enabled.moves`. Returns false if a step was refused, which is too slow to repeat. */
 export function runAhead(system: System, start: Row): boolean {
   let [row, target]: [Row, Row] = [start.slice(), system.newRow()];
   try {
     for (let steps = 0; steps < maxSteps && row[columns.violation] === 0; steps++) {
-      system.listMoves(row);
-      const moves = system.moves.slice(0, system.regularCount);
+      system.enabled.list(row);
+      const moves = system.enabled.moves.slice(0, system.enabled.regularCount);
       const requests = moves.filter(({ kind, call }) => kind === "arrive" && call!.request.connection);
       const other = moves.find((move) => !requests.includes(move));
       const known = system.serverRequests;

@@ -141,8 +141,8 @@ export class Run {
   /** Checks the current row, and lists its moves unless it has a violation. */
   examine(): Failure | undefined {
     const found = this.checked.examine(this.row);
-    this.moves = found ? [] : this.#system.moves.slice(0, this.#system.moveCount);
-    this.regularCount = found ? 0 : this.#system.regularCount;
+    this.moves = found ? [] : this.#system.enabled.moves.slice(0, this.#system.enabled.moveCount);
+    this.regularCount = found ? 0 : this.#system.enabled.regularCount;
     return found;
   }
 

@@ -1,18 +1,18 @@
 /**
- * The stores and nodes as a transition system over rows of integers. It defines which moves a row enables and where they
+ * The stores and nodes as a transition system over rows of integers. It defines where the moves of `enabled-moves.ts`
  * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
  */
 import { Interner } from "../search/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
-import { emptyLoop } from "./event-loop.ts";
-import { type CallerEdit, Move, type NodeStep } from "./moves.ts";
+import { EnabledMoves } from "./enabled-moves.ts";
+import type { CallerEdit, NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
-import { encode, type HttpHosts, hasCallback, httpMethodOf, NodeTable } from "./runtime/index.ts";
+import { encode, type HttpHosts, hasCallback, NodeTable } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
 import { ServerTable } from "./servers/index.ts";
@@ -20,9 +20,6 @@ import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableErro
 import { Traffic } from "./traffic.ts";
 import type { UserCode } from "./user-code.ts";
 import { assertionIn, type Failure, Violations } from "./violations.ts";
-
-/** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
-export type Progress = "running" | "end" | "cut";
 
 /** A store's step, with what the search derives from it. */
 interface StoreEntry extends StoreStep {
@@ -64,15 +61,12 @@ export class System {
   readonly scheduling: ServerScheduling | undefined;
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
+  readonly enabled: EnabledMoves;
   readonly reductions: Reductions;
   readonly traffic: Traffic;
   readonly width: number;
   readonly violations = new Violations();
   readonly failure: NumberedAnswer;
-  /** The moves that `listMoves` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
-  readonly moves: NodeMove[] = [];
-  moveCount = 0;
-  regularCount = 0;
   /** The node's step in the last move that `apply` made, if a node ran. */
   lastStep: NodeStep | undefined;
   /** The store's step in the last move that `apply` made, if a call reached a store. */
@@ -80,19 +74,16 @@ export class System {
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false };
   readonly suspectErrors = new Map<string, unknown>();
-  readonly #settings: Settings;
   readonly #answers = new Interner<NumberedAnswer>();
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
-  readonly #stalls: readonly NodeMove[];
   readonly #directory: MemberDirectory;
   readonly #hosts: HttpHosts;
   readonly #requests = new Interner<Request>();
 
   constructor(settings: Settings, options: SystemOptions) {
-    const { stores, nodes, ordered, random, stalls } = settings;
+    const { stores, nodes, ordered, random } = settings;
     const { code, plan, minDelay, seed } = options;
     const repeatedSteps = options.isTested || code.servers.size > 0 ? 0 : undefined;
-    this.#settings = settings;
     this.#hosts = code.runtime.hosts;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.traffic = new Traffic(stores.keys());
@@ -165,14 +156,14 @@ export class System {
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
       isRead: plan.isClockRead,
       shiftsTime: () => reductions.shiftsTime(),
-      serverDue: (row) => this.#serverDue(row),
+      serverDue: (row) => this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY,
       deadlineIn: (row, now) =>
         this.stores
           .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
           .map((time) => time - plan.startTime)
           .reduce((last, time) => (time > last && time < now + maxDeadline ? time : last), now),
     });
-    this.#stalls = stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
+    this.enabled = new EnabledMoves(this, settings);
   }
 
   /** Call it when the search has ended. Throws if the result cannot be trusted. */
@@ -233,77 +224,6 @@ export class System {
   /** The failure of the step that led to a row. */
   failureOf(row: Row): Failure | undefined {
     return this.violations.at(row[columns.violation]!);
-  }
-
-  /** Fills `moves`. */
-  listMoves(row: Row): Progress {
-    const { nodes } = this;
-    const { faults } = this.#settings;
-    const now = this.timeOf(row);
-    let due = this.#serverDue(row);
-    let promptDue = Number.POSITIVE_INFINITY;
-    let promptCount = 0;
-    this.moveCount = 0;
-    for (let at = 0; at < nodes.length; at++) {
-      const value = this.valueOf(row, nodes[at]!);
-      const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
-      this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
-      if (value.loop === emptyLoop) continue;
-      if (value.timerAt <= now) this.#enable(timer);
-      if (value.loop.resumesAt <= now) this.#enable(immediate);
-      due = Math.min(due, value.due);
-      if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
-      promptCount++;
-      promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
-    }
-    if (this.hasServers && this.#keepOnlyInvisibleClose(row)) return "running";
-    const isBusy = this.moveCount > 0;
-    const hasWork = this.moveCount > promptCount;
-    const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
-    const progress = isBusy ? "running" : this.#wait(row, due);
-    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.clock.advance;
-    this.regularCount = this.moveCount;
-    const mayFail = row[columns.fail]! < faults.fail;
-    const mayCrash = row[columns.crash]! < faults.crash;
-    for (let at = 0; mayFail && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.failures);
-    if (isBusy && faults.late > 0) this.#enableLateness(row, mayAdvance && hasWork);
-    for (let at = 0; mayCrash && at < nodes.length; at++) this.#enable(this.valueOf(row, nodes[at]!).moves!.crash);
-    return progress;
-  }
-
-  #enable(moves: readonly NodeMove[]): void {
-    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
-  }
-
-  #keepOnlyInvisibleClose(row: Row): boolean {
-    const close = this.moves.slice(0, this.moveCount).find((move) => this.scheduling!.isInvisibleClose(row, move));
-    if (close) [this.moves[0], this.moveCount, this.regularCount] = [close, 1, 1];
-    return close !== undefined;
-  }
-
-  #serverDue(row: Row): number {
-    return this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY;
-  }
-
-  /** With nothing else to do, time moves to the next timer. */
-  #wait(row: Row, due: number): Progress {
-    if (due === Number.POSITIVE_INFINITY) return "end";
-    if (!Number.isFinite(this.#serverDue(row)) && (!this.#isKeptAlive(row) || this.scheduling?.hasOnlyIdleTimers(row)))
-      return "end";
-    return due > this.#settings.until ? "cut" : "running";
-  }
-
-  #enableLateness(row: Row, mayAdvance: boolean): void {
-    const { clock } = this;
-    const { until, faults } = this.#settings;
-    const hasBudget = row[columns.late]! < faults.late;
-    // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
-    const isDelayed = ({ kind, call, owner }: NodeMove) =>
-      kind === "timer" || (call ?? this.valueOf(row, owner!)).delay > 0;
-    if (mayAdvance && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row))
-      this.#enable([clock.furtherAdvance]);
-    else if (mayAdvance && hasBudget) this.#enable([clock.lateAdvance]);
-    if (hasBudget) this.#enable(this.#stalls.filter(({ argument }) => this.timeOf(row) + argument <= until));
   }
 
   /**
@@ -383,26 +303,6 @@ export class System {
       ownerValue: target[ownerColumn]!,
       keyValue: target[move.keyColumn]!,
       time: dependsOnTime ? row[columns.time]! : -1,
-    });
-  }
-
-  /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
-  #isDeliverable(row: Row, move: NodeMove): boolean {
-    const { kind, call } = move;
-    if (kind !== "arrive") return true;
-    if (call!.request.connection) return this.scheduling!.accepts(row, move, this.timeOf(row));
-    const node = this.nodeAt(call!.target);
-    if (!node) return true;
-    const { state, loop } = this.valueOf(row, node);
-    const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
-    return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
-  }
-
-  /** The `unref`ed timers of a service fire only while some node has work left. */
-  #isKeptAlive(row: Row): boolean {
-    return this.nodes.some((node) => {
-      const { calls, timers } = this.valueOf(row, node).state;
-      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
     });
   }
 

@@ -33,7 +33,7 @@ export function workKeyOf({ kind, owner, call, argument }: NodeMove): string {
 }
 
 /** The regular moves that the system has listed last, by the key of their work. */
-export function enabledWork({ moves, regularCount }: System): ReadonlyMap<string, readonly NodeMove[]> {
+export function enabledWork({ enabled: { moves, regularCount } }: System): ReadonlyMap<string, readonly NodeMove[]> {
   const enabled = new Map<string, NodeMove[]>();
   for (const move of moves.slice(0, regularCount)) cached(enabled, workKeyOf(move), () => []).push(move);
   return enabled;

@@ -1,0 +1,136 @@
+/** Decides which moves a row enables: the pending work, the passing of time, and the faults that have budget left. */
+import type { Clock } from "./clock.ts";
+import { emptyLoop } from "./event-loop.ts";
+import { Move } from "./moves.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import type { Settings } from "./options.ts";
+import { columns, type Row } from "./rows.ts";
+import { httpMethodOf } from "./runtime/index.ts";
+import type { ServerScheduling } from "./server-scheduling.ts";
+
+/** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
+export type Progress = "running" | "end" | "cut";
+
+/** The parts of a `System` that have moves. */
+interface SystemParts {
+  readonly nodes: readonly NodeColumn[];
+  readonly clock: Clock;
+  readonly scheduling: ServerScheduling | undefined;
+  valueOf(row: Row, node: NodeColumn): ColumnValue;
+  nodeAt(index: number): NodeColumn | undefined;
+}
+
+export class EnabledMoves {
+  /** The moves that `list` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
+  readonly moves: NodeMove[] = [];
+  moveCount = 0;
+  regularCount = 0;
+  readonly #system: SystemParts;
+  readonly #settings: Settings;
+  readonly #stalls: readonly NodeMove[];
+
+  constructor(system: SystemParts, settings: Settings) {
+    this.#system = system;
+    this.#settings = settings;
+    this.#stalls = settings.stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
+  }
+
+  /** Fills `moves`. */
+  list(row: Row): Progress {
+    const { nodes } = this.#system;
+    const { faults } = this.#settings;
+    const now = this.#system.clock.timeOf(row);
+    let due = this.#serverDue(row);
+    let promptDue = Number.POSITIVE_INFINITY;
+    let promptCount = 0;
+    this.moveCount = 0;
+    for (let at = 0; at < nodes.length; at++) {
+      const value = this.#system.valueOf(row, nodes[at]!);
+      const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
+      this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
+      if (value.loop === emptyLoop) continue;
+      if (value.timerAt <= now) this.#enable(timer);
+      if (value.loop.resumesAt <= now) this.#enable(immediate);
+      due = Math.min(due, value.due);
+      if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
+      promptCount++;
+      promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
+    }
+    if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
+    const isBusy = this.moveCount > 0;
+    const hasWork = this.moveCount > promptCount;
+    const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
+    const progress = isBusy ? "running" : this.#wait(row, due);
+    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
+    this.regularCount = this.moveCount;
+    const mayFail = row[columns.fail]! < faults.fail;
+    const mayCrash = row[columns.crash]! < faults.crash;
+    for (let at = 0; mayFail && at < nodes.length; at++)
+      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
+    if (isBusy && faults.late > 0) this.#enableLateness(row, mayAdvance && hasWork);
+    for (let at = 0; mayCrash && at < nodes.length; at++)
+      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
+    return progress;
+  }
+
+  #enable(moves: readonly NodeMove[]): void {
+    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
+  }
+
+  #keepOnlyInvisibleClose(row: Row): boolean {
+    const close = this.moves
+      .slice(0, this.moveCount)
+      .find((move) => this.#system.scheduling!.isInvisibleClose(row, move));
+    if (close) [this.moves[0], this.moveCount, this.regularCount] = [close, 1, 1];
+    return close !== undefined;
+  }
+
+  #serverDue(row: Row): number {
+    return this.#system.scheduling?.dueAfter(row, this.#system.clock.timeOf(row)) ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** With nothing else to do, time moves to the next timer. */
+  #wait(row: Row, due: number): Progress {
+    if (due === Number.POSITIVE_INFINITY) return "end";
+    if (
+      !Number.isFinite(this.#serverDue(row)) &&
+      (!this.#isKeptAlive(row) || this.#system.scheduling?.hasOnlyIdleTimers(row))
+    )
+      return "end";
+    return due > this.#settings.until ? "cut" : "running";
+  }
+
+  #enableLateness(row: Row, mayAdvance: boolean): void {
+    const { clock } = this.#system;
+    const { until, faults } = this.#settings;
+    const hasBudget = row[columns.late]! < faults.late;
+    // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
+    const isDelayed = ({ kind, call, owner }: NodeMove) =>
+      kind === "timer" || (call ?? this.#system.valueOf(row, owner!)).delay > 0;
+    if (mayAdvance && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row))
+      this.#enable([clock.furtherAdvance]);
+    else if (mayAdvance && hasBudget) this.#enable([clock.lateAdvance]);
+    if (hasBudget)
+      this.#enable(this.#stalls.filter(({ argument }) => this.#system.clock.timeOf(row) + argument <= until));
+  }
+
+  /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
+  #isDeliverable(row: Row, move: NodeMove): boolean {
+    const { kind, call } = move;
+    if (kind !== "arrive") return true;
+    if (call!.request.connection) return this.#system.scheduling!.accepts(row, move, this.#system.clock.timeOf(row));
+    const node = this.#system.nodeAt(call!.target);
+    if (!node) return true;
+    const { state, loop } = this.#system.valueOf(row, node);
+    const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
+    return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
+  }
+
+  /** The `unref`ed timers of a service fire only while some node has work left. */
+  #isKeptAlive(row: Row): boolean {
+    return this.#system.nodes.some((node) => {
+      const { calls, timers } = this.#system.valueOf(row, node).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
+    });
+  }
+}
