@@ -8,6 +8,7 @@ import { type Citation, endsFault, type Property, type TemporalProperty } from "
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
 import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
+import { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
@@ -16,6 +17,7 @@ import { type FormattedTrace, failedRow, formatTrace, type Row } from "./formatt
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
+import { type MissingFairness, missingFairness } from "./missing-fairness.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { inside, oneLine } from "./text/expressions.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -43,6 +45,8 @@ export interface Explanation {
   readonly owed?: FairnessViolation;
   /** The loop of an infinite behaviour. */
   readonly lasso?: LassoExplanation;
+  /** The fairness that would rule out the loop of a counterexample. */
+  readonly missingFairness?: MissingFairness;
   /** Whether the trace is a finite prefix that decides the property for every continuation. */
   readonly isFinitePrefix?: boolean;
   readonly blocked: readonly BlockedAction[];
@@ -119,7 +123,12 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
           : {}),
         ...(finding.property.kind === "possible"
           ? {}
-          : { timedReasons: whyViolated(finding.property, finding.trace, machine) }),
+          : {
+              timedReasons: whyViolated(finding.property, finding.trace, machine),
+              missingFairness: needsLoop(finding.trace, finding.property, machine)
+                ? missingFairness(finding.trace, machine)
+                : undefined,
+            }),
         blocked: [],
       };
     case "impossible":
@@ -189,6 +198,13 @@ function callerOf(failing: Span, trace: Trace, machine: Machine): Explanation["c
 /** Returns the source text of a property's formula, without its name and citations. */
 export const formulaText = ({ span }: Property | TemporalProperty): string =>
   oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
+
+/** Whether the violation depends on what happens forever. Fairness cannot repair one that the steps themselves show. */
+function needsLoop(trace: Trace, { formula }: TemporalProperty, machine: Machine): boolean {
+  if (trace.loop === undefined) return false;
+  const prefix = { ...trace, loop: undefined };
+  return valueOfPrefix(prefix, formula, trace.model.behaviours, machine, () => undefined) === undefined;
+}
 
 function explainLasso(trace: Trace, machine: Machine): LassoExplanation {
   const start = loopStart(trace);

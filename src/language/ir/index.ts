@@ -58,6 +58,7 @@ export { blocksOf, boundBy, conjunctsOf, outerLocalsSetBy, partsOf, partsOfSetLo
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
+export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";
 export { configurations, defaultConfiguration, expectedViolations } from "./program/configurations.ts";
@@ -68,4 +69,5 @@ export type { Configuration, Library, Program, ReleasedText } from "./program/pr
 export { settingName } from "./program/settings.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";
+export { canBeFair } from "./properties/fairness.ts";
 export { citations } from "./properties/properties.ts";

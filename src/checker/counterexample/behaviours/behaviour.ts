@@ -4,7 +4,7 @@
  */
 
 import type { Behaviours, Fairness, Formula } from "../../../language/ir/index.ts";
-import type { Machine, State, Step } from "../../interpreter/index.ts";
+import type { Label, Machine, State, Step } from "../../interpreter/index.ts";
 import { stateAt, type Trace } from "./trace.ts";
 
 /**
@@ -26,6 +26,8 @@ export interface FairnessOnLoop {
    */
   readonly how: "taken" | "disabled" | "never" | "unmet";
   readonly at?: number;
+  /** For `disabled` and `never`: its guard is true there, but a step that changes nothing does not count as enabled. */
+  readonly changesNothing?: true;
 }
 
 /** The 0-based index of the first step of the loop, which is the length of the prefix. */
@@ -119,22 +121,41 @@ export function holdsOn(
   return failed ? undefined : first;
 }
 
+/** The steps that one state of a loop offers. Fairness counts only those that change the state. */
+interface LoopChoice {
+  readonly taken?: Label;
+  /** Includes the steps that a bound cuts off. */
+  readonly enabled: readonly Label[];
+  readonly stuttering: readonly Label[];
+}
+
+export function loopChoices(trace: Trace, machine: Machine): readonly LoopChoice[] {
+  const positions = positionsOf(trace).slice(loopStart(trace));
+  return positions.map(({ state, step }) => {
+    const key = machine.key(state);
+    const moves = ({ target }: Step) => machine.key(target) !== key;
+    const { steps, cuts } = machine.expand(state);
+    const [enabled, stuttering]: [Label[], Label[]] = [[...cuts], []];
+    for (const one of steps) (moves(one) ? enabled : stuttering).push(one.label);
+    return { taken: step && moves(step) ? step.label : undefined, enabled, stuttering };
+  });
+}
+
 /** Checks each fairness condition in the loop, using the steps that the interpreter finds in its states. */
 export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machine): readonly FairnessOnLoop[] {
   const start = loopStart(trace);
-  const positions = positionsOf(trace).slice(start);
-  const expansions = positions.map(({ state }) => ({ key: machine.key(state), ...machine.expand(state) }));
+  const choices = loopChoices(trace, machine);
   return behaviours.fairness.map(({ name, strength, patterns }): FairnessOnLoop => {
-    const isOf = (label: Step["label"]) => patterns.some((pattern) => machine.fits(pattern, label));
-    const moves = (position: number, step: Step) => machine.key(step.target) !== expansions[position]?.key;
-    const taken = positions.findIndex(({ step }, at) => step !== undefined && isOf(step.label) && moves(at, step));
+    const isOf = (label: Label) => patterns.some((pattern) => machine.fits(pattern, label));
+    const taken = choices.findIndex((one) => one.taken !== undefined && isOf(one.taken));
     if (taken >= 0) return { name, strength, how: "taken", at: start + taken + 1 };
-    const enabled = expansions.map(
-      ({ steps, cuts }, at) => cuts.some(isOf) || steps.some((step) => isOf(step.label) && moves(at, step)),
-    );
-    if (!enabled.includes(true)) return { name, strength, how: "never" };
+    const enabled = choices.map((one) => one.enabled.some(isOf));
+    const reasonIn = (some: readonly LoopChoice[]) =>
+      some.some(({ stuttering }) => stuttering.some(isOf)) && { changesNothing: true as const };
+    if (!enabled.includes(true)) return { name, strength, how: "never", ...reasonIn(choices) };
     const off = enabled.indexOf(false);
-    if (strength === "weak" && off >= 0) return { name, strength, how: "disabled", at: start + off };
+    if (strength === "weak" && off >= 0)
+      return { name, strength, how: "disabled", at: start + off, ...reasonIn([choices[off]!]) };
     return { name, strength, how: "unmet" };
   });
 }

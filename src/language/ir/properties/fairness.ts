@@ -37,7 +37,7 @@ const faultActionKinds = new Set<Action["kind"]>([
  * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
  * naming it is not an error, because the crash fault may be disabled in this configuration.
  */
-const canBeFair = ({ kind, repairs }: Action): boolean =>
+export const canBeFair = ({ kind, repairs }: Action): boolean =>
   !faultActionKinds.has(kind) && (kind !== "restart" || repairs === true);
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {

@@ -77,6 +77,7 @@ export function remarksOf(explanation: Explanation, path: string): readonly Rema
           : "the formula is false for this behaviour",
       ),
     );
+  if (explanation.missingFairness) remarks.push(...missingFairnessRemarks(explanation.missingFairness));
   if (advice) remarks.push(...faint("hint", [advice]));
   return remarks;
 }
@@ -105,17 +106,39 @@ function loopRemarks({ prefix, length, changing, fairness }: NonNullable<Explana
   ];
 }
 
+const maxListed = 6;
+
+function missingFairnessRemarks({
+  strength,
+  steps,
+  targets,
+}: NonNullable<Explanation["missingFairness"]>): readonly Remark[] {
+  const often = strength === "weak" ? "enabled forever" : "enabled again and again";
+  const more = steps.length > maxListed ? ` · and ${steps.length - maxListed} more` : "";
+  const lines = targets.slice(0, maxListed).map((target) => `\`fair ${strength} ${target}\``);
+  return [
+    ...faint("hint", [`${often}, but never taken: ${steps.slice(0, maxListed).join(" · ")}${more}`]),
+    ...faint("", [
+      `fairness may be missing. ${lines.length > 1 ? "Each of these lines" : "This line"} rules the trace out:`,
+    ]),
+    ...lines.flatMap((line) => faint("", [line])),
+  ];
+}
+
 function fairnessStatusText(
-  { how, at }: NonNullable<Explanation["lasso"]>["fairness"][number],
+  { how, at, changesNothing }: NonNullable<Explanation["lasso"]>["fairness"][number],
   length: number,
 ): string {
+  const [here, inLoop] = changesNothing
+    ? ["would change nothing", "would change nothing"]
+    : ["not enabled", "never enabled"];
   switch (how) {
     case "taken":
       return `taken in step ${at}`;
     case "disabled":
-      return length === 0 ? "not enabled here" : at === 0 ? "not enabled at the start" : `not enabled after step ${at}`;
+      return `${here} ${length === 0 ? "here" : at === 0 ? "at the start" : `after step ${at}`}`;
     case "never":
-      return length === 0 ? "not enabled here" : "never enabled in the loop";
+      return length === 0 ? `${here} here` : `${inLoop} in the loop`;
     case "unmet":
       return "not met";
   }

@@ -1,0 +1,77 @@
+/** Finds the steps that the loop of a liveness counterexample could take but never does, and the `fair` line for each. */
+import { cached } from "../../base/source/index.ts";
+import { canBeFair, valuesOf } from "../../language/ir/index.ts";
+import type { Label, Machine } from "../interpreter/index.ts";
+import { loopChoices } from "./behaviours/behaviour.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { parameterTexts } from "./text/label.ts";
+import { type Show, valueFormatter } from "./text/show.ts";
+
+export interface MissingFairness {
+  /** `weak` if the steps are enabled throughout the loop, and `strong` if only in some of its states. */
+  readonly strength: "weak" | "strong";
+  /** For example, `n1: vote`. */
+  readonly steps: readonly string[];
+  /** Targets of a `fair` declaration, such as `Node.vote`. Each one alone makes the trace unfair. */
+  readonly targets: readonly string[];
+}
+
+/** A fairness condition that the model could declare. */
+interface Candidate {
+  readonly target: string;
+  /** A `for each` clause with its leading space, or empty. */
+  readonly forEach: string;
+  /** Which of the declaration's conditions it is. */
+  readonly step: string;
+}
+
+/** The conditions that a step would satisfy: first the plain one, and then those with `for each`. */
+function candidatesOf(label: Label, show: Show): readonly Candidate[] {
+  const { action, self, envelope, forged } = label;
+  if (forged || !canBeFair(action)) return [];
+  if (action.receives && envelope) {
+    const target = `deliver ${envelope.message.name}`;
+    return [
+      { target, forEach: "", step: target },
+      { target, forEach: " for each from, to", step: `${target} from ${envelope.from} to ${envelope.to}` },
+    ];
+  }
+  const step = self === undefined ? action.name : `${self}: ${action.name}`;
+  if (action.kind !== "action" && action.kind !== "step") return [{ target: action.kind, forEach: "", step }];
+  const target = action.process ? `${action.process.name}.${action.name}` : action.name;
+  const values = parameterTexts(label, show);
+  const byParameter = action.parameters.flatMap(({ local }, at) =>
+    cached(enumerable, local, () => /^\w+$/.test(local.name) && valuesOf(local.type, action.span) !== undefined)
+      ? { target, forEach: ` for each ${local.name}`, step: `${step} with ${local.name} = ${values[at]}` }
+      : [],
+  );
+  return [{ target, forEach: "", step }, ...byParameter];
+}
+
+/** Whether `for each` accepts a parameter. It does not accept a pattern, or a type with too many values. */
+const enumerable = new WeakMap<object, boolean>();
+
+/**
+ * Returns the weakest assumptions that rule the trace out: strong fairness only if weak fairness does not, and `for each`
+ * only if the plain declaration does not. Undefined if the loop takes every step that it can.
+ */
+export function missingFairness(trace: Trace, machine: Machine): MissingFairness | undefined {
+  const show = valueFormatter(machine);
+  const choices = loopChoices(trace, machine);
+  const untaken = new Map<string, Candidate & { readonly enabledAt: Set<number> }>();
+  for (const [at, { enabled }] of choices.entries())
+    for (const one of enabled.flatMap((label) => candidatesOf(label, show)))
+      cached(untaken, one.step, () => ({ ...one, enabledAt: new Set<number>() })).enabledAt.add(at);
+  for (const { taken } of choices) for (const { step } of taken ? candidatesOf(taken, show) : []) untaken.delete(step);
+  if (untaken.size === 0) return undefined;
+
+  const weak = [...untaken.values()].filter(({ enabledAt }) => enabledAt.size === choices.length);
+  const all = weak.length > 0 ? weak : [...untaken.values()];
+  const plainTargets = new Set(all.flatMap(({ target, forEach }) => (forEach ? [] : target)));
+  const chosen = all.filter(({ target, forEach }) => !forEach || !plainTargets.has(target));
+  return {
+    strength: weak.length > 0 ? "weak" : "strong",
+    steps: chosen.map(({ step }) => step),
+    targets: [...new Set(chosen.map(({ target, forEach }) => target + forEach))],
+  };
+}

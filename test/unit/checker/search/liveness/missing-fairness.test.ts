@@ -1,0 +1,41 @@
+/** The `fair` line that a liveness counterexample suggests: the model must accept it, and it must remove the trace. */
+import { expect, it } from "vitest";
+import { explainFinding } from "../../../../../src/checker/counterexample/index.ts";
+import { remarksOf } from "../../../../../src/output/report/verdict/remarks.ts";
+import { check } from "./check.ts";
+
+async function remarks(declarations: string): Promise<string> {
+  const { machine, verdict } = await check(`model M state done: Bool = False state x: 0..1 = 0
+    terminal when True
+    property Done: eventually done
+    ${declarations}`);
+  return verdict.findings
+    .flatMap((finding) => remarksOf(explainFinding(finding, machine), ""))
+    .map(({ text }) => text)
+    .join("\n");
+}
+
+it.each([
+  ["fair weak finish", "action finish { done := True }"],
+  ["fair weak Node.finish", "process Node as n[1..2] { action finish { done := True } }"],
+  ["fair strong finish", "action flip { x := 1 - x } action finish when x = 1 { done := True } fair weak flip, finish"],
+  ["fair weak act for each ends", "action act(ends in Bool) { x := 1 - x; if ends { done := True } } fair weak act"],
+  [
+    "fair weak deliver Go",
+    `message Go from Node to Node
+    process Node as n[1..2] { action ask when x = 0 { x := 1; broadcast Go } on Go { done := True } } fair weak Node.ask`,
+  ],
+  [
+    "fair weak restart",
+    "process Node as n[1..1] { action finish { done := True } } fault crash { total: 1 } fair weak Node",
+  ],
+])("suggests `%s`", async (line, model) => {
+  expect(await remarks(model)).toContain(`\`${line}\``);
+  expect(await remarks(`${model}\n${line}`)).toBe("");
+});
+
+it("suggests nothing for an action that changes nothing, and does not call it disabled", async () => {
+  const text = await remarks("action ask { x := 1 } fair weak ask");
+  expect(text).toContain("weak ask: would change nothing here");
+  expect(text).not.toContain("`fair");
+});
