@@ -25,6 +25,14 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   sessionLock: (owner, subject) =>
     `${owner} never ends an idle session, which would release the lock of ${subject} under its holder`,
+  severalRows: (owner, subject) =>
+    `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
+  oldSnapshot: (owner, subject) =>
+    `in ${owner}, ${subject} never ran between another statement's reads and its first write; \`postgres({ overlap: "rows" })\` pauses there`,
+  severalReads: (owner, subject) =>
+    `in ${owner}, commits between the reads within ${subject} and its functions were not explored; if those reads must agree, use one statement, a lock or REPEATABLE READ`,
+  queryLocks: (owner, subject) =>
+    `in ${owner}, no request ran while ${subject} was taking its locks; check that it runs in a transaction, and locks rows in a fixed order`,
 };
 
 const maxSubjectLength = 60;

@@ -74,8 +74,12 @@ export interface DataChange {
  * A behaviour of a real server that the search may leave out. `explore/omissions.ts` has the wording of each.
  *
  *     sessionLock   the request takes a lock that ends with its session
+ *     severalRows   it overlaps with another writer, and one of them writes several rows without a pause
+ *     oldSnapshot   it could run between another statement's snapshot and its write, after a commit in that gap
+ *     severalReads  it reads in several statements, between which another transaction could commit
+ *     queryLocks    it is a query that locks several rows, or that holds its locks only while it runs
  */
-export type ServerOmission = "sessionLock";
+export type ServerOmission = "sessionLock" | "severalRows" | "oldSnapshot" | "severalReads" | "queryLocks";
 
 /** The same history must give the same reply. */
 export interface Reply {

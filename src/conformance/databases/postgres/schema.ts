@@ -11,6 +11,8 @@ export interface Table {
   /** False for a partitioned table, whose rows are in other tables. */
   readonly hasStorage: boolean;
   readonly isReferenced: boolean;
+  /** The names of the functions that its triggers call. */
+  readonly triggers: readonly string[];
   /** The columns that are not generated, as SQL. */
   readonly columns: string | null;
   readonly primaryKey: readonly string[];
@@ -24,6 +26,7 @@ const tablesSql = `select json_build_object(
     'oid', oid, 'sqlName', oid::regclass, 'hasStorage', relkind = 'r',
     'name', (select concat_ws('.', nullif(nspname, 'public'), relname) from pg_namespace where oid = relnamespace),
     'isReferenced', oid in (select confrelid from pg_constraint),
+    'triggers', array(select proname from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and ${isUsers("pronamespace")}),
     'columns', (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
       where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
     'primaryKey', array(select attname from pg_index join pg_attribute on attrelid = indrelid and attnum = any (indkey)

@@ -5,11 +5,19 @@
 import { setImmediate } from "node:timers/promises";
 import { cached } from "../../../base/source/index.ts";
 import type { PrivateServer } from "../core/private-server.ts";
-import { type Overlap, type Reply, ServerError, type ServerRequest, UnmergeableError } from "../core/server.ts";
+import {
+  type Overlap,
+  type Reply,
+  ServerError,
+  type ServerOmission,
+  type ServerRequest,
+  UnmergeableError,
+} from "../core/server.ts";
 import { Backend } from "./backend.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
 import { decodeAll, joined, type Message, messagesIn } from "./messages.ts";
+import { MissedOverlaps } from "./missed-overlaps.ts";
 import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
@@ -41,11 +49,13 @@ export class Sessions {
   readonly #server: PrivateServer;
   readonly #database: string;
   readonly #pauses: Pauses;
+  readonly #missed: MissedOverlaps;
   readonly #spares = new Map<string, Spare[]>();
 
   /** `database` is the name that clients know. */
   constructor(server: PrivateServer, copy: WorkingCopy, database: string, overlap: Overlap) {
     this.#pauses = new Pauses(copy.admin, overlap);
+    this.#missed = new MissedOverlaps(overlap);
     this.#server = server;
     this.copy = copy;
     this.#database = database;
@@ -60,8 +70,19 @@ export class Sessions {
     const session = this.open.get(id) ?? (await this.#openSession(request));
     const reported = session.running?.reported.events ?? 0;
     let output: Message[] = [];
+    let missed: ServerOmission[] = [];
     if (kind === "receive") output = session.outbox.splice(0);
-    else if (kind !== "close") output = await this.#run(session, request, expected);
+    else if (kind !== "close") {
+      const { sql } = session.sqlIn(messagesIn(request.bytes));
+      output = await this.#run(session, request, expected);
+      const returnedRows = output.filter(({ type }) => type === "D").length;
+      missed = this.#missed.after(session, this.open.values(), {
+        sql,
+        schema: this.copy.schema,
+        events: this.effects.events,
+        returnedRows,
+      });
+    }
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
     for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
     const { events, tags, code } = this.effects;
@@ -74,7 +95,7 @@ export class Sessions {
       isPaused: pause !== undefined,
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
-      omissions: code.includes("advisory_lock") ? ["sessionLock"] : [],
+      omissions: code.includes("advisory_lock") ? ["sessionLock", ...missed] : missed,
       summary: pause ? progressAt(pause.event, this.copy.schema) : isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
       changes: unreported.flatMap((event) => changesOf(event, this.copy.schema)),

@@ -1,0 +1,83 @@
+/**
+ * Notices the requests that could overlap in ways for which the search has no pause, so that the verdict can name them.
+ * The patterns here only select advice. They never affect which schedules run.
+ */
+import type { Overlap, ServerOmission } from "../core/server.ts";
+import type { ServerEvent } from "./instrumentation.ts";
+import type { Schema } from "./schema.ts";
+import type { Session } from "./session.ts";
+
+/** An open transaction that has tried to write or to lock something. */
+interface Writer {
+  /** Whether one of its requests has written several rows, and whether one has written what a query had selected. */
+  writesSeveralRows: boolean;
+  writesFromQuery: boolean;
+  /** Whether another writer has ended since the latter. */
+  isOvertaken: boolean;
+}
+
+/** A request, as far as it has run. */
+export interface RequestProgress {
+  readonly sql: string;
+  readonly schema: Schema;
+  readonly events: readonly ServerEvent[];
+  readonly returnedRows: number;
+}
+
+const locking = /\bfor (?:update|share|no key|key share)\b|advisory_xact_lock/;
+const query = /\b(?:select|using)\b|(?<!\bdelete )\bfrom\b/;
+/** A call such as `from total()` reads no table itself. */
+const reading = /\bfrom (?![\w."]+ ?\()|\b(?:update|merge|execute) /;
+
+/** Whether code may read tables in several statements. The rule of a view is part of the statement that names it. */
+function readsRepeatedly(code: string): boolean {
+  const reads = code.split(";").filter((text) => reading.test(text) && !/^ ?create /.test(text)).length;
+  return reads > (/\bloop\b/.test(code) ? 0 : 1);
+}
+
+export class MissedOverlaps {
+  readonly #overlap: Overlap;
+  readonly #writers = new WeakMap<Session, Writer>();
+
+  constructor(overlap: Overlap) {
+    this.#overlap = overlap;
+  }
+
+  /** Call it after each step of a request. `open` are all sessions. */
+  after(
+    session: Session,
+    open: Iterable<Session>,
+    { sql, schema, events, returnedRows }: RequestProgress,
+  ): ServerOmission[] {
+    const code = schema.codeReachedBy(sql).named;
+    const triggers = events.flatMap((event) => (event[0] === "table" && schema.tables.get(event[1])?.triggers) || []);
+    const triggerCode = schema.codeReachedBy([...new Set(triggers)].join()).named;
+    const others = [...open].flatMap((other) => (other !== session && this.#writers.get(other)) || []);
+    const writtenRows = events.filter(([kind]) => kind === "row").length;
+    const triesToWrite = events.some(([kind]) => kind === "table");
+    const locks = locking.test(code);
+    const missed: ServerOmission[] = [];
+    if (triesToWrite || locks) {
+      const own = this.#writers.get(session) ?? {
+        writesSeveralRows: false,
+        writesFromQuery: false,
+        isOvertaken: false,
+      };
+      this.#writers.set(session, own);
+      own.writesSeveralRows ||= writtenRows > 1;
+      own.writesFromQuery ||= writtenRows > 0 && query.test(`${code};${triggerCode}`);
+      // A statement can miss one commit, and yet write after a later one. A pause before its commit cannot show that.
+      const hasGap = (other: Writer): boolean => own.writesSeveralRows || other.writesSeveralRows || other.isOvertaken;
+      if (this.#overlap !== "rows" && others.some(hasGap))
+        missed.push([own, ...others].some((one) => one.writesSeveralRows) ? "severalRows" : "oldSnapshot");
+    }
+    const hasSeveralSnapshots = session.isolation !== "repeatable read" && session.isolation !== "serializable";
+    if (others.length > 0 && hasSeveralSnapshots && readsRepeatedly(`${code};${triggerCode}`))
+      missed.push("severalReads");
+    // A query takes its locks at once. Outside a transaction, it also releases them before any other request runs.
+    if (locks && !triesToWrite && returnedRows > (session.isInTransaction ? 1 : 0)) missed.push("queryLocks");
+    if (!session.isInTransaction && this.#writers.delete(session))
+      for (const other of others) other.isOvertaken ||= other.writesFromQuery;
+    return missed;
+  }
+}
