@@ -118,6 +118,7 @@ class Exploration {
               ...omissions.map(({ message }) => message),
               ...(activity?.assumptions(this.#code) ?? []),
               ...this.#code.assumptions,
+              ...this.#runtime.assumptions,
             ],
       ...(omissions.length > 0 && { omissions }),
       ...(verdict.verdict !== "error" && activity?.traffic(this.#code)),
@@ -201,7 +202,7 @@ class Exploration {
     const { stores, always, atEnd, as } = this.#input.settings;
     sharedState.look("inherited");
     sharedState.look("find");
-    const { read, written, packages } = sharedState.variables();
+    const { read, written, changed, callbackLists, opaque, packages } = sharedState.variables();
     const hidden = [...written, ...Array.from(sharedState.nodeGlobals, String)];
     for (const [name, check] of hidden.length > 0
       ? Object.entries({ ...Object.fromEntries(stores), always, atEnd, as })
@@ -215,7 +216,24 @@ class Exploration {
         `the nodes share state in ${unexpected.join(", ")}, which has changed and which a crash does not reset; get the code with \`load\` to give each node its own`,
       );
     const names = read.length === 0 && isNondeterministic && packages.length === 0 ? written : read;
-    if (names.length === 0) return verdict;
+    if (names.length === 0 && callbackLists.length > 0 && verdict.verdict === "holds")
+      return {
+        verdict: "inconclusive",
+        cause: "sharedState",
+        reason: `a node leaves a function in ${quoted(callbackLists)}, where code outside the search can call it`,
+        advice: "get the module that calls it with the node's `load`, or create the collection inside the node",
+      };
+    if (names.length === 0) {
+      // The text of the code shows no read, which does not prove that there is none.
+      const { assumptions } = this.#runtime;
+      if (changed.length > 0)
+        assumptions.add(`the nodes share and change ${quoted(changed)}, which is assumed not to affect what they do`);
+      if (opaque.length > 0)
+        assumptions.add(
+          `the nodes share ${quoted(opaque)}, whose state cannot be inspected and is assumed not to affect what they do`,
+        );
+      return verdict;
+    }
     sharedState.remember();
     return {
       verdict: "inconclusive",

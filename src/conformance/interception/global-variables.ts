@@ -26,5 +26,21 @@ export function isPlatformGlobal(realm: object, key: GlobalKey): boolean {
   return descriptor ? !descriptor.enumerable || descriptor.get !== undefined : false;
 }
 
+/** The data properties that Node gives `process`. */
+const processNames = new Set(
+  `title version versions arch platform release moduleLoadList domain config features env argv argv0 execArgv execPath pid
+  ppid debugPort mainModule channel connected exitCode finalization permission report allowedNodeEnvironmentFlags stdin
+  stdout stderr noDeprecation throwDeprecation traceDeprecation traceProcessWarnings _events _eventsCount _maxListeners
+  _exiting _preload_modules _handleQueue _pendingMessage`.split(/\s+/),
+);
+
+/** The data properties that other code has added to `process`. It skips the keys in `known`, and adds all others to it. */
+export const addedProcessKeys = (known: Set<string>): readonly string[] =>
+  Object.getOwnPropertyNames(process).filter((key) => {
+    if (known.size === known.add(key).size || processNames.has(key)) return false;
+    const descriptor = Reflect.getOwnPropertyDescriptor(process, key)!;
+    return "value" in descriptor && typeof descriptor.value !== "function";
+  });
+
 export const isGlobalObject = (value: unknown): value is typeof globalThis =>
   typeof value === "object" && value !== null && Object.hasOwn(value, "globalThis");

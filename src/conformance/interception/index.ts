@@ -28,12 +28,11 @@ export {
   usesFiles,
   withoutDeprecation,
 } from "./io-functions.ts";
+export { hidesState, isModule, isRequire } from "./object-kinds.ts";
 export { PropertyPatches } from "./property-patches.ts";
 export {
   type Capture,
-  isModule,
   isNodeScope,
-  isRequire,
   type PrivateField,
   platformVariable,
   Reachable,

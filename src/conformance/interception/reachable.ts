@@ -10,9 +10,20 @@ import { effectsOf, ruleHelpers } from "../protocol/definition/index.ts";
 import { isSame, pageOf, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
 import { packageOf } from "./call-site.ts";
-import { type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
+import { addedProcessKeys, type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
 import type { Inspector, Internals, Scope } from "./inspector.ts";
 import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
+import {
+  isAsyncResource,
+  isImmutable,
+  isModule,
+  isNamespace,
+  isRequire,
+  isRuntimeObject,
+  isUserClass,
+  mockImplementationOf,
+  valueIn,
+} from "./object-kinds.ts";
 import { Snapshot } from "./snapshot.ts";
 import { currentSources, type Source } from "./sources.ts";
 
@@ -122,6 +133,7 @@ export class Reachable {
   /** The functions and objects through which code can use any global variable. */
   readonly #globalHolders = new Set<object>();
   readonly #ignoredGlobals = new Set<GlobalKey>();
+  readonly #processKeys = new Set<string>();
   readonly #limits: TraversalLimits;
   #size = 0;
   /** The reference that is being followed. */
@@ -163,7 +175,7 @@ export class Reachable {
 
   /** Adds the global variables that have appeared since the traversal to `objects`, as absent. Returns whether any has. */
   trackNewGlobals(): boolean {
-    const added = this.#trackGlobals();
+    const added = [...this.#trackGlobals(), ...this.#trackProcess()];
     for (const { properties } of added) properties.clear();
     return added.length > 0;
   }
@@ -189,6 +201,26 @@ export class Reachable {
     return added;
   }
 
+  /**
+   * Like `#trackGlobals`, for properties such as `process.cache`. Packages mark `process` with names that begin with an
+   * underscore, so those count only where a function names them.
+   */
+  #trackProcess(): readonly Snapshot[] {
+    return (this.#limits.hasAllGlobals ? addedProcessKeys(this.#processKeys) : []).flatMap((key) => {
+      const users: object[] = [...this.variables.keys()].filter((fn) => factsOf(fn).namesProperty(key));
+      if (!key.startsWith("_")) users.push(globalThis);
+      if (users.length === 0) return [];
+      const snapshot = new Snapshot(process, this.#inspector, [key]);
+      this.objects.set(snapshot, `process.${key}`);
+      for (const holder of users) {
+        this.#from = { holder, variable: key, isTopLevel: true, isUnnamed: true };
+        cached(this.references, process, () => []).push(this.#from);
+        this.#add(snapshot.properties.get(key), `process.${key}`);
+      }
+      return snapshot;
+    });
+  }
+
   /** These may have nothing to do with the code, so their size and the clocks in them are not reported. */
   #visitUnnamedGlobals(): void {
     for (const { properties } of this.#trackGlobals())
@@ -197,6 +229,7 @@ export class Reachable {
           this.#from = reference;
           if (reference.isUnnamed && !isGlobalObject(value)) this.#add(value, String(key));
         }
+    this.#trackProcess();
     const [clocks, holders] = [this.unreplaceable.size, this.#globalHolders.size];
     this.#visitQueue(this.variables.size + unnamedGlobalsBudget.functions, this.#size + unnamedGlobalsBudget.values);
     for (const name of [...this.unreplaceable.keys()].slice(clocks)) this.unreplaceable.delete(name);
@@ -210,7 +243,7 @@ export class Reachable {
       this.#from = { holder: value };
       if (this.#size >= maxSize || (typeof value === "function" && this.variables.size >= maxFunctions))
         isComplete = false;
-      else if (this.#limits.skips?.(value)) continue;
+      else if (this.#limits.skips?.(value)) this.#add(mockImplementationOf(value), name);
       else if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
@@ -337,6 +370,7 @@ export class Reachable {
   #visitObject(object: object, name: string): void {
     if (isModule(object)) this.#visitWholeModule(object);
     if (isModule(object) || isImmutable(object) || isRuntimeObject(object)) return;
+    if (builtin("node:util")?.types.isPromise(object)) this.#add(this.#inspector.promiseStateOf(object).value, name);
     const prototype = Object.getPrototypeOf(object) as object | null;
     if (prototype && isUserClass(prototype)) {
       this.#add(prototype, name);
@@ -412,42 +446,4 @@ export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): 
       ? []
       : [{ name, depth, isTopLevel: depth === scopes.length - 1, value: valueIn(scopes[depth]!.object, name) }];
   });
-}
-
-/** Reads a property, allowing for module bindings that throw before they are initialized. */
-function valueIn(object: object, name: string): unknown {
-  try {
-    return Reflect.get(object, name);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Whether a value is `require`, under any name. Its cache leads to every module in the process. */
-export const isRequire = (value: unknown): value is NodeJS.Require =>
-  typeof value === "function" && Object.hasOwn(value, "cache") && Object.hasOwn(value, "resolve");
-
-const isNamespace = (module: object): boolean => builtin("node:util")?.types.isModuleNamespaceObject(module) ?? false;
-
-export const isModule = (value: unknown): value is object =>
-  typeof value === "object" &&
-  value !== null &&
-  !builtin("node:util")?.types.isProxy(value) &&
-  (valueIn(value, "__esModule") === true || Object.prototype.toString.call(value) === "[object Module]");
-
-/**
- * Whether this is a collection of `immutable`. These mutate themselves only to cache hashes, which is not hidden state.
- */
-const isImmutable = (object: object): boolean => "@@__IMMUTABLE_ITERABLE__@@" in object;
-
-/** Whether this is a stream, a socket or a similar object of the runtime. */
-const isRuntimeObject = (object: object): boolean =>
-  object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object);
-
-/** Whether this is a promise or a timer. Node keeps the async context, such as a test's, in their symbol-keyed properties. */
-const isAsyncResource = (object: object): boolean => "then" in object || "hasRef" in object || "asyncId" in object;
-
-function isUserClass(prototype: object): boolean {
-  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-  return typeof made !== "function" || !isNative(made);
 }

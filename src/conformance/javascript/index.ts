@@ -6,12 +6,14 @@ export { factsOf, isNative, mentions, sourceOf } from "./function-facts.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";
 export { childrenOf, contains, nameOf, type Range, type SyntaxNode, stringOf, targetsIn } from "./tree.ts";
+export { ValueFlow } from "./value-flow.ts";
 export {
+  actsOnOldState,
   changedFieldsIn,
   propertyNamed,
   type Selector,
   type Use,
   usesIn,
-  usesResultOf,
   variableNamed,
+  writingMethods,
 } from "./variable-uses.ts";

@@ -4,12 +4,13 @@
  */
 import type { Node } from "@babel/types";
 import { sourceOf } from "./function-facts.ts";
-import { isFunction, type ParsedFunction, parseFunction } from "./syntax.ts";
-import { argumentsOf, isMember, isObjectOfMember, keyOf, nameOf, type Path, stringOf } from "./tree.ts";
+import { isFunction, type ParsedFunction, parseFunction, type Reference } from "./syntax.ts";
+import { isMember, isObjectOfMember, keyOf, nameOf, type Path, stringOf, targetsIn } from "./tree.ts";
+import { destinationOf, ValueFlow } from "./value-flow.ts";
 
 /** Methods of collections, metrics and loggers that are called for their effect on the receiver. */
-const writingMethods =
-  /^(?:push|unshift|add|set|delete|clear|inc|dec|increment|observe|record|log|trace|debug|info|warn|error|fatal)$/;
+export const writingMethods: readonly string[] =
+  "push unshift add set delete clear inc dec increment observe record log trace debug info warn error fatal".split(" ");
 
 /** `readAll` is a read that can see properties without naming them, as in `stats[key]` and `{ ...stats }`. */
 export type Use = "read" | "readAll" | "write" | "increment";
@@ -36,52 +37,72 @@ export const propertyNamed =
         : stringOf(node) === name && keyOf(parent.node) !== name,
     );
 
-/** `isResultUsed` tells whether a caller uses what `fn` returns, which makes `() => count++` a read. */
-export function usesIn(fn: object, select: Selector, isResultUsed: () => boolean = () => false): readonly Use[] {
-  const parsed = parseFunction(sourceOf(fn));
+const flowWithin = (fn: object): ValueFlow =>
+  new ValueFlow({ functions: [fn], isFollowed: () => true, namesOf: () => [], isResultRead: () => false });
+
+/** `flow` has the other functions. One that uses the result of `() => count++` makes that a read. */
+export function usesIn(fn: object, select: Selector, flow: ValueFlow = flowWithin(fn)): readonly Use[] {
+  const parsed = flow.parse(fn);
   if (!parsed) return ["readAll"];
   const selected = select(parsed);
   const isTarget = (node: Node): boolean =>
     selected.some((one) => one.node === node) || (isMember(node) && isTarget(node.object));
-  const isIgnored = ({ node, parent }: Path): boolean => {
-    if (node === parsed.root) return !isResultUsed();
-    const name = nameOf(parent.node.type === "VariableDeclarator" ? parent.node.id : parent.node);
-    return name === undefined || !usesResult(parsed, name);
-  };
   // A use is a write if its value flows only into the variable itself, as in `most = Math.max(most, n)`.
   return selected.map((start) => {
     for (let path = start; ; path = path.parent) {
       const use = writeOf(path.parent.node, isTarget);
       const mayReturn = use === "increment" || isAppend(path.parent.node);
-      if (use && isUnused(path.parent, (owner) => mayReturn && isIgnored(owner))) return use;
-      if (!flowsOnlyInto(path)) return readsAll(start) ? "readAll" : "read";
+      const result = use && destinationOf(path.parent)?.parent;
+      if (use && (!result || (mayReturn && isFunction(result.node) && !flow.isResultUsed(result)))) return use;
+      if (!flowsOnlyInto(path)) return flow.aliasesOf(start).some(readsAll) ? "readAll" : "read";
     }
   });
 }
 
-/** The fields of its surroundings' `this` that an arrow function visibly changes, as in `this.users.add(user)`. */
+const receiversIn = (parsed: ParsedFunction | undefined): readonly Reference[] =>
+  parsed?.syntax.references.filter(({ name }) => name === "this") ?? [];
+
+/** The fields of `this` that a function visibly changes, as in `this.users.add(user)`. */
 export function changedFieldsIn(fn: object): readonly string[] {
   const parsed = parseFunction(sourceOf(fn));
   const isChanged = (path: Path): boolean =>
     parsed!.syntax.assigned.has(path.node) ||
-    (isObjectOfMember(path) && (writingMethods.test(keyOf(path.parent.node) ?? "") || isChanged(path.parent)));
-  return (parsed?.outer ?? []).flatMap(({ name, member, parent }) =>
-    name === "this" && member && isChanged(parent) ? member : [],
-  );
+    (isObjectOfMember(path) && (writingMethods.includes(keyOf(path.parent.node) ?? "") || isChanged(path.parent)));
+  return receiversIn(parsed).flatMap(({ member, parent }) => (member && isChanged(parent) ? member : []));
 }
 
-/** Whether `fn` may use the result of calling a variable or a method of this name. */
-export function usesResultOf(fn: object, name: string): boolean {
-  const parsed = parseFunction(sourceOf(fn));
-  return !parsed || usesResult(parsed, name);
+/**
+ * Whether a method can act on the old state of its object although its result is dropped, as an `add` does that throws for
+ * a duplicate. `methodOf` returns the object's other methods, which count if this one uses them.
+ */
+export function actsOnOldState(method: object, methodOf: (key: string) => object | undefined): boolean {
+  const methods = new Set([method]);
+  let hasEffect = false;
+  for (const fn of methods) {
+    const parsed = parseFunction(sourceOf(fn));
+    if (!parsed) return true;
+    for (const { member } of receiversIn(parsed)) methods.add((member && methodOf(member)) || method);
+    hasEffect ||= hasOuterEffect(parsed, methodOf);
+  }
+  const isRead = (key: string): boolean =>
+    [...methods].some((fn) => usesIn(fn, propertyNamed(key)).some((use) => use.startsWith("read")));
+  return hasEffect && [...methods].flatMap(changedFieldsIn).some(isRead);
 }
 
-const usesResult = ({ syntax }: ParsedFunction, name: string): boolean =>
-  syntax.paths.some((path) => {
-    // Compilers write a call of an import as `(0, module.next)()`.
-    const callee = path.parent.node.type === "SequenceExpression" ? path.parent : path;
-    return nameOf(path.node) === name && argumentsOf(callee) && !isUnused(callee.parent, () => true);
+/** Whether a method throws, changes an argument, or calls anything but built-in functions and its object's methods. */
+function hasOuterEffect({ syntax, root, outer }: ParsedFunction, methodOf: (key: string) => unknown): boolean {
+  const parameters = isFunction(root) ? root.params.flatMap(targetsIn).map(nameOf) : [];
+  const baseOf = (node: Node): Node => (isMember(node) ? baseOf(node.object) : node);
+  return syntax.paths.some(({ node }) => {
+    if (isMember(node) && syntax.assigned.has(node)) return parameters.includes(nameOf(baseOf(node)));
+    if (!("callee" in node)) return node.type === "ThrowStatement";
+    const [base, key = ""] = [baseOf(node.callee), keyOf(node.callee)];
+    const variable = outer.find((one) => one.node === base && one.name !== "this");
+    if (variable) return !(variable.name in globalThis);
+    if (parameters.includes(nameOf(base))) return !(key in String.prototype);
+    return !methodOf(key) && ![Array, Map, Set, String, Date].some(({ prototype }) => key in prototype);
   });
+}
 
 /** Whether a value affects nothing but the value of its parent. In `queue.then(work)` and `id || create()`, it does more. */
 function flowsOnlyInto({ node, parent: { node: parent } }: Path): boolean {
@@ -132,28 +153,7 @@ function writeOf(node: Node, isTarget: (node: Node) => boolean): Use | undefined
     return node.operator === "+=" || node.operator === "-=" ? "increment" : "write";
   }
   if (!("callee" in node) || !isMember(node.callee)) return undefined;
-  return writingMethods.test(keyOf(node.callee) ?? "") && isTarget(node.callee.object) ? "write" : undefined;
+  return writingMethods.includes(keyOf(node.callee) ?? "") && isTarget(node.callee.object) ? "write" : undefined;
 }
 
 const isAppend = (node: Node): boolean => "callee" in node && keyOf(node.callee) !== "delete";
-
-/** Whether the value of an expression is dropped. `isIgnored` decides that for the result of an arrow function. */
-function isUnused({ node, parent: path }: Path, isIgnored: (fn: Path) => boolean): boolean {
-  const parent = path.node;
-  switch (parent.type) {
-    case "ExpressionStatement":
-      return true;
-    case "UnaryExpression":
-      return parent.operator === "void";
-    case "ForStatement":
-      return parent.test !== node;
-    case "SequenceExpression":
-      return parent.expressions.at(-1) !== node || isUnused(path, isIgnored);
-    case "LogicalExpression":
-      return parent.left !== node && isUnused(path, isIgnored);
-    case "ConditionalExpression":
-      return parent.test !== node && isUnused(path, isIgnored);
-    default:
-      return isFunction(parent) && isIgnored(path);
-  }
-}

@@ -4,7 +4,7 @@ import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
-import { createResourceHook, hookUnannouncedWork } from "./globals/async-resources.ts";
+import { createResourceHook, hookPlatformListeners, hookUnannouncedWork } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
 import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
@@ -64,6 +64,8 @@ export class Runtime {
   readonly hosts = new HttpHosts();
   readonly disk = new DiskSnapshot();
   readonly signalListeners: SignalListeners = new Map();
+  /** What a pass assumes about listeners and state that the search does not control. */
+  readonly assumptions = new Set<string>();
   readonly #turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
@@ -156,11 +158,12 @@ export class Runtime {
     hookHttpClients(patches);
     hookFiles(patches, this.disk);
     hookRealIo(patches);
+    hookPlatformListeners(patches, this.assumptions);
     hookThreadPool(patches, this.#crypto);
     hookAddons(patches, this.#addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse()) {
-      hookProcess(patches, realm, this.signalListeners);
+      hookProcess(patches, realm, this.signalListeners, this.assumptions);
       for (const hook of [
         hookReadings,
         hookTimers,

@@ -23,6 +23,8 @@ export interface Change {
   readonly object?: object;
   /** The changed properties, if all of them are numbers and nothing else in the object has changed. */
   readonly numbers?: readonly string[] | undefined;
+  /** Whether the object is an array, a map or a set that holds a function from during the search. */
+  readonly addsFunction?: boolean;
   /** The old and new values. Undefined if the entries of a collection have changed. */
   readonly assignments: readonly (readonly [before: unknown, now: unknown])[] | undefined;
 }
@@ -46,6 +48,11 @@ const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
   (typeof object === "function" || properties.has("constructor") || (only !== undefined && properties.size > 0)) &&
   [...properties].every(
     ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
+  );
+
+const functionsIn = ({ object, properties, entries }: Snapshot): readonly unknown[] =>
+  [...(Array.isArray(object) ? properties : entries)].flatMap(([, value]) =>
+    typeof value === "function" && !isHook(value as AnyFunction) ? value : [],
   );
 
 /** What earlier searches have left in objects, by the tracked key if there is one, and in the variables of functions. */
@@ -180,6 +187,7 @@ export class ScopeChanges {
         name,
         object,
         references: this.#referencesTo(object, only),
+        addsFunction: functionsIn(now).some((fn) => !this.#reachable.references.has(fn)),
         numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
         assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
       };

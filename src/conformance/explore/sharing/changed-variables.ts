@@ -2,6 +2,8 @@
 import { types } from "node:util";
 import { cached } from "../../../base/source/index.ts";
 import {
+  arrowsWithHiddenThis,
+  hidesState,
   type Inspector,
   isGlobalObject,
   isModule,
@@ -11,17 +13,19 @@ import {
   unwatchedFields,
 } from "../../interception/index.ts";
 import {
+  actsOnOldState,
   factsOf,
   globalObjectNames,
+  isNative,
   mentions,
   propertyNamed,
-  type Selector,
   type Use,
   usesIn,
-  usesResultOf,
+  ValueFlow,
   variableNamed,
+  writingMethods,
 } from "../../javascript/index.ts";
-import { type AnyFunction, type Change, isOwn } from "../runtime/index.ts";
+import { type AnyFunction, type Change, isHook, isOwn } from "../runtime/index.ts";
 
 /** Stands for a package where the code is Node's or Lockstep's own. Changes of their state are not reported. */
 const platform = "(platform)";
@@ -30,6 +34,10 @@ export class ChangedVariables {
   /** The user's variables that have changed, and those of them that the code reads. */
   readonly written = new Set<string>();
   readonly read = new Set<string>();
+  /** Like `written`, with the variables in which no use is visible. */
+  readonly changed = new Set<string>();
+  /** The collections of the user's to which a function has been added. */
+  readonly callbackLists = new Set<string>();
   /** The packages whose own state has changed. */
   readonly packages = new Set<string>();
   readonly #inspector: Inspector;
@@ -38,6 +46,8 @@ export class ChangedVariables {
   /** What the roots reach. */
   readonly #reached: Set<unknown>;
   readonly #functions: readonly AnyFunction[];
+  readonly #flow: ValueFlow;
+  readonly #names = new Map<object, readonly string[]>();
 
   /** Only the code that `roots` reach counts. */
   constructor(inspector: Inspector, reachable: Reachable, roots: readonly unknown[], changes: Iterable<Change>) {
@@ -49,6 +59,14 @@ export class ChangedVariables {
     this.#reached = new Set(roots.filter((root) => root !== undefined));
     for (const holder of this.#reached) for (const target of targets.get(holder) ?? []) this.#reached.add(target);
     this.#functions = [...reachable.variables.keys()].filter((fn) => this.#reached.has(fn));
+    const conditions = [...reachable.variables.keys()].filter((fn) => !this.#reached.has(fn));
+    this.#flow = new ValueFlow({
+      functions: this.#functions,
+      isFollowed: (fn) => this.#isUsers(fn),
+      namesOf: (fn) => this.#namesOf(fn),
+      isResultRead: (fn) =>
+        roots.includes(fn) && conditions.some((one) => this.#namesOf(fn).some(factsOf(one).namesProperty)),
+    });
     for (const change of changes) this.#trace(change);
   }
 
@@ -61,8 +79,25 @@ export class ChangedVariables {
     );
   }
 
+  /** The user's variables that lead to state in which no change can be seen, such as a generator or a hidden `this`. */
+  get opaque(): readonly string[] {
+    const { references } = this.#reachable;
+    const values = new Set<unknown>([
+      ...[...this.#reached].filter((one) => !isHook(one as AnyFunction) && hidesState(one)),
+      ...arrowsWithHiddenThis([...references.keys()]).filter((fn) => this.#reached.has(fn) && this.#isUsers(fn)),
+    ]);
+    const names: string[] = [];
+    for (const value of values)
+      for (const { holder, variable, isUnnamed } of references.get(value) ?? []) {
+        if (isUnnamed || !this.#reached.has(holder)) continue;
+        if (variable === undefined) values.add(holder);
+        else if (this.#isUsers(holder)) names.push(variable);
+      }
+    return names;
+  }
+
   /** Follows references backwards to the nearest variables. Those inside a package's closures belong to their object. */
-  #trace({ name, references, object, numbers, assignments }: Change): void {
+  #trace({ name, references, object, numbers, assignments, addsFunction }: Change): void {
     const isLazy = assignments?.every(isInitialization);
     const isCounter = numbers?.every((key) => this.#isCounter(key)) ?? false;
     const seen = new Set<unknown>([object]);
@@ -93,8 +128,11 @@ export class ChangedVariables {
       }
       for (const { variable, isUnnamed } of variables.filter((one) => !ofPackages.includes(one))) {
         isFound = true;
+        this.changed.add(variable!);
         const uses = isUnnamed ? ["readAll"] : this.#usesOfVariable(variable!);
         if (uses.length > 0) this.written.add(variable!);
+        if (addsFunction && inside === undefined) this.callbackLists.add(variable!);
+        if (uses.includes("write") && [...seen].some((one) => this.#hasActingMethod(one))) this.read.add(variable!);
         if (uses.includes("readAll") || (!isCounter && uses.includes("read"))) this.read.add(variable!);
       }
       level = level
@@ -103,8 +141,28 @@ export class ChangedVariables {
         .flatMap(({ holder }) => ownersOf(this.#reachable.references.get(holder) ?? []));
     }
     // No variable holds the object of a bound function, or an export of a module that a node has imported.
-    if (!isFound && !isCounter && (this.#reached.has(object) || ownersOf(references).length > 0))
-      for (const set of [this.written, this.read]) set.add(name);
+    if (isFound || !(this.#reached.has(object) || ownersOf(references).length > 0)) return;
+    this.changed.add(name);
+    if (!isCounter) for (const set of [this.written, this.read]) set.add(name);
+  }
+
+  /** Whether an object has a method of the user's that is named like a write, such as `add`, but does more. */
+  #hasActingMethod(object: unknown): boolean {
+    const methodOf = (key: string): object | undefined => {
+      for (let owner = object; owner && !types.isProxy(owner); owner = Object.getPrototypeOf(owner)) {
+        const method: unknown = Object.getOwnPropertyDescriptor(owner, key)?.value;
+        if (typeof method === "function") return !isNative(method) && this.#isUsers(method) ? method : undefined;
+      }
+      return undefined;
+    };
+    return writingMethods.some((key) => {
+      const method = methodOf(key);
+      return method && actsOnOldState(method, methodOf);
+    });
+  }
+
+  #isUsers(fn: object): boolean {
+    return this.#packageOf(fn) === undefined;
   }
 
   #packageOf(fn: unknown): string | undefined {
@@ -117,26 +175,31 @@ export class ChangedVariables {
     return this.#functions.flatMap((fn) => {
       if (!mentions(fn, name) || this.#packageOf(fn) !== undefined) return [];
       const namespaces = this.#reachable.variables.get(fn)!.flatMap((one) => (isNamespace(one.value) ? one.name : []));
-      return this.#usesIn(fn, variableNamed(name, [...namespaces, ...globalObjectNames]));
+      return usesIn(fn, variableNamed(name, [...namespaces, ...globalObjectNames]), this.#flow);
     });
   }
 
   #isCounter(property: string): boolean {
     const uses = this.#functions.flatMap((fn) =>
-      factsOf(fn).namesProperty(property) ? this.#usesIn(fn, propertyNamed(property)) : [],
+      factsOf(fn).namesProperty(property) ? usesIn(fn, propertyNamed(property), this.#flow) : [],
     );
     return uses.includes("increment") && uses.every((use) => use === "increment" || use === "write");
   }
 
-  #usesIn(fn: AnyFunction, select: Selector): readonly Use[] {
-    const names = new Set([
-      fn.name,
-      ...(this.#reachable.references.get(fn) ?? []).flatMap(({ variable }) => variable ?? []),
-    ]);
-    const isUsedBy = (caller: AnyFunction, name: string) => mentions(caller, name) && usesResultOf(caller, name);
-    return usesIn(fn, select, () =>
-      this.#functions.some((caller) => [...names].some((name) => isUsedBy(caller, name))),
-    );
+  /** The variables and properties that hold a function, or a wrapper of it such as a bound function or a mock. */
+  #namesOf(fn: object): readonly string[] {
+    return cached(this.#names, fn, () => {
+      const [names, wrappers] = [new Set<string>(), new Set([fn])];
+      for (const one of wrappers)
+        for (const { holder, variable } of this.#reachable.references.get(one) ?? []) {
+          const holds = (key: string) => Reflect.getOwnPropertyDescriptor(holder, key)?.value === one;
+          const keys = variable === undefined ? Object.getOwnPropertyNames(holder).filter(holds) : [variable];
+          for (const key of keys) names.add(key);
+          if (keys.length === 0 && typeof holder === "function") wrappers.add(holder);
+        }
+      for (const { key, value } of this.#reachable.privateFields) if (value === fn) names.add(key);
+      return [...names];
+    });
   }
 }
 

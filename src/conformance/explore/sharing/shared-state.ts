@@ -11,6 +11,12 @@ export interface SharedVariables {
   /** The user's variables that have changed, and those of them that are read too. */
   readonly written: readonly string[];
   readonly read: readonly string[];
+  /** Like `written`, with the variables in which no use is visible, such as an export behind `module[key]`. */
+  readonly changed: readonly string[];
+  /** The collections to which a function has been added. */
+  readonly callbackLists: readonly string[];
+  /** The variables that lead to state in which no change can be seen. */
+  readonly opaque: readonly string[];
   /** The packages whose own state has changed. */
   readonly packages: readonly string[];
 }
@@ -64,6 +70,9 @@ export class SharedState {
     return {
       written: union("written"),
       read: [...union("read"), ...(reader ? [] : union("unwatched"))],
+      changed: union("changed"),
+      callbackLists: union("callbackLists"),
+      opaque: reader ? [] : union("opaque"),
       packages: union("packages"),
     };
   }

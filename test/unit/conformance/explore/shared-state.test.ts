@@ -3,7 +3,7 @@
 import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import { Mutex } from "async-mutex";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import { Log, outcomeOf } from "./outcomes.ts";
 import { project } from "./project.ts";
@@ -18,6 +18,21 @@ class Cell {
   }
   get() {
     return this.#value;
+  }
+}
+
+class Quota {
+  used = 0;
+  inc() {
+    if (++this.used > 1e6) throw new Error("over quota");
+  }
+}
+
+class Metrics {
+  counts = new Map();
+  inc(name: string) {
+    const old = this.counts.get(name) ?? 0;
+    this.counts.set(name, old + 1);
   }
 }
 
@@ -107,6 +122,68 @@ it.each([
         log.add(next() > 1e6),
   ],
   [
+    "a counter behind two arrow functions",
+    (state = 0, next = () => ++state, id = () => next()) =>
+      ({ log }) =>
+        log.add(id() > 1e6),
+  ],
+  [
+    "a counter behind an alias and `call`",
+    (state = 0, next = () => ++state) =>
+      ({ log }) => {
+        const alias = next;
+        return log.add(alias.call(null) > 1e6);
+      },
+  ],
+  [
+    "a counter in a callback of `then`",
+    (state = 0) =>
+      async ({ log }) =>
+        log.add((await Promise.resolve().then(() => ++state)) > 1e6),
+  ],
+  [
+    "a counter in an option",
+    (state = 0, run = ({ nextId }) => nextId() > 1e6) =>
+      ({ log }) =>
+        log.add(run({ nextId: () => ++state })),
+  ],
+  [
+    "a counter in a mock",
+    (state = 0, next = vi.fn(() => ++state)) =>
+      ({ log }) =>
+        log.add(next() > 1e6),
+  ],
+  [
+    "a counter that a helper reads by a computed key",
+    (state = { calls: 0 }, key = "calls", read = (stats) => stats[key]) =>
+      ({ log }) => {
+        state.calls++;
+        return log.add(read(state) > 1e6);
+      },
+  ],
+  [
+    "a method that is named like a write but reads",
+    (state = new Quota()) =>
+      ({ log }) => {
+        state.inc();
+        return log.add(1);
+      },
+  ],
+  [
+    "the value of a promise",
+    (state = Promise.resolve(new Set())) =>
+      async ({ log }) =>
+        log.add((await state).add(1).size),
+  ],
+  [
+    "a list of callbacks",
+    (state = []) =>
+      ({ log }) => {
+        state.push(() => log.add(2));
+        return log.add(1);
+      },
+  ],
+  [
     "a set behind `promisify`",
     (state = new Set(), add = promisify((done) => done(null, state.add(1).size))) =>
       async ({ log }) =>
@@ -163,6 +240,32 @@ it.each([
         log.add(count(stats)),
   ],
   [
+    "a counter in a listener",
+    (
+      _calls = 0,
+      run = async (log, onDone) => {
+        await onDone(await log.add(1));
+      },
+    ) =>
+      ({ log }) =>
+        run(log, () => _calls++),
+  ],
+  [
+    "a list behind two arrow functions",
+    (events = [], note = (event) => events.push(event), done = () => note("done")) =>
+      async ({ log }) => {
+        await log.add(1).then(done);
+      },
+  ],
+  [
+    "a class of metrics",
+    (metrics = new Metrics()) =>
+      ({ log }) => {
+        metrics.inc("calls");
+        return log.add(1);
+      },
+  ],
+  [
     "a mock function",
     (spy = vi.fn()) =>
       ({ log }) =>
@@ -177,6 +280,48 @@ it.each([
 ])("%s does not change the verdict", async (_, create) => {
   const outcome = await outcomeWith(create());
   expect(outcome.reason ?? outcome.message ?? outcome.verdict).toBe("holds");
+});
+
+it.each([
+  [
+    "share and change `state`",
+    (state = 0, sources = [() => ++state]) =>
+      () =>
+        sources[0]() > 1e6,
+  ],
+  [
+    "share `ids`, whose state cannot be inspected",
+    (ids = [1, 2].values()) =>
+      () =>
+        ids.next(),
+  ],
+  ["`beforeExit`", () => () => process.once("beforeExit", () => {})],
+  ["`PerformanceObserver`", () => () => new PerformanceObserver(() => {}).observe({ entryTypes: ["gc"] })],
+])("names what a pass assumes: %s", async (text, create) => {
+  const run = create();
+  const { assumptions } = await outcomeWith(({ log }) => {
+    run();
+    return log.add(1);
+  });
+  expect(assumptions).toEqual([expect.stringContaining(text)]);
+});
+
+it.each([
+  ["`MessagePort`", () => new MessageChannel().port1.on("close", () => {})],
+  ["`PerformanceObserver`", () => new PerformanceObserver(() => {}).observe({ type: "mark" })],
+])("refuses a listener on a %s", async (name, listen) => {
+  expect((await outcomeWith(() => void listen())).message).toContain(name);
+});
+
+it("watches a property of `process`, whether it is new or not", async () => {
+  onTestFinished(() => void delete process.sessions);
+  for (const user of ["ann", "bob"]) {
+    const outcome = await outcomeWith(({ log }) => {
+      process.sessions ??= new Set();
+      return log.add(process.sessions.add(user).size);
+    });
+    expect(outcome.reason).toContain("`sessions`");
+  }
 });
 
 it("does not pass if arrow functions write and read an instance that nothing else leads to", async () => {

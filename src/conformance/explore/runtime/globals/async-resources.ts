@@ -4,7 +4,7 @@
  * controlled is refused.
  */
 import { type AsyncHook, AsyncResource, createHook } from "node:async_hooks";
-import { callerSite } from "../errors/source-lines.ts";
+import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
@@ -37,7 +37,7 @@ const controlledResources = new Set([
   // The HTTP parsers, which read from virtual sockets.
   "HTTPINCOMINGMESSAGE",
   "HTTPCLIENTREQUEST",
-  // Posting a message is refused, so a port stays silent.
+  // Posting a message and listening for `close` are refused, so a port stays silent.
   "MESSAGEPORT",
   // `monitorEventLoopDelay`, which has no callback.
   "ELDHISTOGRAM",
@@ -56,7 +56,7 @@ const nativeResources: readonly (readonly [RegExp, string])[] = [
 
 const keptFunctionAdvice = "It would finish in another thread. Get the module that calls it with the node's `load`.";
 const unknownWorkAdvice =
-  "The search cannot control when it ends. A native add-on's functions work in a module from the node's `load`, but the methods of its classes do not.";
+  "The search cannot control when it ends. If the test imports a native add-on, get the module that uses it with the node's `load` instead. That controls the add-on's functions, but not the methods of its classes.";
 
 export const createResourceHook = (): AsyncHook => createHook({ init });
 
@@ -118,6 +118,25 @@ export function hookUnannouncedWork(patches: Patches, realm: Realm): void {
         `The search cannot control when it ends. ${standInAdvice(activity)}`,
       );
     });
+}
+
+/** Handles the listeners that Node itself would call, outside any step. */
+export function hookPlatformListeners(patches: Patches, assumptions: Set<string>): void {
+  const refusal = (activity: Activity, what: string): Error =>
+    activity.refuse("io", what, `The search cannot control when Node calls the listener. ${standInAdvice(activity)}`);
+  const { MessagePort } = process.getBuiltinModule("node:worker_threads");
+  patches.hook(MessagePort.prototype, "addEventListener", ({ activity, original }, event: unknown) => {
+    if (event === "close") throw refusal(activity, "listens for the `close` event of a `MessagePort`");
+    return original();
+  });
+  const { PerformanceObserver } = process.getBuiltinModule("node:perf_hooks");
+  patches.hook(PerformanceObserver.prototype, "observe", ({ activity }, options?: Record<string, unknown>) => {
+    // Metrics libraries, such as prom-client, start an observer when the application starts.
+    const isPackage = outsideActivity(() => callingPackages(currentFrames())).length > 0;
+    if (!isPackage && String(options?.type ?? options?.entryTypes) !== "gc")
+      throw refusal(activity, "starts a `PerformanceObserver`");
+    assumptions.add("a `PerformanceObserver` gets no entries");
+  });
 }
 
 /** Node sets the callback of a microtask only after it has announced the resource. */

@@ -12,7 +12,12 @@ export type SignalListeners = Map<
   { readonly who: string; readonly signal: string; readonly site: CallSite }
 >;
 
-export function hookProcess(patches: Patches, { process }: Realm, listeners: SignalListeners): void {
+export function hookProcess(
+  patches: Patches,
+  { process }: Realm,
+  listeners: SignalListeners,
+  assumptions: Set<string>,
+): void {
   for (const key of ["exit", "abort", "kill"])
     patches.hook(process, key, ({ activity }) => {
       const advice = "That would affect the test. Throw an error or return instead.";
@@ -22,6 +27,7 @@ export function hookProcess(patches: Patches, { process }: Realm, listeners: Sig
   for (const key of ["on", "once", "addListener", "prependListener", "prependOnceListener"])
     patches.hook(process, key, ({ activity, self, original }, event: unknown) => {
       const name = String(event);
+      if (name === "beforeExit") assumptions.add("listeners for `beforeExit` do not run");
       if (/^(?:exit|beforeExit|uncaughtException\w*|unhandledRejection|warning)$/.test(name)) return self;
       if (!/^SIG[A-Z\d]+$/.test(name)) return original();
       const site = activity.isReplay ? undefined : outsideActivity(callerSite);
