@@ -76,7 +76,7 @@ function init(_id: number, type: string, _trigger: number, resource: object): vo
     activity.refuse(
       "nondeterminism",
       "draws real random bytes",
-      "It calls a function of `crypto` that cannot be made virtual. Pass the value in, or call `crypto.randomBytes` directly.",
+      "It calls a function of `crypto` that cannot be made virtual. Get the module that calls it with the node's `load`, pass the value in, or call `crypto.randomBytes` directly.",
     );
   else if (/^(?:SCRYPT|PBKDF2|ARGON2|DERIVEBITS|HASH|CIPHER|SIGN|VERIFY|KEY\w+|\w+PRIME)REQUEST$/.test(type))
     // Only a job that runs in the thread pool gets a callback, after it has been announced.
