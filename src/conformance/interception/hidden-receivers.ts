@@ -21,9 +21,13 @@ const functionsOf = (object: object): readonly object[] =>
 /**
  * The arrow functions among `values` for which none of the values can be the `this`. An object can be if its class or one
  * of its methods contains the function, unless it has its own, different copy of the function in a field.
+ * `isWanted` selects the arrow functions to examine, which is costly.
  */
-export function arrowsWithHiddenThis(values: readonly unknown[]): readonly AnyFunction[] {
-  const arrows = arrowsWithThis(values);
+export function arrowsWithHiddenThis(
+  values: readonly unknown[],
+  isWanted: (fn: AnyFunction) => boolean = () => true,
+): readonly AnyFunction[] {
+  const arrows = arrowsWithThis(values).filter(isWanted);
   if (arrows.length === 0) return arrows;
   const candidates = values.filter(isCandidate).map((object) => {
     const fields = functionsOf(object);
@@ -56,9 +60,9 @@ export function unwatchedFields(
   { references }: Reachable,
   isUsed: (fn: AnyFunction) => boolean = () => true,
 ): readonly string[] {
-  const arrows = arrowsWithHiddenThis([...references.keys()]).filter((fn) => {
+  const arrows = arrowsWithHiddenThis([...references.keys()], (fn) => {
     const file = isUsed(fn) && inspector.fileOf(fn);
-    return file && !file.startsWith("node:") && packageOf(file) === undefined;
+    return !!file && !file.startsWith("node:") && packageOf(file) === undefined;
   });
   const isRead = (key: string) =>
     arrows.some((fn) => usesIn(fn, variableNamed(key, ["this"])).some((use) => use.startsWith("read")));

@@ -41,6 +41,7 @@ interface Breakpoint {
 
 /** The URL of each script by its id, which is the same in all sessions of a thread. */
 const scriptUrls = new Map<string, string>();
+const scriptIds = new WeakMap<AnyFunction, string | undefined>();
 
 const boxName = "lockstep.inspector";
 const receiversName = "lockstep.receivers";
@@ -104,7 +105,7 @@ export class Inspector {
 
   /** The path or URL of the script that defines a function. The first call is slow, since it lists all scripts. */
   fileOf(fn: AnyFunction): string | undefined {
-    const id = this.locationOf(fn)?.scriptId;
+    const id = cached(scriptIds, fn, () => this.locationOf(fn)?.scriptId);
     if (id !== undefined && !scriptUrls.has(id) && !this.#isDebugging) {
       this.#post("Debugger.enable", {});
       this.#post("Debugger.disable", {});

@@ -135,6 +135,8 @@ export class Reachable {
   readonly #ignoredGlobals = new Set<GlobalKey>();
   readonly #processKeys = new Set<string>();
   readonly #limits: TraversalLimits;
+  /** Set while the unnamed globals are visited: the weak collections, with the entries that have not been followed. */
+  #deferred: { readonly holder: object; readonly name: string; readonly entries: Map<unknown, unknown> }[] | undefined;
   #size = 0;
   /** The reference that is being followed. */
   #from: Reference;
@@ -231,7 +233,17 @@ export class Reachable {
         }
     this.#trackProcess();
     const [clocks, holders] = [this.unreplaceable.size, this.#globalHolders.size];
-    this.#visitQueue(this.variables.size + unnamedGlobalsBudget.functions, this.#size + unnamedGlobalsBudget.values);
+    const { functions, values } = unnamedGlobalsBudget;
+    const [maxFunctions, maxSize] = [this.variables.size + functions, this.#size + values];
+    this.#deferred = [];
+    while (this.#queue.length > 0) {
+      this.#visitQueue(maxFunctions, maxSize);
+      // Only code that has the key can get a weak entry. zod's global registry has the schemas of the whole process.
+      for (const { holder, name, entries } of this.#deferred) {
+        this.#from = { holder };
+        for (const [key, value] of entries) if (this.#seen.has(key) && entries.delete(key)) this.#add(value, name);
+      }
+    }
     for (const name of [...this.unreplaceable.keys()].slice(clocks)) this.unreplaceable.delete(name);
     for (const holder of [...this.#globalHolders].slice(holders)) this.#globalHolders.delete(holder);
   }
@@ -399,7 +411,9 @@ export class Reachable {
     for (const [key, value] of snapshot.properties)
       if (typeof key === "string") this.#follow(value, key, object, false, `${name}.${key}`);
       else if (!isAsyncResource(object)) this.#add(value, name);
-    for (const entry of snapshot.entries) for (const part of entry) this.#add(part, name);
+    if (this.#deferred && snapshot.isWeak)
+      this.#deferred.push({ holder: object, name, entries: new Map(snapshot.entries) });
+    else for (const entry of snapshot.entries) for (const part of entry) this.#add(part, name);
     for (const [, value] of snapshot.entries) this.#noteUnreplaceable(value, name);
     if (Object.isFrozen(object)) for (const value of snapshot.properties.values()) this.#noteUnreplaceable(value, name);
     if (ArrayBuffer.isView(object) || Array.isArray(object)) return;

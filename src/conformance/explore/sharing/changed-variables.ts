@@ -84,7 +84,7 @@ export class ChangedVariables {
     const { references } = this.#reachable;
     const values = new Set<unknown>([
       ...[...this.#reached].filter((one) => !isHook(one as AnyFunction) && hidesState(one)),
-      ...arrowsWithHiddenThis([...references.keys()]).filter((fn) => this.#reached.has(fn) && this.#isUsers(fn)),
+      ...arrowsWithHiddenThis([...references.keys()], (fn) => this.#reached.has(fn) && this.#isUsers(fn)),
     ]);
     const names: string[] = [];
     for (const value of values)
