@@ -3,7 +3,7 @@ import type * as types from "@babel/types";
 
 export interface BabelPath<Node = types.Node> {
   readonly node: Node;
-  readonly scope: { crawl(): void };
+  readonly scope: { crawl(): void; hasGlobal(name: string): boolean };
   traverse(visitor: Readonly<Record<string, (path: never) => void>>): void;
   replaceWith(node: object): void;
   getStatementParent(): BabelPath;

@@ -93,7 +93,7 @@ export class CompiledFile {
   moduleFactory(copied: readonly string[]): Factory {
     const syntax = this.syntax!;
     const head = [
-      `(function (${this.isNativeModule ? importVariable : commonParameters}) {`,
+      `(function (${this.isNativeModule ? importVariable : `${commonParameters}, module`}) {`,
       copied.length < syntax.imports.size ? `with (${importVariable}.live)` : "",
       `return ${syntax.hasAwait ? "async function" : "function*"} () { "use strict";`,
       copied.length > 0 ? `let ${copied.join()};` : "",

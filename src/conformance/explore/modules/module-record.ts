@@ -5,7 +5,7 @@ import type { CompiledFile, Factory } from "./compiled-file.ts";
 export interface TypeScriptSettings {
   /** Differs between configurations that may compile the file differently. */
   readonly key: string;
-  /** Whether its imports behave like `require`, on which decorator metadata depends: they get CommonJS builds, and may be circular. */
+  /** Whether its imports behave like `require`, on which decorator metadata and `lacksInterop` depend: they get CommonJS builds, and may be circular. */
   readonly requiresImports: boolean;
   /** Whether `import * as f` gives a function that CommonJS exports, as it does without `esModuleInterop`. */
   readonly lacksInterop: boolean;

@@ -279,7 +279,9 @@ export class ModuleRegistry implements NodeModules {
       return result.ok ? result.value : undefined;
     };
     for (const [name, source] of live) Object.defineProperty(importer.live, name, { get: () => read(source) });
-    const start = factory(...given) as () => Generator & Promise<void>;
+    // TypeScript that is compiled to CommonJS can use `module`, as in `require.main === module` or `module.hot`.
+    const start = factory(...given, record.typeScript && createModule(file, require)) as () => Generator &
+      Promise<void>;
     const steps = compiled.syntax.hasAwait ? undefined : start();
     steps?.next();
     if (compiled.variables.has(defaultVariable)) copy.listeners.unshift(() => nameDefaultExport(compiled, copy));

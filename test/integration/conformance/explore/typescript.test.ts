@@ -129,3 +129,26 @@ it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
   expect([await resultWith({}), await resultWith({ verbatimModuleSyntax: true })]).toEqual([["1"], ["2"]]);
   await expect(resultWith({ esModuleInterop: true })).rejects.toThrow("is not a function");
 });
+
+it("imports the CommonJS build of a package without `esModuleInterop`", async () => {
+  const files = {
+    "main.ts": 'import * as f from "f"; export const run = (log) => log.add(f())',
+    "node_modules/f/package.json": '{ "exports": { "import": "./a.mjs", "require": "./a.js" } }',
+    "node_modules/f/a.mjs": 'export { default } from "./a.js"',
+    "node_modules/f/a.js": "module.exports = () => 1",
+  };
+  expect(await endsOf(scenario(install(files, {}, "none")), ({ log }) => log.entries[0])).toEqual(["1"]);
+});
+
+it("loads files that mix imports with `module` and `export =`", async () => {
+  const imports = 'import path from "node:path"; import one from "./one";';
+  const files = {
+    "main.ts": `import a from "./a"; import { b } from "./b"; import * as c from "./c";
+      export const run = (log) => log.add([a, b, c.c, require("./a"), require.main === module, module.hot ?? 0])`,
+    "one.ts": "export default 1",
+    "a.ts": `${imports} export = { a: path.sep + one }`,
+    "b.ts": `${imports} export interface B {} module.exports = { b: path.sep + one }`,
+    "c.ts": `${imports} exports.c = one`,
+  };
+  await compare(files, { esModuleInterop: true }, "none");
+});
