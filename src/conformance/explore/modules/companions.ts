@@ -3,7 +3,9 @@
  * patch Node's own modules, and keep what the application can observe, such as the result of `startSpan`.
  */
 import { EventEmitter } from "node:events";
-import { currentActivity } from "../runtime/index.ts";
+import { appendFileSync, mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import { attempt, currentActivity, numberedFilesOf } from "../runtime/index.ts";
 import { noop, noopWith } from "./noop-module.ts";
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -17,12 +19,31 @@ interface Companion {
   create(loadReal: () => Exports): unknown;
 }
 
+/**
+ * Opens the files that the options of pino's transports name, at any depth, so that code which reads one is refused.
+ * `destination` is the option of pino/file and pino-pretty, and `file` that of pino-roll, which numbers its files.
+ */
+function openLogFiles(options: unknown): void {
+  const pending = new Set<unknown>([options]);
+  for (const holder of pending)
+    for (const [key, value] of Object.entries(holder ?? {})) {
+      if (typeof value === "object") pending.add(value);
+      if (typeof value !== "string" || !/^(?:destination|dest|file|filename)$/.test(key)) continue;
+      for (const file of [value, numberedFilesOf(value)])
+        attempt(() => {
+          mkdirSync(dirname(file), { recursive: true });
+          appendFileSync(file, "");
+        });
+    }
+}
+
 /** Stands in for the stream to the worker thread of a pino transport. */
 class DiscardingStream extends EventEmitter {
   readonly writable = true;
 
-  constructor() {
+  constructor({ workerData }: { readonly workerData?: unknown }) {
     super();
+    openLogFiles(workerData);
     process.nextTick(() => this.emit("ready"));
   }
 

@@ -35,6 +35,21 @@ it.each([
   expect(await countsOf(await counting(companion, stores))).toEqual(["1", "2"]);
 });
 
+it.each([
+  ["existsSync", "/a.log"],
+  ["readFileSync", "/a.1.log"],
+  ["readdirSync", "/"],
+])("refuses %s of %s, which a transport of pino writes", async (method, name) => {
+  const options = await counting("loggers");
+  const folder = options.env.LOG_FOLDER;
+  function app({ load }) {
+    load("../../../clients/companions/loggers.mjs");
+    return load("node:fs")[method](folder + name);
+  }
+  const { verdict, message } = await outcomeOf({ ...options, nodes: { app } });
+  expect([verdict, message]).toEqual(["error", expect.stringContaining(path.basename(folder) + name)]);
+});
+
 it("refuses a mailer with its address, and with the line that replaces it", async () => {
   const options = await counting("mail");
   const { message } = await outcomeOf(options);

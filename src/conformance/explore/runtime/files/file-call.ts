@@ -33,6 +33,13 @@ const filesOutsideNodes = new WeakMap<Activity, NodeFiles>();
 /** The names under which the entries of a folder, and those of its whole tree, are read and written. */
 export const listingOf = (folder: string, isRecursive = false): string => path.join(folder, isRecursive ? "**" : "*");
 
+/** The name under which the rotated files of a log are read and written: for `app.log`, also `app.2030-01-01.1.log`. */
+export const numberedFilesOf = (file: string): string =>
+  path.join(path.dirname(file), `${path.basename(file).split(".")[0]}.*`);
+
+/** The name under which the logs in a folder are read and written. */
+const logsIn = (folder: string): string => path.join(folder, "*.log");
+
 function systemError(code: keyof typeof errorTexts, syscall: string, file?: string): Error {
   const error = new Error(`${code}: ${errorTexts[code]}, ${syscall}${file === undefined ? "" : ` '${file}'`}`);
   return Object.assign(error, { errno: -system.errno[code], code, syscall }, file === undefined ? {} : { path: file });
@@ -43,13 +50,16 @@ export class FileCall {
   readonly disk: DiskSnapshot;
   readonly files: NodeFiles;
   readonly isByLogger: boolean;
+  /** The package that makes the call. Undefined for the user's own code. */
+  readonly #package: string | undefined;
   readonly #activity: Activity;
   readonly #frames: readonly NodeJS.CallSite[];
 
   constructor(disk: DiskSnapshot, activity: Activity, frames: readonly NodeJS.CallSite[]) {
     this.disk = disk;
     this.files = activity.node?.process.requireFiles() ?? cached(filesOutsideNodes, activity, () => new NodeFiles());
-    this.isByLogger = loggers.test(callingPackages(frames).find((name) => !wrappers.test(name)) ?? "");
+    this.#package = callingPackages(frames).find((name) => !wrappers.test(name));
+    this.isByLogger = loggers.test(this.#package ?? "");
     this.#activity = activity;
     this.#frames = frames;
   }
@@ -69,9 +79,15 @@ export class FileCall {
   /** Notes that the result depends on a file or a listing. Throws if the code may have changed it. */
   noteRead(file: string, reader: string = this.#user): void {
     if (this.isByLogger) return;
-    const writer = this.disk.recordUse(reader, "reads", file);
-    if (writer !== undefined || this.files.written.has(file))
-      throw this.#refuseReadBack(`reads ${shortPath(file)}, which ${writer ?? "it"} has written`);
+    const names = [file];
+    if (/\.\d+(?:\.\w+)?$/.test(file)) names.push(numberedFilesOf(file));
+    // A package that lists folders, such as glob, looks for source files and passes over the logs.
+    if (path.basename(file) === "*" && this.#package === undefined) names.push(logsIn(path.dirname(file)));
+    for (const name of names) {
+      const writer = this.disk.recordUse(reader, "reads", name);
+      if (writer !== undefined || this.files.written.has(name))
+        throw this.#refuseReadBack(`reads ${shortPath(file)}, which ${writer ?? "it"} has written`);
+    }
   }
 
   /** The path on the real disk that provides the metadata of a path: for a created folder, its nearest real parent. */
@@ -175,6 +191,7 @@ export class FileCall {
     if (isTestData || /\.[cm]?[jt]sx?$/.test(file))
       throw this.#refuseReadBack(`writes ${shortPath(file)}, which a node could load`);
     this.#noteWrite(file);
+    if (this.files.logs.has(file)) this.#noteWrite(logsIn(path.dirname(file)));
     if (!this.disk.statsOf(file)) this.#noteEntry(file);
   }
 
