@@ -28,13 +28,15 @@ export class IdleTimers {
       const { timers, immediates, tasks } = value.loop;
       if (timers.length + immediates.length + tasks.length === 0) return outlook;
       const isPackages = value.state.timers.every(({ site }) => site.isInPackage);
-      if (!isPackages || tasks.length > 0 || start.loop.immediates.length > 0 || fired > 10 * idleRounds) return "work";
-      if (immediates.length === 0 && timers.every(({ delay }) => now - start.due >= idleRounds * (delay || 1))) {
+      if (!isPackages || tasks.length > 0 || start.loop.immediates.length > 0 || fired > 25 * idleRounds) return "work";
+      const untested = timers.find(({ delay }) => now - start.due < idleRounds * (delay || 1));
+      if (immediates.length === 0 && !untested) {
         this.assumed.add(node.name);
         return outlook;
       }
       const { immediate, timer } = node.movesOf(value);
-      if (immediates.length === 0) now = timers[0]!.due;
+      // A timer that has had its rounds fires late. Otherwise one of a second would fire 36,000 times beside one of 15 minutes.
+      if (immediates.length === 0) now = Math.max(now, untested!.due);
       const [step, ...others] = node.stepsOf(value, immediate[0] ?? timer[0]!, now);
       const effects = step!.effects.filter(({ kind }) => kind !== "setTimer" && kind !== "clearTimer");
       value = node.values[step!.value]!;
