@@ -12,6 +12,7 @@ export {
   UnmergeableError,
 } from "./core/server.ts";
 export type { ServerStep, StateFacts } from "./core/server-states.ts";
+export { defaultPorts } from "./setup/policy.ts";
 export { openStores, runSetup } from "./setup/run-setup.ts";
 export { createdStores, type Server, serverOf, servers } from "./stores.ts";
 export { DatabaseThread, maxStepSeconds } from "./thread-client.ts";

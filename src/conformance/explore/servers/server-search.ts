@@ -2,6 +2,7 @@
 import { isSafeNumber, parse } from "lossless-json";
 import { cached } from "../../../base/source/index.ts";
 import {
+  defaultPorts,
   type Entry,
   type Server,
   ServerError,
@@ -49,6 +50,7 @@ export class ServerSearch {
     this.route = {
       target: name,
       store,
+      defaultPort: Number(defaultPorts[server.kind]),
       createFramer: () => wireProtocols[server.kind].createFramer(this.#start!.greeting),
     };
   }

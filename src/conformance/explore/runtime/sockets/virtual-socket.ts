@@ -189,7 +189,8 @@ export function hookSockets(patches: Patches): void {
     const { localPort, text } = destinationOf(given);
     if (!node?.connections) throw refuseIo(activity, "opens a network connection", `The address is ${text}.`);
     const { routes } = node.connections;
-    const route = routes.get(localPort!);
+    const ofKind = [...routes.values()].filter(({ defaultPort }) => defaultPort === localPort);
+    const route = routes.get(localPort!) ?? (ofKind.length === 1 ? ofKind[0] : undefined);
     const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
     const advice = `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`;
     if (!route) throw refuseIo(activity, `connects to ${text}`, advice);

@@ -19,6 +19,8 @@ export interface Route {
   readonly target: string;
   /** What `postgres` or `redis` has returned. It takes the place of a handle. */
   readonly store: object;
+  /** The usual port of this kind of server, which applications often have no setting for. */
+  readonly defaultPort: number;
   createFramer(): Framer;
 }
 
