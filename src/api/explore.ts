@@ -103,9 +103,13 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly crash?: number;
     /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
     readonly fail?: number;
-    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
+    /** Time moves to the next timer or expiry of a Redis key, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
     readonly late?: number;
+    /** A `postgres` or `redis` store ends all connections, idle ones too, and refuses new ones for a while. Committed data stays. */
+    readonly outage?: number;
   };
+  /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
+  readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */

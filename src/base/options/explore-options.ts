@@ -4,9 +4,9 @@ import * as shared from "./shared-options.ts";
 import * as types from "./value-types.ts";
 
 const budgets: types.ValueType = {
-  ...types.record("`crash=N`, `fail=N` or `late=N`"),
+  ...types.record("`crash=N`, `fail=N`, `late=N` or `outage=N`"),
   parse(text, before: object = {}) {
-    const [, fault, budget] = /^\s*(crash|fail|late)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
+    const [, fault, budget] = /^\s*(crash|fail|late|outage)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
     return fault && { ...before, [fault]: Number(budget) };
   },
   isRepeatable: true,
@@ -67,6 +67,7 @@ export const explore = {
   always: { library: types.callback },
   atEnd: { library: types.callback },
   stalls: { library: stalls },
+  refusals: { library: types.integer(0) },
   until: { library: types.number("a number of milliseconds, 0 or more", (ms) => ms >= 0) },
   ordered: { library: types.boolean },
   random: { library: random },
@@ -91,7 +92,7 @@ export const explore = {
     fault: {
       flag: "-f, --fault <fault=n>",
       type: budgets,
-      help: "override the budget of `crash`, `fail` or `late`",
+      help: "override the budget of `crash`, `fail`, `late` or `outage`",
       again: true,
     },
     delays: {

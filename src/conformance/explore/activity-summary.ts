@@ -33,6 +33,7 @@ export class ActivitySummary {
   /** For each function that has run, whether it has never read anything. */
   readonly #isBlind = new Map<string, boolean>();
   readonly #drawingServers = new Set<string>();
+  readonly #outlasted = new Map<string, string>();
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
   #hasRequestReachedStore = false;
@@ -58,6 +59,7 @@ export class ActivitySummary {
     for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
     for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
+    for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.usedStores) this.#usedStores.add(name);
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
@@ -123,6 +125,7 @@ export class ActivitySummary {
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
+    for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
     return omissionsOf(sites, this.#settings);
   }
 
@@ -194,9 +197,9 @@ export class ActivitySummary {
       ["crash", "no node has work in progress"],
       ["fail", "no node makes a call"],
       ["late", "no timer runs while other work is pending"],
+      ["outage", "no node connects to a `postgres` or `redis` store"],
     ] as const)
-      if (faults[fault] > 0 && !this.#made.has(fault))
-        warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
+      if (faults[fault] && !this.#made.has(fault)) warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
     if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)
       warnings.push("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump");
     return warnings;

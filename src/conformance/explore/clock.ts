@@ -34,6 +34,8 @@ export interface ClockSetting {
   deadlineIn(row: Row, now: number): number;
   /** The next time at which a blocked request times out on a server. */
   serverDue(row: Row): number;
+  /** The next time at which a key expires on a server. */
+  nextExpiry(row: Row): number;
   /** Whether rows that differ only in the time count as one. It must not be asked unless the answer is used. */
   shiftsTime(): boolean;
 }
@@ -45,6 +47,9 @@ export class Clock {
   readonly lateAdvance: NodeMove = new Move("advance");
   /** Moves to the next timer while only delayed work is pending. */
   readonly furtherAdvance: NodeMove = new Move("advance");
+  /** Like the last two, but they move to the expiry of a key, which comes before the next timer. */
+  readonly lateExpiry: NodeMove = new Move("expire");
+  readonly furtherExpiry: NodeMove = new Move("expire");
   /** The shortest time after which a delay has reached its limit. */
   cutDelay = Number.POSITIVE_INFINITY;
   readonly #nodes: readonly NodeColumn[];
@@ -74,15 +79,19 @@ export class Clock {
     return false;
   }
 
-  /** Applies an advance or a stall to a row. */
+  /** Whether a move only extends a delay, so that it costs no `late`. */
+  extendsDelay(move: NodeMove): boolean {
+    return move === this.furtherAdvance || move === this.furtherExpiry;
+  }
+
+  /** Applies a move of the clock to a row. */
   pass(row: Row, move: NodeMove): void {
     const now = this.timeOf(row);
     const values = this.#valuesIn(row);
-    const time =
-      move.kind === "stall"
-        ? now + move.argument
-        : Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
-    const isNew = move !== this.furtherAdvance;
+    let time = now + move.argument;
+    if (move.kind === "expire") time = this.#setting.nextExpiry(row);
+    else if (move.kind === "advance") time = Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
+    const isNew = !this.extendsDelay(move);
     if (move !== this.advance) {
       const { advances, elapsed, horizon } = isNew
         ? { advances: 0, elapsed: 0, horizon: this.#setting.deadlineIn(row, now) - now }

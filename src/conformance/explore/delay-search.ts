@@ -11,7 +11,7 @@ import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, t
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
-import { columns, type Row } from "./rows.ts";
+import { columns, faultNames, type Row } from "./rows.ts";
 import { Run } from "./run.ts";
 import { StateLimit } from "./state-limit.ts";
 import {
@@ -38,7 +38,7 @@ interface Branch {
   readonly depth: number;
 }
 
-const faultsIn = (row: Row): number => row[columns.crash]! + row[columns.fail]! + row[columns.late]!;
+const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);
 
 export class DelaySearch implements Search {
   readonly counts = new Counts();
@@ -190,7 +190,7 @@ export class DelaySearch implements Search {
     const faults = faultsIn(row);
     for (const other of others) this.#postpone(other, faults);
     for (const fault of system.enabled.moves.slice(system.enabled.regularCount, system.enabled.moveCount))
-      this.#postpone(branchOf(fault, []), fault === system.clock.furtherAdvance ? faults : faults + 1);
+      this.#postpone(branchOf(fault, []), system.clock.extendsDelay(fault) ? faults : faults + 1);
     return next;
   }
 

@@ -4,6 +4,7 @@ import { emptyLoop } from "./event-loop.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
+import type { Outages } from "./outages.ts";
 import { columns, type Row } from "./rows.ts";
 import { httpMethodOf } from "./runtime/index.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
@@ -15,6 +16,7 @@ export type Progress = "running" | "end" | "cut";
 interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
+  readonly outages: Outages;
   readonly scheduling: ServerScheduling | undefined;
   valueOf(row: Row, node: NodeColumn): ColumnValue;
   nodeAt(index: number): NodeColumn | undefined;
@@ -67,9 +69,14 @@ export class EnabledMoves {
     const mayCrash = row[columns.crash]! < faults.crash;
     for (let at = 0; mayFail && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
-    if (isBusy && faults.late > 0) this.#enableLateness(row, mayAdvance && hasWork);
+    if (isBusy && faults.late > 0) {
+      const expiry = this.#system.scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
+      const mayExpire = expiry < due && expiry <= promptDue && expiry <= this.#settings.until;
+      this.#enableLateness(row, mayAdvance && hasWork, mayExpire && hasWork);
+    }
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
+    if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
     return progress;
   }
 
@@ -100,16 +107,18 @@ export class EnabledMoves {
     return due > this.#settings.until ? "cut" : "running";
   }
 
-  #enableLateness(row: Row, mayAdvance: boolean): void {
+  #enableLateness(row: Row, mayAdvance: boolean, mayExpire: boolean): void {
     const { clock } = this.#system;
     const { until, faults } = this.#settings;
     const hasBudget = row[columns.late]! < faults.late;
     // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
     const isDelayed = ({ kind, call, owner }: NodeMove) =>
       kind === "timer" || (call ?? this.#system.valueOf(row, owner!)).delay > 0;
-    if (mayAdvance && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row))
-      this.#enable([clock.furtherAdvance]);
-    else if (mayAdvance && hasBudget) this.#enable([clock.lateAdvance]);
+    const isFree =
+      (mayAdvance || mayExpire) && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row);
+    if (!isFree && !hasBudget) return;
+    if (mayAdvance) this.#enable([isFree ? clock.furtherAdvance : clock.lateAdvance]);
+    if (mayExpire) this.#enable([isFree ? clock.furtherExpiry : clock.lateExpiry]);
     if (hasBudget)
       this.#enable(this.#stalls.filter(({ argument }) => this.#system.clock.timeOf(row) + argument <= until));
   }
@@ -117,6 +126,7 @@ export class EnabledMoves {
   /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
   #isDeliverable(row: Row, move: NodeMove): boolean {
     const { kind, call } = move;
+    if (kind === "refuse") return this.#system.outages.mayRefuse(row, move, this.#system.clock.timeOf(row));
     if (kind !== "arrive") return true;
     if (call!.request.connection) return this.#system.scheduling!.accepts(row, move, this.#system.clock.timeOf(row));
     const node = this.#system.nodeAt(call!.target);

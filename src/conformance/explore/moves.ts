@@ -13,7 +13,12 @@ export type MoveKind =
   | "immediate"
   | "task"
   | "crash"
+  | "outage"
+  | "connect"
+  | "refuse"
+  | "disconnect"
   | "advance"
+  | "expire"
   | "stall";
 
 /** The complete effect of a move that changes only its owner's column and its key column. */
@@ -28,10 +33,13 @@ export interface Shortcut {
 /** A choice of the search. */
 export class Move<Owner> {
   readonly kind: MoveKind;
-  /** The node whose column enables it: for a call, the caller. Absent if time passes. */
+  /** The node whose column enables it: for a call, the caller. Absent if time passes, and for an outage. */
   readonly owner: Owner | undefined;
   readonly call: PendingCall | undefined;
-  /** The length of a stall, or the node's number for a timer, an immediate or a task. */
+  /**
+   * The length of a stall, the index of the store that has an outage, or the node's number for a timer, an immediate, a task
+   * or an ended connection.
+   */
   readonly argument: number;
   /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
   next: Map<number, number> | undefined = undefined;

@@ -36,7 +36,7 @@ import {
   type NodeTable,
   type Transition,
 } from "./runtime/index.ts";
-import { isClose } from "./servers/index.ts";
+import { isClose, isConnect } from "./servers/index.ts";
 import { type Answer, type Request, UnexplorableError } from "./stores/index.ts";
 import type { Traffic } from "./traffic.ts";
 import { assertionIn, type Failure, thrownBy } from "./violations.ts";
@@ -57,12 +57,14 @@ interface Contents {
   readonly incarnation: number;
   readonly calls: PendingCalls;
   readonly loop: EventLoop;
-  /** Like the `delay` of a call, for the node's start and its tasks. */
+  /** The connections that an outage has ended, until the node notices. What it sends on them is lost. */
+  readonly ended: readonly string[];
+  /** Like the `delay` of a call, for the node's start, its tasks and its ended connections. */
   readonly delay: number;
 }
 
 interface Moves {
-  /** Starts, arrivals, answers, losses and tasks. */
+  /** Starts, arrivals, answers, losses, tasks, and the opening and ending of connections. */
   readonly regular: readonly NodeMove[];
   readonly failures: readonly NodeMove[];
   /** Fires the first timer. */
@@ -122,6 +124,8 @@ export class NodeColumn {
   /** Whether the node has been slowed down for yielding in a loop. */
   hasSpun = false;
   readonly #values = new Interner<ColumnValue>();
+  /** Numbers the connections for `disconnect` moves. */
+  readonly #connections = new Interner<string>();
   readonly #setting: ColumnSetting;
 
   /** The initial value is number 0. */
@@ -131,7 +135,7 @@ export class NodeColumn {
     this.table = table;
     this.values = this.#values.values;
     this.#setting = setting;
-    this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], loop: emptyLoop, delay: 0 });
+    this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], ended: [], loop: emptyLoop, delay: 0 });
   }
 
   movesOf(value: ColumnValue): Moves {
@@ -171,8 +175,24 @@ export class NodeColumn {
     return this.#idOf({
       ...value,
       calls,
-      delay: delayOf(value.delay, value.state.status === "new" || value.loop.tasks.length > 0),
+      delay: delayOf(value.delay, value.state.status === "new" || value.loop.tasks.length + value.ended.length > 0),
     });
+  }
+
+  /** The value after an outage of a store. Answers that the server has already given may still reach the node. */
+  afterOutage(value: ColumnValue, store: string): number {
+    const index = this.#setting.indexes.get(store);
+    const calls = value.calls.filter(
+      (call) => call.target !== index || call.phase !== "sent" || isConnect(call.request),
+    );
+    const open = value.state.resets.flatMap(({ target, connection }) => (target === store ? connection! : []));
+    const ended = [...new Set([...value.ended, ...open])].sort();
+    return this.#idOf({ ...value, calls, ended, delay: ended.length > value.ended.length ? 0 : value.delay });
+  }
+
+  /** The connection of a `connect`, `refuse` or `disconnect` move. */
+  connectionOf({ call, argument }: NodeMove): string {
+    return call?.request.connection ?? this.#connections.values[argument]!;
   }
 
   shifted(value: ColumnValue, by: number): number {
@@ -210,7 +230,7 @@ export class NodeColumn {
 
   /** Tries every sequence of `random` values that the step asks for. */
   #learn(value: ColumnValue, move: NodeMove, now: number, cache: StepCache): readonly NodeStep[] {
-    const input = this.#inputOf(move);
+    const input = this.#inputOf(value, move);
     const choices = this.#setting.random;
     const steps: NodeStep[] = [];
     const prefixes: (readonly number[])[] = [[]];
@@ -237,8 +257,15 @@ export class NodeColumn {
     return transition;
   }
 
-  #inputOf({ kind, call, argument }: NodeMove): NodeInput {
+  #inputOf({ calls }: ColumnValue, move: NodeMove): NodeInput {
+    const { kind, call, argument } = move;
     if (kind === "start") return { kind };
+    if (kind === "connect" || kind === "refuse")
+      return { kind: "answer", call: call!.call, ok: kind === "connect", value: this.#setting.failure.value };
+    if (kind === "disconnect") {
+      const connection = this.connectionOf(move);
+      return { kind, connection, isAbrupt: calls.some(({ request }) => request.connection === connection) };
+    }
     if (!call) return { kind: "timer", timer: argument };
     if (kind === "arrive") return { kind: "request", method: call!.request.method, args: call!.request.args };
     const { ok, value } = kind === "fail" ? this.#setting.failure : call!.answer!;
@@ -255,9 +282,9 @@ export class NodeColumn {
     const setting = this.#setting;
     const { effects } = transition;
     setting.traffic.add(value.state, move, effects);
-    const { isAlive, calls: awaited } = this.table.state(transition.state);
+    const { isAlive, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
-    const fired = move.call || move.kind === "start" ? undefined : move.argument;
+    const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;
     const loop = loopAfter(value.loop, {
       phase,
       fired,
@@ -269,8 +296,7 @@ export class NodeColumn {
     });
     this.hasSpun ||= isThrottled(loop);
     let { calls } = value;
-    if (move.kind === "answer" || move.kind === "fail")
-      calls = abandon(calls, (call) => call === move.call, setting.isOrdered);
+    if (move.call && move.kind !== "arrive") calls = abandon(calls, (call) => call === move.call, setting.isOrdered);
     if (value.loop.isPolling && !loop.isPolling) calls = calls.map((call) => ({ ...call, isDeferred: false }));
     const edits = loop.isPolling && !value.loop.isPolling ? [this.#pollEdit()] : [];
     let failure: Failure | undefined;
@@ -278,15 +304,24 @@ export class NodeColumn {
       if (effect.kind === "call") {
         if (effect.call === abandoned)
           calls = abandon(calls, ({ request }) => request.connection === effect.connection, false);
-        calls = [...calls, this.#sent(effect, loop.isPolling)];
+        if (!value.ended.includes(effect.connection!)) calls = [...calls, this.#sent(effect, loop.isPolling)];
       } else if (effect.kind === "accept") edits.push(this.#acceptEdit(effect.request));
       else if (effect.kind === "reply") {
         edits.push(this.#replyEdit(effect.request, setting.answerOf(effect)));
         failure ??= assertionIn(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
+    const ended = value.ended.filter((one) => resets.some(({ connection }) => connection === one));
     const isDelayed =
-      loop.tasks.length > 0 && loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
-    const next = this.#idOf({ ...value, local: transition.state, calls, loop, delay: isDelayed ? value.delay : 0 });
+      loop.tasks.length + ended.length > 0 &&
+      loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
+    const next = this.#idOf({
+      ...value,
+      local: transition.state,
+      calls,
+      ended,
+      loop,
+      delay: isDelayed ? value.delay : 0,
+    });
     return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
   }
 
@@ -337,7 +372,7 @@ export class NodeColumn {
       // Each server notices the crash in a later step, and holds the locks until then.
       const resets = value.state.resets.map((reset) => this.#sent(reset, false));
       const left = [...abandon(calls, () => true, this.#setting.isOrdered), ...resets];
-      return { local: this.table.initial(incarnation), incarnation, calls: left, loop: emptyLoop, delay: 0 };
+      return { local: this.table.initial(incarnation), incarnation, calls: left, ended: [], loop: emptyLoop, delay: 0 };
     }
     const call = move.call!;
     const { connection } = call.request;
@@ -353,11 +388,15 @@ export class NodeColumn {
     };
   }
 
-  #listMoves({ state, calls, loop }: ColumnValue): Moves {
+  #listMoves({ state, calls, ended, loop }: ColumnValue): Moves {
     const regular: NodeMove[] = state.status === "new" ? [new Move("start", this)] : [];
     const failures: NodeMove[] = [];
     for (const [at, call] of calls.entries()) {
       const isHeard = loop.checking === 0 && !call.isDeferred;
+      if (isConnect(call.request)) {
+        if (isHeard) regular.push(new Move("connect", this, call), new Move("refuse", this, call));
+        continue;
+      }
       if (call.call !== abandoned && isHeard && isFirstOfConnection(calls, at))
         failures.push(new Move("fail", this, call));
       if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
@@ -370,6 +409,15 @@ export class NodeColumn {
     const firing = (kind: NodeMove["kind"], id: number | undefined) =>
       id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
     if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
+    for (const connection of loop.checking === 0 ? ended : [])
+      regular.push(
+        new Move(
+          "disconnect",
+          this,
+          undefined,
+          this.#connections.idOf(connection, () => connection),
+        ),
+      );
     // A node that has finished its work and serves no calls is not started again.
     const mayCrash = state.status !== "new" && (state.status !== "returned" || state.isAlive);
     return {
@@ -382,15 +430,17 @@ export class NodeColumn {
     };
   }
 
-  #idOf({ local, incarnation, calls: unsorted, loop, delay }: Contents): number {
+  #idOf({ local, incarnation, calls: unsorted, ended, loop, delay }: Contents): number {
     const calls = inCanonicalOrder(unsorted, this.#setting.isOrdered);
     let key = `${local} ${incarnation} ${delay}`;
     for (const call of calls) key += `,${keyOfCall(call)}`;
+    for (const connection of ended) key += `!${connection}`;
     key += keyOfLoop(loop);
     return this.#values.idOf(key, () => ({
       local,
       incarnation,
       calls,
+      ended,
       loop,
       delay,
       state: this.table.state(local),

@@ -9,10 +9,10 @@ import type { Omission, SourceLine } from "./outcome.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | "signal";
+  readonly kind: ServerOmission | "signal" | "longOutage";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
-  /** The statement or the signal. */
+  /** The statement, the signal or the node. */
   readonly subject: string;
   readonly source?: SourceLine;
 }
@@ -23,8 +23,6 @@ type Wording = (owner: string, subject: string, settings: Settings) => string | 
 const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   signal: (owner, subject) =>
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
-  sessionLock: (owner, subject) =>
-    `${owner} never ends an idle session, which would release the lock of ${subject} under its holder`,
   severalRows: (owner, subject) =>
     `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
   oldSnapshot: (owner, subject) =>
@@ -33,6 +31,12 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `in ${owner}, commits between the reads within ${subject} and its functions were not explored; if those reads must agree, use one statement, a lock or REPEATABLE READ`,
   queryLocks: (owner, subject) =>
     `in ${owner}, no request ran while ${subject} was taking its locks; check that it runs in a transaction, and locks rows in a fixed order`,
+  sessionLock: (owner, subject, { faults }) =>
+    faults.outage
+      ? undefined
+      : `${owner} never ends an idle session, which would release the lock of ${subject} under its holder; \`faults: { outage: 1 }\` tries that`,
+  longOutage: (owner, subject, { refusals }) =>
+    `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
 };
 
 const maxSubjectLength = 60;

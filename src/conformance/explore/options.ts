@@ -12,6 +12,8 @@ import {
   valueText,
 } from "../../base/options/index.ts";
 import { factsOf } from "../javascript/index.ts";
+import type { ExploreBounds } from "./outcome.ts";
+import { faultNames } from "./rows.ts";
 import { isObject } from "./stores/index.ts";
 
 /** `always`, `atEnd` or `as`. */
@@ -23,7 +25,8 @@ export interface Settings {
   readonly nodes: ReadonlyMap<string, (handles: never, name: string) => unknown>;
   readonly shows: ReadonlyMap<string, (result: never) => unknown>;
   readonly standIns: ReadonlyMap<string, string | object>;
-  readonly faults: { readonly crash: number; readonly fail: number; readonly late: number };
+  readonly faults: ExploreBounds["faults"];
+  readonly refusals: number;
   readonly always?: WorldFunction;
   readonly atEnd?: WorldFunction;
   readonly as?: WorldFunction;
@@ -57,8 +60,6 @@ export interface Settings {
   readonly option: (name: OptionName<"explore">) => string;
 }
 
-const faultNames = ["crash", "fail", "late"];
-
 const entriesOf = (record: unknown): [string, unknown][] => Object.entries(record ?? {});
 const definedEntriesOf = (record: unknown) => entriesOf(record).filter(([, value]) => value !== undefined);
 
@@ -79,7 +80,7 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
     if (typeof value === "function" && factsOf(value).isClass)
       yield `\`${name}\` is a class; give a function that creates an instance, such as \`() => new ${value.name}()\``;
   for (const [name, budget] of definedEntriesOf(faults))
-    if (!faultNames.includes(name)) yield unknownName("fault", name, faultNames);
+    if (!faultNames.some((fault) => fault === name)) yield unknownName("fault", name, faultNames);
     else if (!Number.isSafeInteger(budget) || Number(budget) < 0)
       yield mismatch(`faults.${name}`, budget, "how often it may happen in one run: 0, 1, 2, …");
   for (const [name, show] of entriesOf(shows))
@@ -115,6 +116,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
   for (const problem of problemsOf(options)) return { problem };
   return {
     stalls: [],
+    refusals: 3,
     until: Number.POSITIVE_INFINITY,
     ordered: false,
     mergeIdle: false,

@@ -63,8 +63,21 @@ export type TraceEvent =
   | { readonly kind: "lose"; readonly call: TraceCall }
   /** `task` is `immediate`, or names a function that finishes in the thread pool. A timeout or an interval has none. */
   | { readonly kind: "timer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }
-  /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
+  /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer or an expiry. */
   | { readonly kind: "time"; readonly ms: number; readonly isLate: boolean; readonly isStall: boolean }
+  /** A server ends all of its sessions, and begins to refuse connections. */
+  | { readonly kind: "outage" }
+  /**
+   * In a search with outages, a node learns what has become of a connection. `recovered` is the first one that is accepted
+   * after an outage, and `cut` is one that has ended with an answer still on its way. `number` counts from 1.
+   */
+  | {
+      readonly kind: "connection";
+      readonly store: string;
+      readonly number: number;
+      readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
+      readonly source?: SourceLine;
+    }
   | { readonly kind: "crash" };
 
 /** What a node or store did in response to an event. */
@@ -168,7 +181,7 @@ export interface ExploreStatistics {
 
 /** The bounds within which a verdict holds. */
 export interface ExploreBounds {
-  readonly faults: { readonly crash: number; readonly fail: number; readonly late: number };
+  readonly faults: { readonly crash: number; readonly fail: number; readonly late: number; readonly outage?: number };
   /** The maximum number of delays in a schedule. Absent without `delays`. */
   readonly delays?: number;
   readonly stalls: readonly number[];
@@ -213,7 +226,7 @@ export type InconclusiveCause =
 export interface Omission {
   /** Such as `signal` or `sessionLock`. Later versions may add kinds. */
   readonly kind: string;
-  /** The first statement or signal of that kind. */
+  /** The first statement, signal or node of that kind. */
   readonly subject: string;
   readonly source?: SourceLine;
   /** What was left out, and what to do about it. It is also one of the `assumptions`. */

@@ -27,6 +27,8 @@ export class RandomRuns implements Search {
   readonly #settings: Settings;
   readonly #newSystem: (seed: number) => CheckedSystem;
   #run: Run | undefined;
+  /** Whether the latest run has met a choice that only the second run of a seed makes. */
+  #hasLeftOutChoice = false;
 
   constructor(newSystem: (seed: number) => CheckedSystem, settings: Settings) {
     this.#newSystem = newSystem;
@@ -35,8 +37,8 @@ export class RandomRuns implements Search {
 
   *run(): Pausable<Finding | undefined> {
     let unfinished: Finding | undefined;
-    for (const { seed, overlaps } of this.#selectedRuns()) {
-      const finding = yield* this.#runSeed(seed, overlaps);
+    for (const { seed, hasAllChoices } of this.#selectedRuns()) {
+      const finding = yield* this.#runSeed(seed, hasAllChoices);
       if (finding && "failure" in finding) {
         this.found = { ...finding, seed };
         return { ...(yield* shrink(finding)), seed };
@@ -50,10 +52,10 @@ export class RandomRuns implements Search {
 
   /** Makes runs with priority scheduling, until one fails or `maxStates` is reached. All have the random values of seed 0. */
   *runByPriority(): Pausable<Violated | undefined> {
-    const { crash, fail, late } = this.#settings.faults;
+    const faults = Object.values(this.#settings.faults).reduce((sum, budget) => sum + budget);
     for (;;) {
       const last = this.#run;
-      const scheduler = new PriorityScheduler(this.counts.runs++, last?.steps.length ?? 1, crash + fail + late);
+      const scheduler = new PriorityScheduler(this.counts.runs++, last?.steps.length ?? 1, faults);
       const finding = yield* this.#walk(
         last && isShareable(last.checked) ? last.checked : this.#newSystem(0),
         scheduler,
@@ -72,24 +74,25 @@ export class RandomRuns implements Search {
   }
 
   /**
-   * Each seed first selects a run in which nothing happens during a pause, which keeps the seeds in users' tests valid. The
-   * seeds whose runs had a pause then each select a second run, in which requests overlap. A seed counts as one run.
+   * Each seed first selects a run in which nothing happens during a pause and `late` moves to no expiry, which keeps the
+   * seeds in users' tests valid. The seeds whose runs left out such a choice then each select a second run, with all choices.
+   * A seed counts as one run.
    */
-  *#selectedRuns(): Generator<{ readonly seed: number; readonly overlaps: boolean }> {
+  *#selectedRuns(): Generator<{ readonly seed: number; readonly hasAllChoices: boolean }> {
     const seeds = this.#settings.seeds!;
     const count = typeof seeds === "number" ? seeds : seeds.length;
-    const pausing: number[] = [];
+    const repeated: number[] = [];
     for (let at = 0; at < count; at++) {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
-      yield { seed, overlaps: false };
-      if (this.#run!.steps.some(({ storeStep }) => storeStep?.isPaused)) pausing.push(seed);
+      yield { seed, hasAllChoices: false };
+      if (this.#hasLeftOutChoice) repeated.push(seed);
     }
-    for (const seed of pausing) yield { seed, overlaps: true };
+    for (const seed of repeated) yield { seed, hasAllChoices: true };
   }
 
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
-  *#runSeed(seed: number, overlaps: boolean): Pausable<Finding | undefined> {
+  *#runSeed(seed: number, hasAllChoices: boolean): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
     const usesRandom = () => {
       const { nodes, servers } = this.#run!.checked.system;
@@ -97,18 +100,19 @@ export class RandomRuns implements Search {
     };
     if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, new WeightedScheduler(seed), overlaps);
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed, hasAllChoices), hasAllChoices);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed), overlaps);
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, hasAllChoices), hasAllChoices);
   }
 
-  *#walk(checked: CheckedSystem, scheduler: Scheduler, overlaps = true): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler, hasAllChoices = true): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
     const run = new Run(checked);
     this.#run = run;
+    this.#hasLeftOutChoice = false;
     for (;;) {
       if (counts.states >= maxStates)
         return {
@@ -125,7 +129,9 @@ export class RandomRuns implements Search {
       if (!move) return undefined;
       if (run.steps.length >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, scheduler.below);
-      if (!overlaps) run.skipPauses(move);
+      this.#hasLeftOutChoice ||=
+        run.steps.at(-1)!.storeStep?.isPaused || run.moves.some(({ kind }) => kind === "expire");
+      if (!hasAllChoices) run.skipPauses(move);
       counts.transitions++;
       yield;
     }

@@ -180,6 +180,9 @@ export class Run {
 
   labelOf(move: NodeMove): string {
     const { kind, owner, call } = move;
+    if (kind === "outage") return `${kind} ${this.#system.names[move.argument]}`;
+    if (kind === "expire") return "expire the next key";
+    if (kind === "disconnect") return `${kind} ${owner!.connectionOf(move)}`;
     if (!owner) return kind === "stall" ? `stall ${move.argument} ms` : "advance to the next timer";
     if (kind === "task") return `${kind} ${this.#timerOf(move).label}`;
     return `${kind} ${call ? this.#callOf(owner, call).label : owner.name}`;
@@ -191,7 +194,8 @@ export class Run {
    */
   chainOf(move: NodeMove): number {
     const { kind, owner, call } = move;
-    if (!owner || kind === "start" || kind === "crash") return -1 - (owner?.index ?? this.#system.width);
+    if (!owner || kind === "start" || kind === "crash" || kind === "disconnect")
+      return -1 - (owner?.index ?? this.#system.width);
     if (!call) return this.#timerOf(move).chain;
     const { chain, id } = this.#callOf(owner, call);
     return call.call === abandoned ? -1 - this.#system.width - id : chain;
@@ -254,8 +258,11 @@ export class Run {
     const label = this.#fullLabelOf(move);
     this.#openChain = this.chainOf(move);
     const call = pending && this.#callOf(owner!, pending);
-    const actor = kind === "arrive" || kind === "lose" ? pending!.target : (owner?.index ?? -1);
-    const event = owner ? this.#eventOf(move, owner, call) : this.#timeEventOf(move, after);
+    const actor =
+      kind === "arrive" || kind === "lose"
+        ? pending!.target
+        : (owner?.index ?? (kind === "outage" ? move.argument : -1));
+    const event = owner ? this.#eventOf(move, owner, call) : this.#ownerlessEventOf(move, after);
     const timer = kind === "timer" || kind === "immediate" || kind === "task" ? this.#timerOf(move) : undefined;
     const isPackageTask = timer?.delay === 0 && timer.site.isInPackage === true;
     const effects: (() => TraceEffect)[] = [];
@@ -280,13 +287,15 @@ export class Run {
     this.row = after;
   }
 
-  #timeEventOf(move: NodeMove, after: Row): () => TraceEvent {
+  #ownerlessEventOf(move: NodeMove, after: Row): () => TraceEvent {
+    if (move.kind === "outage") return () => ({ kind: "outage" });
     const ms = this.#system.timeOf(after) - this.#system.timeOf(this.row);
     const isStall = move.kind === "stall";
     return () => ({ kind: "time", ms, isStall, isLate: move !== this.#system.clock.advance });
   }
 
-  #eventOf({ kind, call: pending, argument }: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
+  #eventOf(move: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
+    const { kind, call: pending, argument } = move;
     const record = this.#records.get(owner)!;
     const value = this.#system.valueOf(this.row, owner);
     const abandon = (calls: readonly PendingCall[]) => {
@@ -305,6 +314,12 @@ export class Run {
       case "task": {
         const timer = record.timers.get(argument)!;
         return () => ({ kind: "timer", ...traceTimer(timer) });
+      }
+      case "connect":
+      case "refuse":
+      case "disconnect": {
+        const event = this.#system.outages.eventOf(this.row, move);
+        return () => ({ ...event, ...sourceOf(call?.effect.site) });
       }
       case "answer":
         return () => ({ kind, call: traceCall(call!), answer: traceAnswer(pending!.answer!) });

@@ -14,11 +14,15 @@ export const isPause = (label: string): boolean => label.startsWith("pause ");
 /** The label that runs the same request without a pause. Any other label is returned as it is. */
 export const arrivalOf = (label: string): string => label.replace(/^pause /, "arrive ");
 
+/** Format 3 also adds the steps of outages, and a late step to the expiry of a key. */
+const needsThirdFormat = (label: string): boolean =>
+  isPause(label) || /^(?:outage|connect|refuse|disconnect|expire) /.test(label);
+
 type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   // The oldest format that can hold the steps, so that more versions can read it.
-  format: steps.some(isPause) ? format : "lockstep/explore/2",
+  format: steps.some(needsThirdFormat) ? format : "lockstep/explore/2",
   ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,

@@ -29,16 +29,23 @@ export class WeightedScheduler extends Scheduler {
   readonly #faultRate = 2 ** -(1 + this.below(6));
   readonly #skew = [1, 4, 16][this.below(3)]!;
   readonly #speeds = new Map<string, number>();
+  readonly #reachesExpiries: boolean;
   #isHolding = false;
 
+  /** Unless `reachesExpiries`, it chooses as if `late` could not move the clock to the expiry of a key. */
+  constructor(seed: number, reachesExpiries: boolean) {
+    super(seed);
+    this.#reachesExpiries = reachesExpiries;
+  }
+
   choose({ moves, regularCount, checked }: Run): NodeMove | undefined {
-    const faults = moves.slice(regularCount);
-    const { furtherAdvance } = checked.system.clock;
+    const faults = moves.slice(regularCount).filter(({ kind }) => this.#reachesExpiries || kind !== "expire");
+    const extension = faults.find((move) => checked.system.clock.extendsDelay(move));
     // A delayed call may stay slow for many timers, which independent choices would hardly ever produce.
-    if (!this.#isHolding && faults.includes(furtherAdvance)) this.#isHolding = this.fraction() < 0.5;
+    if (!this.#isHolding && extension) this.#isHolding = this.fraction() < 0.5;
     if (this.#isHolding) {
       const other = moves.slice(0, regularCount).filter(({ call, kind }) => !call?.delay && kind !== "advance");
-      const held = faults.includes(furtherAdvance) ? furtherAdvance : other[this.below(other.length)];
+      const held = extension ?? other[this.below(other.length)];
       this.#isHolding = held !== undefined && this.fraction() >= this.#faultRate / 4;
       if (this.#isHolding) return held;
     }
@@ -82,8 +89,8 @@ export class PriorityScheduler extends Scheduler {
   choose(run: Run): NodeMove | undefined {
     const { moves, regularCount, steps, checked } = run;
     const faults = moves.slice(regularCount);
-    const { furtherAdvance } = checked.system.clock;
-    if (faults.includes(furtherAdvance) && this.#patience-- > 0) return furtherAdvance;
+    const extension = faults.find((move) => checked.system.clock.extendsDelay(move));
+    if (extension && this.#patience-- > 0) return extension;
     if (faults.length > 0 && this.#faultPoints.at(-1)! <= steps.length) {
       this.#faultPoints.pop();
       return faults[this.below(faults.length)];

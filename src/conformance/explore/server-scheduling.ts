@@ -41,6 +41,14 @@ export class ServerScheduling {
     );
   }
 
+  /** The next time at which a key expires. */
+  expiryAfter(row: Row, now: number): number {
+    return this.#servers.reduce(
+      (first, server, at) => Math.min(first, server?.expiryAfter(row[columns.actors + at]!, now) ?? first),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
   /** Whether time would only let pools close connections for which no request waits. */
   hasOnlyIdleTimers(row: Row): boolean {
     const isBlocked = this.#servers.some((server, at) =>

@@ -69,7 +69,10 @@ export class StatementTrace {
     const { event, changes } = step;
     const isEmpty = effects.length + changes.length === 0;
     if (!("call" in event) || taken.call?.connection === undefined) {
-      const isRoutine = (event.kind === "start" && !event.isRestart) || taken.isPackageTask;
+      const isRoutine =
+        (event.kind === "start" && !event.isRestart) ||
+        (event.kind === "connection" && event.status === "accepted") ||
+        taken.isPackageTask;
       if (!isRoutine || !isEmpty) this.steps.push(step);
       return;
     }

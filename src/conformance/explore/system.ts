@@ -9,6 +9,7 @@ import { EnabledMoves } from "./enabled-moves.ts";
 import type { CallerEdit, NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
+import { Outages } from "./outages.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
@@ -61,6 +62,7 @@ export class System {
   readonly scheduling: ServerScheduling | undefined;
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
+  readonly outages: Outages;
   readonly enabled: EnabledMoves;
   readonly reductions: Reductions;
   readonly traffic: Traffic;
@@ -72,7 +74,7 @@ export class System {
   /** The store's step in the last move that `apply` made, if a call reached a store. */
   lastStoreStep: StoreStep | undefined;
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
-  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false };
+  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false };
   readonly suspectErrors = new Map<string, unknown>();
   readonly #answers = new Interner<NumberedAnswer>();
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
@@ -139,6 +141,7 @@ export class System {
       repeatedSteps,
       makesWholeRuns: () => plan.makesWholeRuns || options.findsLines,
       afterStep,
+      hasOutages: Boolean(settings.faults.outage),
       findsLines: options.findsLines,
     };
     this.nodes = [...nodes.keys()].map((name) => {
@@ -151,12 +154,14 @@ export class System {
       return new NodeColumn(name, table, setting);
     });
     this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes) : undefined;
+    this.outages = new Outages(this.servers, this.nodes, settings.refusals);
     this.clock = new Clock(this.nodes, {
       until: settings.until,
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
       isRead: plan.isClockRead,
       shiftsTime: () => reductions.shiftsTime(),
       serverDue: (row) => this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY,
+      nextExpiry: (row) => this.scheduling!.expiryAfter(row, this.timeOf(row)),
       deadlineIn: (row, now) =>
         this.stores
           .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
@@ -235,6 +240,11 @@ export class System {
     this.lastStep = undefined;
     this.lastStoreStep = undefined;
     const { owner, kind } = move;
+    if (kind === "outage") {
+      this.made.outage = true;
+      this.outages.begin(target, move, this.timeOf(row));
+      return 1;
+    }
     if (!owner) {
       this.made.late ||= move !== this.clock.advance;
       this.clock.pass(target, move);
@@ -265,6 +275,10 @@ export class System {
         this.made.fail = true;
         target[columns.fail]!++;
         break;
+      case "connect":
+      case "refuse":
+        this.outages.answerAttempt(target, move, this.timeOf(row));
+        break;
       case "timer":
       case "immediate":
       case "task":
@@ -292,6 +306,7 @@ export class System {
     if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
     if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
     if (kind === "crash" && this.valueOf(row, owner).state.requests.length > 0) return;
+    if (kind === "connect" || kind === "refuse") return;
     const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
     const ownerColumn = columns.actors + owner.index;
     if (kind === "arrive") move.keyColumn = columns.actors + call!.target;

@@ -1,6 +1,7 @@
 /** Records what the requests of a search have reached, to notice a scenario that tests nothing. */
 import type { Move } from "./moves.ts";
 import { abandoned, decode, httpMethod, type NodeEffect, type NodeState } from "./runtime/index.ts";
+import { isConnect } from "./servers/index.ts";
 import type { Answer } from "./stores/index.ts";
 
 export class Traffic {
@@ -26,6 +27,7 @@ export class Traffic {
       this.#responses.add(call!.answer!);
     for (const effect of effects) {
       if (effect.kind !== "call" || effect.call === abandoned || !this.#stores.has(effect.target)) continue;
+      if (isConnect(effect)) continue;
       this.usedStores.add(effect.target);
       this.hasRequestReachedStore ||= kind === "arrive" || state.requests.length > 0;
     }

@@ -24,10 +24,12 @@ const callKey = (node: number, { call, phase, target, request }: PendingCall): s
 
 /**
  * Identifies the work that a move completes, in every row in which that work is pending. The arrival of a call has the same
- * key as its failure and its loss.
+ * key as its failure and its loss, and so do the acceptance and the refusal of a connection.
  */
-export function workKeyOf({ kind, owner, call, argument }: NodeMove): string {
+export function workKeyOf(move: NodeMove): string {
+  const { kind, owner, call, argument } = move;
   if (!owner) return kind;
+  if (kind === "disconnect") return owner.connectionOf(move);
   if (call) return callKey(owner.index, call);
   return kind === "start" || kind === "crash" ? `${owner.index} ${kind}` : `${owner.index} timer ${argument}`;
 }
@@ -43,9 +45,10 @@ export function enabledWork({ enabled: { moves, regularCount } }: System): Reado
 export function pendingWork(system: System, row: Row): ReadonlySet<string> {
   const pending = new Set<string>();
   for (const node of system.nodes) {
-    const { state, calls } = system.valueOf(row, node);
+    const { state, calls, ended } = system.valueOf(row, node);
     if (state.status === "new") pending.add(`${node.index} start`);
     for (const call of calls) pending.add(callKey(node.index, call));
+    for (const connection of ended) pending.add(connection);
     for (const { timer } of state.timers) pending.add(`${node.index} timer ${timer}`);
   }
   return pending;

@@ -29,6 +29,8 @@ export interface Frame {
 export interface Framer {
   /** What the handshake has chosen for the session. */
   readonly settings: string;
+  /** What the server sends on an open connection when it shuts down. */
+  readonly shutdownMessage: string;
   /** Undefined if the first request is incomplete. */
   next(bytes: string): Frame | undefined;
 }
@@ -53,8 +55,9 @@ export interface ServerRequest {
   /**
    * `send` runs `bytes`, and opens the session if it is unknown. `resume` continues a blocked request, or ends it as the
    * victim of a deadlock or at its deadline. `receive` takes the messages that the server has pushed to the session.
+   * `outage` ends all sessions, and keeps only what a restart of the server would keep.
    */
-  readonly kind: "send" | "resume" | "receive" | "close";
+  readonly kind: "send" | "resume" | "receive" | "close" | "outage";
   readonly session: number;
   readonly settings: string;
   readonly bytes: string;

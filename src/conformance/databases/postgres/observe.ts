@@ -35,10 +35,10 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
   const data = readable ?? (await copy.read(undefined))!;
   const seen = { entries: data.tables, data, needsReset: !readable };
   if (isExact) return { ...seen, key: undefined, sessions: facts, past: noPast };
-  const isStep = step && step.request.kind !== "receive";
-  const past = isStep
-    ? pastAfter(step.before.past, keyStepOf({ open, effects }, step, data, facts))
-    : (step?.before.past ?? noPast);
+  let past = step?.before.past ?? noPast;
+  if (step?.request.kind === "outage") past = { ...past, transactions: new Map(), customizations: new Map() };
+  else if (step && step.request.kind !== "receive")
+    past = pastAfter(past, keyStepOf({ open, effects }, step, data, facts));
   const allWrites = [...open.values()].flatMap(({ writes }) => writes);
   const keyed = facts.map((one) => {
     const session = open.get(one.session)!;

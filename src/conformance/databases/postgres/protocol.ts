@@ -2,11 +2,24 @@
 import { isUtf8 } from "node:buffer";
 import { textOf } from "../core/bytes.ts";
 import type { Frame, Framer, StatementText, WireProtocol } from "../core/server.ts";
-import { decodeAll, type Message, messagesIn, openingIn, parametersOf, sqlOf, statementNameOf } from "./messages.ts";
+import {
+  decodeAll,
+  type Message,
+  message,
+  messagesIn,
+  openingIn,
+  parametersOf,
+  sqlOf,
+  statementNameOf,
+} from "./messages.ts";
 
 class PostgresFramer implements Framer {
   /** The parameters of the startup message. */
   settings = "";
+  readonly shutdownMessage = message(
+    "E",
+    "SFATAL\0VFATAL\0C57P01\0Mterminating connection due to administrator command\0Fpostgres.c\0RProcessInterrupts\0\0",
+  );
   readonly #greeting: string;
 
   constructor(greeting: string) {

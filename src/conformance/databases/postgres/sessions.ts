@@ -64,6 +64,10 @@ export class Sessions {
   async apply(request: ServerRequest, expected: Reply | undefined): Promise<Reply> {
     const { kind, session: id, now } = request;
     this.effects = noEffects;
+    if (kind === "outage") {
+      await this.releaseAll();
+      return { bytes: "", summary: "" };
+    }
     for (const [time, name] of Array.from(this.open.values(), expiryOf))
       if (time <= now)
         throw new ServerError(refusalText(`the end of a session by \`${name}\``, "raise that timeout, or set it to 0"));

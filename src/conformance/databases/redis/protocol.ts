@@ -14,6 +14,7 @@ export interface Greeting {
 const endsTransaction = (words: Words): boolean => /^(?:EXEC|DISCARD)$/.test(nameOf(words));
 
 class RedisFramer implements Framer {
+  readonly shutdownMessage = "";
   readonly #greeting: Greeting;
   #protocol = "2";
   #database = "0";

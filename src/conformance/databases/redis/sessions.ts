@@ -38,6 +38,12 @@ export class Sessions {
     const { kind, session: number } = request;
     const { draws } = this.#translator;
     if (request.now !== this.#now) await this.#passTime(request.now);
+    if (kind === "outage") {
+      await this.reset(this.#isExact, request.now);
+      // Redis does not persist its script cache.
+      this.#translator.scripts = new Map();
+      return { bytes: "", summary: "" };
+    }
     const session = this.#open.get(number) ?? (await this.#create(request.settings));
     this.#open.delete(number);
     this.#open.set(number, session);

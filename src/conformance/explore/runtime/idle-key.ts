@@ -24,7 +24,7 @@ export const awaitsNothing = ({ status, calls, requests }: NodeState): boolean =
 export function idleKeyOf(instance: NodeInstance, twin: NodeInstance): string | undefined {
   const facts = instance.describe();
   const data = awaitsNothing(facts) ? dataKeyOf(instance, twin) : undefined;
-  return data?.isComplete ? `${data.key} ${facts.shown}` : undefined;
+  return data?.isComplete ? `${data.key} ${facts.shown}${facts.resets.map(({ args }) => args)}` : undefined;
 }
 
 /** The key of everything that `root` holds and does not share with `twin`, which was made in the same way. */

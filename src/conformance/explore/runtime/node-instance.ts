@@ -104,6 +104,7 @@ export class NodeInstance {
       options.routes &&
       new OpenConnections(options.routes, {
         id: `${name}.${incarnation}`,
+        hasOutages: options.hasOutages ?? false,
         lines: this.#lines,
         await: (call) => this.#await(call, undefined),
         hangUp: (call) => this.#hangUp(call),
@@ -152,7 +153,8 @@ export class NodeInstance {
     const calls = Array.from(this.#calls.values(), ({ effect }) => effect);
     const timers = this.#services.timers.describe();
     const requests = [...this.#requests.keys()];
-    const isIdle = status === "returned" && calls.length + timers.length + requests.length === 0;
+    const isIdle =
+      status === "returned" && calls.length + timers.length + requests.length === 0 && !this.#connections?.mayBeEnded;
     const { hasListened, servers } = this.#services.network;
     const isStarting = () => (calls.length > 0 || this.#services.timers.hasTimeout) && !this.#hasOwnFetch();
     const takesHttp = hasListened || (status === "returned" && !isStarting());
@@ -221,6 +223,7 @@ export class NodeInstance {
   }
 
   #validate(input: NodeInput): void {
+    if (input.kind === "disconnect") return;
     const isEnabled =
       "call" in input
         ? this.#calls.has(input.call)
@@ -237,6 +240,7 @@ export class NodeInstance {
       const call = this.#calls.get(input.call)!;
       inNewContext(() => this.#runCallback(call, method!));
     } else if (input.kind === "timer") this.#services.timers.fire(input.timer);
+    else if (input.kind === "disconnect") this.#connections!.disconnect(input.connection, input.isAbrupt);
     else {
       const { effect, resolve, reject } = this.#calls.get(input.call)!;
       this.#calls.delete(input.call);
@@ -315,7 +319,7 @@ export class NodeInstance {
   /** A request gets the first lane for its method and arguments in which nothing is open. */
   #laneOf(input: NodeInput): number {
     const { lanes } = this.#options;
-    if (!lanes || input.kind === "start") return 0;
+    if (!lanes || input.kind === "start" || input.kind === "disconnect") return 0;
     if (input.kind !== "request") return laneOf(input.kind === "timer" ? input.timer : input.call);
     const open = openLanesOf(this.describe());
     for (let count = 0; ; count++) {

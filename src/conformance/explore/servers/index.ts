@@ -2,4 +2,4 @@
 
 export { awaitedStatement, changedEntries, statementOf } from "./descriptions.ts";
 export { ServerSearch } from "./server-search.ts";
-export { bytesOf, isClose, ServerTable, type ServerTableStep } from "./server-table.ts";
+export { bytesOf, isClose, isConnect, ServerTable, type ServerTableStep } from "./server-table.ts";

@@ -11,7 +11,15 @@ import type { ServerSearch } from "./server-search.ts";
 
 type Session = StateFacts["sessions"][number];
 
+/** An attempt to connect during an outage: the index of the node, and the virtual time. */
+interface Refusal {
+  readonly node: number;
+  readonly time: number;
+}
+
 interface Contents {
+  /** Set during an outage. */
+  readonly refusals?: readonly Refusal[] | undefined;
   readonly state: StateFacts;
   readonly connections: readonly string[];
   /** Requests such as BEGIN that have been answered, but are not yet part of `state`. That saves the server many states. */
@@ -32,6 +40,10 @@ export interface ServerTableStep extends StoreStep {
 }
 
 export const isClose = ({ method }: { readonly method: string }): boolean => method === "close" || method === "reset";
+
+/** Whether a call opens a connection to a server. A store of the user's may have a method of the same name. */
+export const isConnect = ({ method, connection }: Partial<Pick<Request, "method" | "connection">>): boolean =>
+  connection !== undefined && method === "connect";
 
 export const bytesOf = ({ args }: { readonly args: string }): string => (decode(args) as string[])[2] ?? "";
 
@@ -93,6 +105,33 @@ export class ServerTable {
       if (time > now) due = Math.min(due, time);
     }
     return due;
+  }
+
+  /** The next virtual time at which a key or a field expires. */
+  expiryAfter(id: number, now: number): number {
+    return this.stateOf(id)
+      .expiries.map((time) => time - this.search.startTime)
+      .reduce((first, time) => (time > now && time < first ? time : first), Number.POSITIVE_INFINITY);
+  }
+
+  /** The attempts that the current outage has refused. Undefined if the server is up. */
+  refusalsIn(id: number): readonly Refusal[] | undefined {
+    return this.#values.values[id]!.refusals;
+  }
+
+  afterOutage(id: number, time: number): number {
+    const now = this.search.startTime + time;
+    const request = { kind: "outage", session: -1, settings: "", bytes: "", now, seed: this.#seed } as const;
+    const { state } = this.search.step(this.stateOf(id), request);
+    return this.#idOf({ state, connections: [], deferred: [], refusals: [] });
+  }
+
+  afterRefusal(id: number, refusal: Refusal): number {
+    return this.#idOf({ ...this.#values.values[id]!, refusals: [...this.refusalsIn(id)!, refusal] });
+  }
+
+  afterRecovery(id: number): number {
+    return this.#idOf({ ...this.#values.values[id]!, refusals: undefined });
   }
 
   step(id: number, request: Request, now: number): ServerTableStep {
@@ -160,8 +199,9 @@ export class ServerTable {
     ];
   }
 
-  #idOf({ state, connections, deferred }: Contents): number {
-    const key = `${state.id} ${connections} ${deferred.map(({ request, now }) => `${request.id} ${now}`).sort()}`;
-    return this.#values.idOf(key, () => ({ state, connections, deferred, steps: new Map() }));
+  #idOf({ state, connections, deferred, refusals }: Contents): number {
+    const outage = refusals?.map(({ node, time }) => `${node} ${time}`).sort() ?? "up";
+    const key = `${state.id} ${outage};${connections} ${deferred.map(({ request, now }) => `${request.id} ${now}`).sort()}`;
+    return this.#values.idOf(key, () => ({ state, connections, deferred, refusals, steps: new Map() }));
   }
 }

@@ -20,15 +20,21 @@ interface Slot {
 /** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
 const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
 
+/** Node marks an error that it throws because an `error` event has no listener. Only a hint depends on this. */
+const isUnhandledEvent = (thrown: unknown): boolean =>
+  Object.getOwnPropertySymbols(Object(thrown)).some(
+    ({ description }) => description === "kEnhanceStackBeforeInspector",
+  );
+
 /** A driver also emits the error as an event. Its message alone would suggest that a `catch` is missing. */
-function explainIfUnhandled(socket: Socket, error: Error): void {
+function explainIfUnhandled(socket: Socket, error?: Error): void {
   const { emit } = socket;
   socket.emit = (...given: unknown[]): boolean => {
     try {
       return Reflect.apply(emit, socket, given);
     } catch (thrown) {
-      if (thrown === error)
-        error.message +=
+      if (error ? thrown === error : isUnhandledEvent(thrown))
+        (thrown as Error).message +=
           '. The client emits it as an event, which ends the process unless there is a listener: `client.on("error", …)`';
       throw thrown;
     }
@@ -45,7 +51,7 @@ class VirtualSocket {
   /** What has been written and is not yet a request, and the line that began it. */
   #written = "";
   #site: CallSite = {};
-  #state: "open" | "ending" | "closed" = "open";
+  #state: "connecting" | "open" | "ending" | "closed" = "open";
   #isReceiving = false;
   #idleTimer: VirtualTimer | undefined;
 
@@ -56,7 +62,7 @@ class VirtualSocket {
     this.#connection = node.connections!.open(route.target);
   }
 
-  connect(): void {
+  connect(port: number): void {
     const socket = this.#socket;
     if (socket.destroyed) (socket as Socket & { _undestroy(): void })._undestroy();
     const { timeout } = socket;
@@ -68,7 +74,8 @@ class VirtualSocket {
       _read: ignore,
       _writev: null,
       _write: (chunk: string, encoding: BufferEncoding, done: Done) => done(this.#write(Buffer.from(chunk, encoding))),
-      _final: (done: Done) => done(this.#end()),
+      _final: (done: Done) =>
+        this.#state === "connecting" ? socket.once("connect", () => done(this.#end())) : done(this.#end()),
       _destroy: (error: Error | null, done: Done) => {
         this.#close("close");
         done(error);
@@ -80,10 +87,47 @@ class VirtualSocket {
       unref: ignore,
     });
     if (timeout) this.#setTimeout(timeout);
-    soon(() => {
-      Object.assign(socket, { connecting: false });
-      for (const event of ["connect", "ready"]) if (this.#state !== "closed") socket.emit(event);
+    const attempt = this.#connection.connect((isAbrupt) => this.#onShutdown(isAbrupt));
+    if (attempt) {
+      this.#state = "connecting";
+      attempt.then(
+        () => realNextTick(() => this.#onConnect()),
+        (error: Error) => this.#onRefusal(error, port),
+      );
+    } else soon(() => this.#onConnect());
+  }
+
+  #onConnect(): void {
+    if (this.#state === "connecting") {
+      this.#state = "open";
+      soon(() => this.#sendRequests());
+    }
+    Object.assign(this.#socket, { connecting: false });
+    for (const event of ["connect", "ready"]) if (this.#state !== "closed") this.#socket.emit(event);
+  }
+
+  #onRefusal(error: Error, port: number): void {
+    const [code, address] = ["ECONNREFUSED", "127.0.0.1"];
+    Object.assign(error, {
+      message: `connect ${code} ${address}:${port}`,
+      errno: -111,
+      code,
+      syscall: "connect",
+      address,
+      port,
     });
+    explainIfUnhandled(this.#socket, error);
+    Object.assign(this.#socket, { connecting: false }).destroy(error);
+  }
+
+  /** As on a real socket, the promise callbacks that the server's last message causes run before the stream ends. */
+  #onShutdown(isAbrupt: boolean): void {
+    const socket = this.#socket;
+    const { shutdownMessage } = this.#framer;
+    this.#close("reset");
+    explainIfUnhandled(socket);
+    if (shutdownMessage && !isAbrupt) socket.push(Buffer.from(shutdownMessage, "latin1"));
+    soon(() => socket.push(null));
   }
 
   #setTimeout(delay: number, listener?: () => void): Socket {
@@ -197,7 +241,7 @@ export function hookSockets(patches: Patches): void {
     if ("encrypted" in socket) throw activity.refuse("io", "connects with TLS", "Turn TLS off for the search.");
     const listener = given.flat().at(-1);
     if (typeof listener === "function") socket.once("connect", listener as () => void);
-    new VirtualSocket(socket, node, route).connect();
+    new VirtualSocket(socket, node, route).connect(localPort!);
     return socket;
   });
 }

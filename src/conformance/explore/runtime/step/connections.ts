@@ -1,6 +1,7 @@
 /**
  * A node's connections to database servers. Each request on one is a call of the server's store:
  *
+ *     connect(connection)                 only in a search with outages; it fails if the server is down
  *     send(connection, settings, bytes)   a request; those of one connection arrive in order
  *     receive(connection)                 waits for pushed messages
  *     close(connection)                   arrives after the requests before it
@@ -25,6 +26,11 @@ export interface Route {
 }
 
 export interface NodeConnection {
+  /**
+   * Rejects if the server refuses the connection. `onEnd` is called if an outage ends it later. In a search without outages,
+   * the result is undefined, and the connection is open at once.
+   */
+  connect(onEnd: (isAbrupt: boolean) => void): Promise<void> | undefined;
   call(method: ConnectionMethod, args: readonly string[], site?: CallSite): Promise<ConnectionAnswer>;
   /** Tells the server, and waits for no more answers. */
   end(method: "close" | "reset"): void;

@@ -11,6 +11,7 @@ const callText = ({ target, method, args, site }: PendingCall): string =>
 /** `calls` are those that were pending before the input. */
 export function inputText(input: NodeInput, calls: readonly PendingCall[]): string {
   if (input.kind === "start") return "its start";
+  if (input.kind === "disconnect") return "the end of a connection";
   if (input.kind === "timer") return "a timer";
   if (input.kind === "request") return `a call of ${input.method}(${describeArguments(input.args, maxLength)})`;
   const call = calls.find((one) => one.call === input.call);

@@ -11,6 +11,8 @@ export type NodeInput = (
   /** An incoming call of a method of what the node's function returned. */
   | { readonly kind: "request"; readonly method: string; readonly args: Encoded }
   | { readonly kind: "timer"; readonly timer: number }
+  /** An outage has ended a connection. If `isAbrupt`, the last output of the server is lost. */
+  | { readonly kind: "disconnect"; readonly connection: string; readonly isAbrupt: boolean }
   /**
    * A store runs a method to which the node has passed functions. `prepare` returns that method of a new copy of the
    * store, and `key` identifies that method and state.
@@ -97,7 +99,7 @@ export interface NodeState {
   readonly timers: readonly { readonly timer: number; readonly hasRef: boolean; readonly site: CallSite }[];
   /** The requests that have no reply yet. */
   readonly requests: readonly number[];
-  /** Whether the function has returned, and no call, timer or request is open. */
+  /** Whether the function has returned, and no call, timer or request is open, nor a connection that an outage could end. */
   readonly isIdle: boolean;
   /** The result of `show`, once the function has returned. */
   readonly shown: Encoded | undefined;
@@ -128,6 +130,8 @@ export interface NodeOptions extends ProcessOptions {
   readonly directory?: Directory | undefined;
   /** The servers by port, if there are any. */
   readonly routes?: ReadonlyMap<number, Route> | undefined;
+  /** Whether the servers may refuse and end connections (default false). */
+  readonly hasOutages?: boolean | undefined;
   /** Whether to find the user's line for each statement, which is slow. */
   readonly findsLines?: boolean | undefined;
   /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */

@@ -15,7 +15,7 @@ import { count } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
 import { requestParts, responseParts } from "./http-text.ts";
-import { statementRow } from "./statement-text.ts";
+import { connectionText, statementRow } from "./statement-text.ts";
 
 export interface ExploredTrace extends PrintedTrace {
   /** The data behind `rows`. */
@@ -158,7 +158,7 @@ export const sourcesOf = ({ event, effects }: TraceStep): readonly SourceLine[] 
 ];
 
 function sourceOfEvent(event: TraceEvent): readonly SourceLine[] {
-  const source = "call" in event ? event.call.source : event.kind === "timer" ? event.source : undefined;
+  const source = "call" in event ? event.call.source : "source" in event ? event.source : undefined;
   return source ? [source] : [];
 }
 
@@ -250,6 +250,10 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
       return `${timerText(event)} ${isPooled(event) ? "completes" : "fires"}`;
     case "time":
       return `advances to ${milliseconds(time)}${event.isLate ? ", with work pending" : ""}`;
+    case "outage":
+      return "goes down and ends all sessions";
+    case "connection":
+      return connectionText(event);
     case "crash":
       return "crashes";
     default:

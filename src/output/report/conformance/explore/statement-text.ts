@@ -34,6 +34,17 @@ export function statementText(
   return crop([filled, ...Array.from(unused, (at) => shorten(parameters[at]!))].join(" "), width);
 }
 
+export function connectionText({ store, number, status }: Extract<TraceEvent, { kind: "connection" }>): string {
+  const loss = `loses ${number > 1 ? `connection ${number}` : "its connection"} to ${store}`;
+  return {
+    accepted: `connects to ${store}`,
+    recovered: `connects to ${store}, which is up again`,
+    refused: `cannot connect to ${store}`,
+    ended: loss,
+    cut: `${loss}, and an answer with it`,
+  }[status];
+}
+
 export interface StatementRow {
   readonly who: string;
   readonly what: string;
