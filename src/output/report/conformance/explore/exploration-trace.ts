@@ -71,6 +71,16 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
   };
 }
 
+const stepsBeforeProblem = 4;
+
+/** Like `exploredTrace`, but with only the last steps of a long run that ends in an error. The others rarely explain it. */
+export function briefTrace(outcome: ExploreOutcome, showPath: ShowPath): ExploredTrace | undefined {
+  const trace = exploredTrace(outcome, showPath);
+  if (!trace || outcome.verdict !== "error" || trace.rows.length <= 2 * stepsBeforeProblem) return trace;
+  const [steps, rows] = [trace.steps.slice(-stepsBeforeProblem), trace.rows.slice(-stepsBeforeProblem)];
+  return { ...trace, steps, rows, origin: "the last before the problem" };
+}
+
 interface Style {
   readonly showPath: ShowPath;
   /** False if there is only one node, which makes every call. */

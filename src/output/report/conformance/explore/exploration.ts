@@ -7,7 +7,7 @@ import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
-import { type ExploredTrace, exploredTrace } from "./exploration-trace.ts";
+import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";
 
 export interface Exploration extends ExploredSystem {
@@ -103,7 +103,7 @@ const statementTableWidth = 130;
 export function explorationText(exploration: Exploration, paint: Paint, width: number, isTerminal = false): string {
   const { outcome, showPath } = exploration;
   const { verdict, notes } = explorationContent(exploration);
-  const trace = exploredTrace(outcome, showPath);
+  const trace = briefTrace(outcome, showPath);
   const traceWidth = trace?.servers.size && !isTerminal ? Math.max(width, statementTableWidth) : width;
   const mark = verdictMark(explorationChecks(exploration), paint);
   const indented = (text: string, style: (line: string) => string) =>
