@@ -39,6 +39,8 @@ export interface PostgresOptions extends ServerOptions {
    * also before each writing statement and after each row (`"rows"`), or nowhere (`"none"`), which misses common races.
    */
   readonly overlap?: "commits" | "rows" | "none";
+  /** The database's collation, such as `"en_US.UTF-8"` or the ICU locale `"de-DE"`. The default, C, sorts text by its bytes. */
+  readonly collation?: string;
 }
 
 /** A private server. Nodes connect to it with their own clients, and conditions see its committed `Data`. */
@@ -119,7 +121,7 @@ async function enqueue<Data>(kind: ServerKind, options: PostgresOptions, caller:
 
 async function createStore<Data>(
   kind: ServerKind,
-  { setup, allow = [], bin, exact = false, now: time, overlap = "commits" }: PostgresOptions,
+  { setup, allow = [], bin, exact = false, now: time, overlap = "commits", collation }: PostgresOptions,
 ): Promise<ServerStore<Data>> {
   if (!sharedThread || sharedThread.failure)
     sharedThread = new DatabaseThread(join(files.packageFolder, "dist", "database-thread.js"));
@@ -130,6 +132,7 @@ async function createStore<Data>(
     env: { ...process.env },
     now: now ?? epoch,
     overlap,
+    collation,
   });
   openStores.set(port, { kind, hasSetupFunction: typeof setup === "function" });
   const close = async () => {

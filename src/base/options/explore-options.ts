@@ -58,7 +58,11 @@ export const server = {
   now: { library: time },
 };
 
-export const postgres = { ...server, overlap: { library: types.oneOf("commits", "rows", "none") } };
+export const postgres = {
+  ...server,
+  overlap: { library: types.oneOf("commits", "rows", "none") },
+  collation: { library: types.text },
+};
 
 export const explore = {
   stores: { library: types.record("an object such as `{ db: new Map() }`") },

@@ -169,13 +169,16 @@ class Exploration {
     return this.#checkSharedState(second && !isReproduced ? await this.#searchFrom(second, runner) : verdict);
   }
 
-  async #searchFrom(start: StartTime, runner: Runner): Promise<Verdict> {
+  async #searchFrom(wanted: StartTime, runner: Runner): Promise<Verdict> {
     const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
-    this.#start = start;
-    plan.startTime = start.now ?? epoch;
-    setStartTime(plan.startTime);
-    for (const server of code.servers.values()) await server.begin(plan.startTime);
-    return this.#retrying(() => {
+    return this.#retrying(async () => {
+      const time = wanted.now ?? epoch;
+      const isEarly = [...code.servers.values()].some(({ earlyStart }) => earlyStart === time);
+      const start = isEarly ? { ...wanted, now: time + 1 } : wanted;
+      this.#start = start;
+      plan.startTime = start.now ?? epoch;
+      setStartTime(plan.startTime);
+      for (const server of code.servers.values()) await server.begin(plan.startTime);
       this.#attempt = new SearchAttempt({ ...this.#input, mode, code, plan, follower, start, seconds: this.#seconds });
       return this.#attempt.decide(runner);
     });

@@ -37,6 +37,14 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
       : `${owner} never ends an idle session, which would release the lock of ${subject} under its holder; \`faults: { outage: 1 }\` tries that`,
   longOutage: (owner, subject, { refusals }) =>
     `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
+  tie: (owner, subject) =>
+    `${owner} does not try each order of the rows that tie in ${subject}; if it matters, add a unique column to ORDER BY`,
+  collation: (owner, subject) =>
+    `${owner} sorts text by its bytes in ${subject}; set the store's \`collation\` to that of production, such as "en_US.UTF-8"`,
+  statistics: (owner, subject) =>
+    `the statistics of ${owner} show no counts, ages or idle sessions to ${subject}; test the code that reacts to them separately`,
+  clientTime: (owner, subject) =>
+    `requests take no time, so a recent now() of ${owner} is always after the client's time in ${subject}; compare with now(), or let the scenario wait 1 ms first`,
 };
 
 const maxSubjectLength = 60;

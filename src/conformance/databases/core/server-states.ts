@@ -107,9 +107,9 @@ export class ServerStates {
     const textOf = ({ isBlocked, summary, changes = [] }: Reply) =>
       isBlocked ? "waits" : `gives ${[summary, ...changes.map(({ path, after }) => `${path} = ${after}`)].join(", ")}`;
     return new ServerError(
-      `\`${text}\` is not deterministic: after the same requests, it has another result.\n` +
-        `  the first time, it ${textOf(step.reply)}\n  the next time, it ${textOf(again)}\n` +
-        "It probably reads the server's real clock, its statistics, or the id of a process or transaction",
+      `\`${cropped(text)}\` is not deterministic: after the same requests, it has another result.\n` +
+        `  the first time, it ${cropped(textOf(step.reply))}\n  the next time, it ${cropped(textOf(again))}\n` +
+        "It probably reads something of the real server, such as `xmin` or the id of a process",
     );
   }
 
@@ -132,6 +132,8 @@ export class ServerStates {
     };
   }
 }
+
+const cropped = (text: string): string => (text.length > 300 ? `${text.slice(0, 300)}…` : text);
 
 const positionOf = (session: number, { sessions }: Observation): number =>
   sessions.findIndex((one) => one.session === session);

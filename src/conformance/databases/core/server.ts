@@ -51,6 +51,12 @@ export interface StatementText {
   readonly isPreparation?: boolean;
 }
 
+/**
+ * Something that advances with each transaction. It makes the order of transactions part of a state, so a search tracks it
+ * only after a request has shown one of its values.
+ */
+export type Counter = "clock" | "transactionIds";
+
 export interface ServerRequest {
   /**
    * `send` runs `bytes`, and opens the session if it is unknown. `resume` continues a blocked request, or ends it as the
@@ -64,6 +70,7 @@ export interface ServerRequest {
   readonly now: number;
   /** Selects random values. */
   readonly seed: number;
+  readonly tracked?: readonly Counter[];
 }
 
 /** A changed row or key. `before` is absent if it was added, and `after` if it was removed. */
@@ -81,8 +88,21 @@ export interface DataChange {
  *     oldSnapshot   it could run between another statement's snapshot and its write, after a commit in that gap
  *     severalReads  it reads in several statements, between which another transaction could commit
  *     queryLocks    it is a query that locks several rows, or that holds its locks only while it runs
+ *     tie           it sorts rows that agree in the sorted columns
+ *     collation     it sorts text whose order in the C collation is not that of a language
+ *     statistics    it reads a statistics view
+ *     clientTime    it compares with the client's time, in a millisecond in which the server's clock was read
  */
-export type ServerOmission = "sessionLock" | "severalRows" | "oldSnapshot" | "severalReads" | "queryLocks";
+export type ServerOmission =
+  | "sessionLock"
+  | "severalRows"
+  | "oldSnapshot"
+  | "severalReads"
+  | "queryLocks"
+  | "tie"
+  | "collation"
+  | "statistics"
+  | "clientTime";
 
 /** The same history must give the same reply. */
 export interface Reply {
@@ -94,6 +114,10 @@ export interface Reply {
   /** Whether the server may push messages to the session from now on. */
   readonly listens?: boolean;
   readonly usesRandom?: boolean;
+  /** The counters of which it may have stored or returned a value. The search starts again unless it tracks them. */
+  readonly counters?: readonly Counter[];
+  /** Whether it needs the client's time to be after the times that `setup` has stored, which are in the same millisecond. */
+  readonly followsSetup?: boolean;
   /** What the request touches that the search may leave out. The verdict names it, with the statement. */
   readonly omissions?: readonly ServerOmission[];
   /** The answer in a few words, for traces. Empty if it says nothing new. */
@@ -169,4 +193,5 @@ export interface MachineOptions {
   /** What the server's clock shows during `setup`. */
   readonly now: number;
   readonly overlap: Overlap;
+  readonly collation?: string | undefined;
 }

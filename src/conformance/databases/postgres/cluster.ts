@@ -3,10 +3,12 @@ import { realpathSync } from "node:fs";
 import { PrivateServer } from "../core/private-server.ts";
 import { findProgram } from "../core/programs.ts";
 import { type MachineOptions, ServerError } from "../core/server.ts";
-import { Backend } from "./backend.ts";
+import { Backend, quoted } from "./backend.ts";
+import { dynamicSqlFunctions } from "./dynamic-sql.ts";
 import { instrumentation } from "./instrumentation.ts";
 import { pauseFunctions } from "./pauses.ts";
 import { timeoutNames } from "./sql-text.ts";
+import { statisticsViews } from "./statistics.ts";
 
 const product = "PostgreSQL";
 const minVersion = 14;
@@ -29,12 +31,15 @@ const settings = {
   dynamic_shared_memory_type: "mmap",
   // Nothing may depend on timing. The search chooses the victims of deadlocks.
   autovacuum: "off",
+  track_counts: "off",
   jit: "off",
   max_parallel_workers_per_gather: 0,
   synchronize_seqscans: "off",
   deadlock_timeout: "20d",
   "lockstep.searching": "off",
   "lockstep.draws": 0,
+  "lockstep.latest_tick": 0,
+  "lockstep.setup_tick": 0,
   "lockstep.deadlock_timeout": "1s",
   ...Object.fromEntries(timeoutNames.map((name) => [`lockstep.${name}`, 0])),
 };
@@ -44,6 +49,8 @@ const prepare = `echo "$PASSWORD" >password && "$(dirname "$PROGRAM")/initdb" -D
 const run = `"$PROGRAM" -D data ${Object.entries(settings)
   .map(([name, value]) => `-c ${name}=${value}`)
   .join(" ")}`;
+
+const templateSql = instrumentation + pauseFunctions + dynamicSqlFunctions + statisticsViews;
 
 const clusters = new Map<string, Cluster>();
 
@@ -71,7 +78,7 @@ export class Cluster {
         `\`${program}\` is ${product} ${version}; install version ${minVersion} or later, or set \`bin\``,
       );
     }
-    await template.query(instrumentation + pauseFunctions).finally(() => template.close());
+    await template.query(templateSql).finally(() => template.close());
     const cluster = new Cluster(server, await Backend.open(server, "postgres"));
     clusters.set(program, cluster);
     return cluster;
@@ -80,6 +87,33 @@ export class Cluster {
   private constructor(server: PrivateServer, admin: Backend) {
     this.server = server;
     this.#admin = admin;
+  }
+
+  /** Creates an empty database, and returns its name. Without a collation, it has that of the server, C. */
+  async create(collation: string | undefined): Promise<string> {
+    if (collation === undefined) return this.copy("template1");
+    const name = `lockstep${++this.#databases}`;
+    await this.#admin.query(`create database ${name} template template0 ${await this.#localeOf(collation)}`);
+    await this.#admin.query(`alter database ${name} set lockstep.locale = ${quoted(collation)}`);
+    const backend = await Backend.open(this.server, name);
+    await backend.query(templateSql).finally(() => backend.close());
+    return name;
+  }
+
+  /** Prefers a locale of the operating system. Few machines have `en_US.UTF-8`, so ICU's `en-US` stands in for it. */
+  async #localeOf(collation: string): Promise<string> {
+    const base = collation.replace(/\.utf-?8$/i, "");
+    const [system] = await this.#admin.query(`select collcollate from pg_collation where collprovider = 'c'
+      and collencoding in (-1, pg_char_to_encoding('UTF8'))
+      and lower(replace(collname, '-', '')) = lower(replace(${quoted(collation)}, '-', ''))`);
+    if (system) return `locale ${quoted(system[0]!)}`;
+    const tag = base.replace(/-x-icu$/, "").replaceAll("_", "-");
+    const [icu] = await this.#admin.query(`select from pg_collation
+      where lower(collname) = lower(${quoted(`${tag.split("-u-")[0]}-x-icu`)}) and current_setting('server_version_num')::int >= 150000`);
+    if (icu) return `locale_provider icu icu_locale ${quoted(tag)}`;
+    throw new ServerError(
+      `the server has no collation \`${collation}\`; use a UTF-8 locale that \`locale -a\` lists, or with PostgreSQL 15 or later, an ICU locale such as \`en-US\``,
+    );
   }
 
   /** Copies a database together with its settings, and returns the name of the copy. */

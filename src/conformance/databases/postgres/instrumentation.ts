@@ -36,15 +36,47 @@ export type ServerEvent =
     ]
   | readonly [kind: "ddl"]
   | readonly [kind: "random", isReadOnly: boolean]
+  /** `clock_timestamp()` has been called. */
+  | readonly [kind: "clock", tick: number]
+  /** A text such as `'now'` has become a time. */
+  | readonly [kind: "timeWord", isInFunction: boolean]
+  /** The transaction has read its own id, or with null, the ids of others. */
+  | readonly [kind: "transactionId", realId: string | null]
+  /** A function is about to run dynamic SQL. */
+  | readonly [kind: "sql", text: string]
+  /** `set_config` has changed a timeout. */
+  | readonly [kind: "timeout", name: string, value: string]
   | readonly [kind: "refused", name: string];
 
-export const clockSequences = ["clock", "statement_start", "transaction_start", "seed"] as const;
+/** The sequences through which a request learns what `counters.ts` has chosen for it. */
+const inputSequences = [
+  "clock",
+  "tick",
+  "statement_start",
+  "transaction_start",
+  "transaction_id",
+  "snapshot_end",
+  "snapshot_mask",
+  "seed",
+] as const;
+export type Inputs = Readonly<Partial<Record<(typeof inputSequences)[number], number | bigint>>>;
 
-const isSearching = "current_setting('lockstep.searching') = 'on'";
+export const inputsSql = (inputs: Inputs): string =>
+  `select ${Object.entries(inputs).map(([name, value]) => `setval('lockstep.${name}', ${value})`)}`;
+
+/** The tick before the first reading of the clock. Three digits make a tick easy to recognize in an answer. */
+export const initialTick = 100;
+
+export const isSearching = "current_setting('lockstep.searching') = 'on'";
 export const report = (parts: string): string =>
   `raise info using errcode = '${eventCode}', message = json_build_array(${parts})::text`;
 export const valueIn = (sequence: string): string => `pg_sequence_last_value('lockstep.${sequence}')`;
-const timeIn = (sequence: string): string => `(timestamptz 'epoch' + ${valueIn(sequence)} * interval '1 ms')`;
+const timeAtTick = (tick: string): string => `lockstep.time_at(${valueIn("clock")} * 1000 + ${tick})`;
+const timeIn = (sequence: string): string => `lockstep.time_at(${valueIn(sequence)})`;
+const orInSetup = (time: string): string =>
+  `case when ${isSearching} then ${time} else ${timeAtTick("lockstep.setup_tick()")} end`;
+/** After `commit; begin` in one query, the new transaction has the time of that query. */
+const transactionTime = `case when real_now() < real_statement_timestamp() then ${timeIn("transaction_start")} else ${timeIn("statement_start")} end`;
 const uuid = (version: number, hex = "lockstep.draw()"): string =>
   `overlay(overlay(${hex} placing '${version}' from 13) placing '8' from 17)::uuid`;
 const fraction = "(('x' || left(lockstep.draw(), 13))::bit(52)::int8 / 2::float8 ^ 52)";
@@ -52,11 +84,18 @@ const timedUuid = `lpad(to_hex(${valueIn("clock")}), 12, '0') || '7' || lpad(to_
 
 /** Patterns of signatures, and the expressions that replace those functions. The first match counts. Null refuses a call. */
 const replacements: readonly (readonly [RegExp, string | null])[] = [
-  [/(now|transaction_timestamp)\(\)/, timeIn("transaction_start")],
-  [/statement_timestamp\(\)/, timeIn("statement_start")],
-  [/clock_timestamp\(\)/, timeIn("clock")],
-  [/timeofday\(\)/, `to_char(${timeIn("clock")}, 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`],
-  [/age\(timestamp[^,]*\)/, `age(${timeIn("transaction_start")}::date, $1)`],
+  [/(now|transaction_timestamp)\(\)/, orInSetup(transactionTime)],
+  [/statement_timestamp\(\)/, orInSetup(timeIn("statement_start"))],
+  [/clock_timestamp\(\)/, timeAtTick("lockstep.next_tick()")],
+  [/timeofday\(\)/, `to_char(clock_timestamp(), 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`],
+  [/age\(timestamp[^,]*\)/, "age(now()::date, $1)"],
+  [/(txid_current|pg_current_xact_id)\(\)/, "lockstep.transaction_id(real_pg_current_xact_id())"],
+  [
+    /(txid_current|pg_current_xact_id)_if_assigned\(\)/,
+    "lockstep.transaction_id(real_pg_current_xact_id_if_assigned())",
+  ],
+  [/(txid|pg)_current_snapshot\(\)/, "lockstep.snapshot()"],
+  [/pg_backend_pid\(\)/, "lockstep.backend_pid()"],
   [/random\(\)/, fraction],
   [/random\((integer|bigint), .*/, `$1 + floor(${fraction}::numeric * ($2::numeric - $1 + 1))`],
   [/(gen_random_uuid|uuidv4|uuid_generate_v4)\(\)/, uuid(4)],
@@ -70,11 +109,8 @@ const replacements: readonly (readonly [RegExp, string | null])[] = [
     /(random|random_normal|setseed|uuidv7|array_shuffle|array_sample|gen_salt|pgp_\w+_encrypt\w*|dblink_(connect|exec))\(.*/,
     null,
   ],
-  [/(pg_sleep\w*|pg_(cancel|terminate)_backend|pg_backend_pid|pg_export_snapshot|pg_postmaster_start_time)\(.*/, null],
-  [
-    /(txid_current\w*|pg_current_(xact_id\w*|snapshot|wal_\w+)|lo_(creat|create|from_bytea|import|put|unlink|open))\(.*/,
-    null,
-  ],
+  [/(pg_sleep\w*|pg_(cancel|terminate)_backend|pg_export_snapshot|pg_(postmaster_start|conf_load)_time)\(.*/, null],
+  [/((txid|pg_xact)_status|pg_current_wal_\w+|lo_(creat|create|from_bytea|import|put|unlink|open))\(.*/, null],
 ];
 
 const replacementRows = replacements.map(
@@ -84,7 +120,7 @@ const replacementRows = replacements.map(
 export const instrumentation = `
 create schema lockstep;
 grant usage on schema lockstep to public;
-${[...clockSequences, "draws"].map((name) => `create sequence lockstep.${name} minvalue ${Number.MIN_SAFE_INTEGER}; select setval('lockstep.${name}', 0);`).join("")}
+${[...inputSequences, "draws"].map((name) => `create sequence lockstep.${name} minvalue ${-(2n ** 63n)}; select setval('lockstep.${name}', 0);`).join("")}
 grant all on all sequences in schema lockstep to public;
 
 -- 32 hexadecimal digits. nextval would change lastval, and a read-only transaction must count in a setting.
@@ -98,6 +134,57 @@ begin
   else return md5(nextval('lockstep.draws')::text);
   end if;
   return md5(concat_ws(' ', ${valueIn("seed")}, ${valueIn("draws")}, current_setting('lockstep.draws')));
+end $$;
+
+-- A float8 cannot hold the microseconds of every year.
+create function lockstep.time_at(microseconds int8) returns timestamptz language plpgsql as $$
+begin
+  return to_timestamp(microseconds / 1000000) + microseconds % 1000000 * interval '1 us';
+end $$;
+
+-- A new tick for each call. A read-only transaction cannot change a sequence, so it counts in a setting.
+create function lockstep.next_tick() returns int8 language plpgsql as $$
+declare
+  tick int8 := greatest(${valueIn("tick")}, current_setting('lockstep.latest_tick')::int8) + 1;
+begin
+  perform real_set_config('lockstep.latest_tick', tick::text, true);
+  if ${isSearching} then ${report("'clock', tick")};
+  elsif not current_setting('transaction_read_only')::bool then perform setval('lockstep.tick', tick);
+  end if;
+  return tick;
+end $$;
+
+-- Outside a search, a transaction takes a tick when it first needs one.
+create function lockstep.setup_tick() returns int8 language plpgsql as $$
+begin
+  return coalesce(nullif(current_setting('lockstep.setup_tick'), '0'),
+    real_set_config('lockstep.setup_tick', lockstep.next_tick()::text, true));
+end $$;
+
+create function lockstep.transaction_id(real_id xid8) returns text strict language plpgsql as $$
+begin
+  if not ${isSearching} then return lockstep.setup_tick(); end if;
+  ${report("'transactionId', real_id::text")};
+  return ${valueIn("transaction_id")};
+end $$;
+
+-- The transaction's own id counts for the start of a snapshot, but is not in its list.
+create function lockstep.snapshot() returns text language plpgsql as $$
+declare
+  last int8 := ${valueIn("snapshot_end")};
+begin
+  if not ${isSearching} then return format('%s:%1$s:', lockstep.setup_tick()); end if;
+  ${report("'transactionId', null")};
+  return format('%s:%s:%s', coalesce(min(last - n), last), last,
+      string_agg((last - n)::text, ',' order by n desc) filter (where last - n <> ${valueIn("transaction_id")}))
+    from generate_series(1, 62) n where ${valueIn("snapshot_mask")} >> n & 1 = 1;
+end $$;
+
+-- It does not fail, because a statement that reads pg_stat_activity or pg_locks may compare it with their ids.
+create function lockstep.backend_pid() returns int language plpgsql as $$
+begin
+  if ${isSearching} then ${report("'refused', 'pg_backend_pid'")}; end if;
+  return real_pg_backend_pid();
 end $$;
 
 -- A built-in function cannot be redefined, so it is renamed, and a new one takes its name.
@@ -129,7 +216,7 @@ select lockstep.replace_functions();
 ${Object.entries(clockKeywords)
   .map(
     ([name, type]) => `create function pg_catalog."${name}"(digits int default 6) returns ${type} stable language sql
-      as $$ select to_timestamp(round(${valueIn("transaction_start")} / 1000.0, digits))::${type} $$;`,
+      as $$ select pg_catalog.timestamptz(pg_catalog.now(), least(digits, 6))::${type} $$;`,
   )
   .join("\n")}
 

@@ -11,7 +11,7 @@ export type Waits = ReadonlyMap<number, readonly number[]>;
 const waitsSql = "select p, to_json(pg_blocking_pids(p) || pg_safe_snapshot_blocking_pids(p)) from unnest($1::int[]) p";
 
 /** Leaves out the processes that are only ahead in a lock's queue. */
-const holdersSql = `select w.pid, json_agg(h.pid) from pg_locks w join pg_locks h
+const holdersSql = `select w.pid, json_agg(h.pid) from pg_lock_status() w join pg_lock_status() h
   on ${["locktype", "relation", "page", "tuple", "virtualxid", "transactionid", "classid", "objid"].map((column) => `w.${column} is not distinct from h.${column}`).join(" and ")}
   where w.pid = any ($1::int[]) and not w.granted and h.granted and h.pid = any (pg_blocking_pids(w.pid)) group by 1`;
 
@@ -49,9 +49,12 @@ export function endOfWait({ backend: { pid }, running, timeouts }: Session, wait
   if (running!.pause || waits.get(pid)!.length === 0) return { at: Number.NEGATIVE_INFINITY };
   if (isOnCycle(pid, waits)) return { at: Number.NEGATIVE_INFINITY, error: ["40P01", "deadlock detected"] };
   const { start, waitStart, code } = running!;
-  if (/lockstep\.lock_timeout|set_config ?\( ?'lock_timeout/.test(code))
+  if (/lockstep\.lock_timeout/.test(code))
     throw new ServerError(
-      refusalText("a `lock_timeout` that a waiting function sets", "set it with SET LOCAL before the statement"),
+      refusalText(
+        "a `lock_timeout` that a waiting function sets",
+        "set it with `set_config`, or with SET LOCAL before the statement",
+      ),
     );
   const [lock, statement] = [waitStart + timeouts.lock_timeout, start + timeouts.statement_timeout];
   return lock < statement

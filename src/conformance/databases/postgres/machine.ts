@@ -10,7 +10,7 @@ import {
 } from "../core/server.ts";
 import { Backend, rowsOf, SqlError, socketPathOf } from "./backend.ts";
 import { Cluster } from "./cluster.ts";
-import { clockSequences } from "./instrumentation.ts";
+import { initialTick, inputsSql } from "./instrumentation.ts";
 import { message } from "./messages.ts";
 import { type ObservedStep, observe, type PostgresObservation } from "./observe.ts";
 import { enableRowPauses } from "./pauses.ts";
@@ -23,9 +23,9 @@ const copyWithRows = /^(copy .* from stdin\b.*;\r?\n)([\s\S]*?)^\\\.$/gim;
 
 export async function createPostgresMachine(options: MachineOptions): Promise<Machine<PostgresObservation>> {
   const cluster = await Cluster.of(options);
-  const machine = new PostgresMachine(cluster, await cluster.copy("template1"), options.overlap);
+  const machine = new PostgresMachine(cluster, await cluster.create(options.collation), options.overlap);
   if (options.overlap === "rows") await machine.runScript(enableRowPauses);
-  await machine.runScript(`select ${clockSequences.map((name) => `setval('lockstep.${name}', ${options.now})`)}`);
+  await machine.runScript(inputsSql({ clock: options.now, tick: initialTick, seed: options.now }));
   return machine;
 }
 

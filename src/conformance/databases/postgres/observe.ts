@@ -6,6 +6,7 @@ import { joined } from "./messages.ts";
 import type { Session } from "./session.ts";
 import type { Effects, Sessions } from "./sessions.ts";
 import { type KeyStep, noPast, type Past, pastAfter, ranksOf, rowsKey, type Sensitivity } from "./state-key.ts";
+import { sessionView } from "./statistics.ts";
 import type { CommittedData } from "./working-copy.ts";
 
 export interface PostgresObservation extends Observation {
@@ -20,7 +21,7 @@ export interface ObservedStep {
 }
 
 export async function observe(sessions: Sessions, step: ObservedStep | undefined): Promise<PostgresObservation> {
-  const { copy, effects, isExact } = sessions;
+  const { copy, counters, effects, isExact } = sessions;
   const open = new Map(sessions.open);
   const waits = await waitsOf(copy, open.values());
   await refuseQueueCycles(copy, open.values(), waits);
@@ -52,6 +53,7 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
       joined(outbox),
       ranksOf(writes, allWrites, data),
       expiryOf(session),
+      counters.keyOf(one.session, session),
     );
     return { ...one, key };
   });
@@ -59,7 +61,7 @@ export async function observe(sessions: Sessions, step: ObservedStep | undefined
   const positionOf = (id: number) => keyed.findIndex(({ session }) => session === id);
   const parts = keyed.map(({ key, waitsFor, resumesAt }) => [key, waitsFor.map(positionOf).sort(), String(resumesAt)]);
   return {
-    key: digest(rowsKey(data), data.sequences, past.schema, parts),
+    key: digest(rowsKey(data), data.sequences, counters.key, past.schema, parts),
     sessions: keyed,
     ...seen,
     past,
@@ -142,7 +144,7 @@ function keyStepOf(
     isPrivate:
       isBegin || (isClosed && before.sessions.some((one) => one.session === id && one.closing === "invisible")),
     hidesEffects: customizes || hiddenEffect.test(code),
-    testsLocks: /skip locked|nowait|try_advisory/.test(code),
+    testsLocks: /skip locked|nowait|try_advisory/.test(code) || sessionView.test(code),
     mayCommit: mayHaveCommitted(effects, session, request),
     isOpen,
     isClosed,

@@ -1,9 +1,10 @@
 /** What the machine knows about the user's schema: its tables and sequences, and the code that a statement may run. */
 import { cached } from "../../../base/source/index.ts";
 import type { Backend } from "./backend.ts";
-import { codeOf } from "./sql-text.ts";
+import { type Sort, type SortedTable, sortsIn } from "./sort-order.ts";
+import { clockKeywordIn, codeOf, refusalOf, refusalText } from "./sql-text.ts";
 
-export interface Table {
+export interface Table extends SortedTable {
   readonly oid: string;
   /** The name for conditions, with its schema unless that is `public`. */
   readonly name: string;
@@ -16,11 +17,16 @@ export interface Table {
   /** The columns that are not generated, as SQL. */
   readonly columns: string | null;
   readonly primaryKey: readonly string[];
+  /** Whether a default stores the time with more than milliseconds. */
+  readonly hasClockDefault: boolean;
   readonly parents: readonly string[];
 }
 
 const isUsers = (namespace: string): string =>
   `${namespace}::regnamespace::text !~ '^(pg_|(lockstep|information_schema)$)'`;
+
+const clockFunctions = `array(select oid from pg_proc where proname in
+  ('now', 'transaction_timestamp', 'statement_timestamp', 'current_timestamp', 'localtimestamp', 'current_time', 'localtime'))`;
 
 const tablesSql = `select json_build_object(
     'oid', oid, 'sqlName', oid::regclass, 'hasStorage', relkind = 'r',
@@ -31,6 +37,15 @@ const tablesSql = `select json_build_object(
       where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
     'primaryKey', array(select attname from pg_index join pg_attribute on attrelid = indrelid and attnum = any (indkey)
       where indrelid = c.oid and indisprimary order by array_position(indkey, attnum)),
+    'columnNames', array(select attname from pg_attribute where attrelid = c.oid and attnum > 0 and not attisdropped),
+    'textColumns', array(select attname from pg_attribute where attrelid = c.oid and attcollation = '"default"'::regcollation),
+    'uniqueKeys', array(select to_json(array(select attname from pg_attribute where attrelid = indrelid and attnum = any (indkey)))
+      from pg_index where indrelid = c.oid and indisunique and indpred is null and indexprs is null),
+    'hasClockDefault', exists (select from pg_attribute
+      left join pg_attrdef d on adrelid = attrelid and adnum = attnum
+      join pg_depend on classid = case when d.oid is null then 'pg_type'::regclass else 'pg_attrdef'::regclass end
+        and objid = coalesce(d.oid, atttypid)
+      where attrelid = c.oid and atttypmod not between 0 and 3 and atttypid <> 'date'::regtype and refobjid = any (${clockFunctions})),
     'parents', array(select inhparent from pg_inherits where inhrelid = c.oid))
   from pg_class c where relkind in ('r', 'p') and ${isUsers("relnamespace")} order by oid::regclass::text`;
 
@@ -45,17 +60,24 @@ const codeSql = `select proname, prosrc || coalesce(pg_get_function_sqlbody(oid)
   -- A BEFORE ROW trigger can skip a row without these words: NEW is null in a DELETE, and other languages differ.
   union select '', 'return null' from pg_trigger join pg_proc p on p.oid = tgfoid join pg_language l on l.oid = prolang
     where tgtype & 3 = 3 and (tgtype & 8 = 8 or lanname <> 'plpgsql')
+  union select '', 'statement_timestamp' from pg_depend
+    where refclassid = 'pg_proc'::regclass and refobjid = 'statement_timestamp()'::regprocedure
   union select '', proname from pg_depend join pg_proc on refobjid = oid and refclassid = 'pg_proc'::regclass
     where classid not in ('pg_proc'::regclass, 'pg_rewrite'::regclass) and ${isUsers("pronamespace")}`;
 
 const unsupportedSql = `select 'the foreign table ' || ftrelid::regclass from pg_foreign_table
-  union select 'the CACHE of the sequence ' || seqrelid::regclass from pg_sequence where seqcache > 1`;
+  union select 'the CACHE of the sequence ' || seqrelid::regclass from pg_sequence where seqcache > 1
+  -- The script of an extension is not rewritten. The operations 0 to 8 are CURRENT_DATE and its relatives.
+  union select 'the real clock in a default of ' || adrelid::regclass from pg_attrdef where adbin::text ~ 'SQLVALUEFUNCTION :op [0-8] '`;
 
 export interface ReachableCode {
   /** The result of `codeOf` for a request, followed by that of the functions and views that it names, directly or not. */
   readonly named: string;
   /** Also includes what may run without being named, and all strings, which may be dynamic SQL. */
   readonly all: string;
+  /** The message for the first feature in the named code that the search cannot control. */
+  readonly refusal: string | undefined;
+  readonly sorts: readonly Sort<Table>[];
 }
 
 export class Schema {
@@ -92,8 +114,16 @@ export class Schema {
     return cached(this.#reachable, sql, () => {
       const unnamed = this.#code.flatMap(([name, source]) => (name === "" ? source! : []));
       const all = this.#withNamedCode([sql, ...unnamed]).flatMap((text) => [codeOf(text), text]);
+      const named = this.#withNamedCode([sql]);
+      const tablesNamed = (name: string) =>
+        [...this.tables.values()].filter((table) => `.${table.name}`.endsWith(`.${name}`));
+      const keyword = named.slice(1).map(clockKeywordIn).find(Boolean);
       return {
-        named: this.#withNamedCode([sql]).map(codeOf).join(";"),
+        refusal: keyword
+          ? refusalText(`\`${keyword}\` in a function or view of an extension`, "redefine it in `setup`")
+          : named.map(refusalOf).find(Boolean),
+        sorts: named.flatMap((text) => sortsIn(text, tablesNamed)),
+        named: named.map(codeOf).join(";"),
         all: all.join(";").replace(/\s+/g, " ").toLowerCase(),
       };
     });
@@ -103,7 +133,7 @@ export class Schema {
     const texts = new Set(roots);
     const wordsOf = (text: string) => text.toLowerCase().match(/\w+/g) ?? [];
     for (const text of texts) {
-      const words = new Set<string>(wordsOf(text));
+      const words = new Set<string>(wordsOf(`${text} ${codeOf(text)}`));
       for (const [name, source] of this.#code)
         if (name && wordsOf(name).every((word) => words.has(word))) texts.add(source!);
     }

@@ -3,7 +3,7 @@ import { ServerError } from "../core/server.ts";
 import { type Backend, isReady, rowsOf } from "./backend.ts";
 import { eventCode, type PauseEvent, type ServerEvent } from "./instrumentation.ts";
 import { decodeAll, int32, joined, type Message, message, messagesIn, sqlOf, statementNameOf } from "./messages.ts";
-import { refusalText, rewriteMessage, timeoutNames } from "./sql-text.ts";
+import { refusalText, rewriteMessage, storesSql, timeoutNames, timeoutsSetBy } from "./sql-text.ts";
 import type { Write } from "./state-key.ts";
 
 type Timeouts = Readonly<Record<(typeof timeoutNames)[number], number>>;
@@ -16,8 +16,8 @@ export interface Spare {
 
 export interface RunningRequest {
   readonly messages: readonly Message[];
-  /** `ReachableCode.all` of its SQL. */
-  readonly code: string;
+  /** `ReachableCode.all` of its SQL, and of the dynamic SQL that it has run. */
+  code: string;
   readonly start: number;
   /** When it last began to wait for a lock. */
   waitStart: number;
@@ -164,9 +164,23 @@ export class Session {
     if (this.#setsIsolation && /isolation|\b(?:commit|rollback|end|abort|reset)\b/.test(code))
       this.isolation = undefined;
     // If the request blocks, the server cannot be asked what it has set.
-    for (const [, name, value] of bytes.matchAll(/\blockstep\.(\w+)"?\s*(?:=|to)\s*'?([\w. ]+)/gi))
-      this.timeouts = { ...this.timeouts, [name!.toLowerCase()]: millisecondsOf(value!) };
+    if (this.#setsTimeouts)
+      for (const { name, value } of messages.flatMap((one) => timeoutsSetBy(sqlOf(one) ?? "")))
+        this.#setTimeout(name, value);
     this.backend.write(bytes);
+  }
+
+  /** Applies the calls of `set_config` in the answer so far. A `statement_timeout` counts from the next statement. */
+  noteTimeouts(answer: readonly Message[]): void {
+    const earlier = eventsIn(answer.slice(0, answer.findLastIndex(({ type }) => type === "C") + 1)).length;
+    this.#setsTimeouts = true;
+    for (const [at, event] of eventsIn(answer).entries())
+      if (event[0] === "timeout" && (event[1] !== "statement_timeout" || at < earlier))
+        this.#setTimeout(event[1], event[2]);
+  }
+
+  #setTimeout(name: string, value: string): void {
+    this.timeouts = { ...this.timeouts, [name]: millisecondsOf(value) };
   }
 
   /** Ends the running request with the server's answer, and returns what the client gets. */
@@ -185,7 +199,7 @@ export class Session {
     for (const one of messages) {
       if (one.type === "P" && parsed-- > 0) this.statements.set(statementNameOf(one), one);
       else if (one.type === "Q" || (one.type === "E" && ready && !isSuspended)) this.statements.delete("");
-      if (/(?:^|;)\s*(?:prepare|declare)\b/i.test(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
+      if (/\b(?:prepare|declare)\b/.test(code) && storesSql(sqlOf(one) ?? "")) this.storedSql += `\n;${sqlOf(one)}`;
     }
     const output = [...this.outbox.splice(0), ...forClient(answer, hasDdl)];
     if (this.#setsTimeouts && this.#canBeAsked) this.timeouts = await this.#readTimeouts();

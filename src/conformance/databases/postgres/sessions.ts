@@ -14,15 +14,17 @@ import {
   UnmergeableError,
 } from "../core/server.ts";
 import { Backend } from "./backend.ts";
+import { Counters } from "./counters.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
-import { decodeAll, joined, type Message, messagesIn } from "./messages.ts";
+import { decodeAll, joined, type Message, messagesIn, statementNameOf } from "./messages.ts";
 import { MissedOverlaps } from "./missed-overlaps.ts";
 import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
 import { eventsIn, Session, type Spare } from "./session.ts";
-import { refusalOf, refusalText, rewriteSettings } from "./sql-text.ts";
+import { clockKeywordIn, refusalText, rewriteSettings } from "./sql-text.ts";
+import { sessionView, statisticsView } from "./statistics.ts";
 import { positionOf, type WorkingCopy } from "./working-copy.ts";
 
 /** What is known about the latest request, apart from its reply. */
@@ -46,6 +48,7 @@ export class Sessions {
   readonly open = new Map<number, Session>();
   effects = noEffects;
   isExact = false;
+  counters: Counters;
   readonly #server: PrivateServer;
   readonly #database: string;
   readonly #pauses: Pauses;
@@ -58,6 +61,7 @@ export class Sessions {
     this.#missed = new MissedOverlaps(overlap);
     this.#server = server;
     this.copy = copy;
+    this.counters = new Counters(copy);
     this.#database = database;
   }
 
@@ -73,6 +77,7 @@ export class Sessions {
         throw new ServerError(refusalText(`the end of a session by \`${name}\``, "raise that timeout, or set it to 0"));
     const session = this.open.get(id) ?? (await this.#openSession(request));
     const reported = session.running?.reported.events ?? 0;
+    const { omissions = [], followsSetup = false } = expected ?? (await this.#preview(session, request));
     let output: Message[] = [];
     let missed: ServerOmission[] = [];
     if (kind === "receive") output = session.outbox.splice(0);
@@ -99,7 +104,9 @@ export class Sessions {
       isPaused: pause !== undefined,
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
-      omissions: code.includes("advisory_lock") ? ["sessionLock", ...missed] : missed,
+      omissions: expected ? omissions : [...omissions, ...missed],
+      followsSetup,
+      counters: this.counters.settle(this.open),
       summary: pause ? progressAt(pause.event, this.copy.schema) : isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
       changes: unreported.flatMap((event) => changesOf(event, this.copy.schema)),
@@ -112,6 +119,22 @@ export class Sessions {
       if (session.running) for (const event of eventsIn(await session.cancel())) this.copy.note(event);
     await Promise.all(Array.from(this.open.keys(), (id) => this.#release(id)));
     await this.#pauses.reset();
+    this.counters = new Counters(this.copy);
+  }
+
+  /** The parts of a reply that follow from the statement and from the data before it runs. */
+  async #preview(session: Session, request: ServerRequest): Promise<Pick<Reply, "omissions" | "followsSetup">> {
+    if (request.kind !== "send") return {};
+    const { named, all, sorts } = this.copy.schema.codeReachedBy(session.sqlIn(messagesIn(request.bytes)).sql);
+    const reader = this.counters.readerAheadOf(request, named);
+    const omissions: ServerOmission[] = await this.copy.omissionsOf(
+      sorts,
+      session.writes.map(({ oid }) => oid),
+    );
+    if (all.includes("advisory_lock")) omissions.push("sessionLock");
+    if (statisticsView.test(named)) omissions.push("statistics");
+    if (reader === "request") omissions.push("clientTime");
+    return { omissions, followsSetup: reader === "setup" };
   }
 
   async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {
@@ -148,15 +171,12 @@ export class Sessions {
   }
 
   /** Runs a request until it ends, pauses or waits for a lock. */
-  async #run(
-    session: Session,
-    { kind, bytes, now, seed }: ServerRequest,
-    expected: Reply | undefined,
-  ): Promise<Message[]> {
+  async #run(session: Session, request: ServerRequest, expected: Reply | undefined): Promise<Message[]> {
     const { copy } = this;
     const { backend } = session;
+    const { kind, bytes, now } = request;
     if (!session.isInTransaction) session.transactionStart = now;
-    await copy.setClocks([now, session.running?.start ?? now, session.transactionStart, seed]);
+    await this.counters.prepare(session, request);
     const { messages = messagesIn(bytes), pause } = session.running ?? {};
     await this.#pauses.prepare(session.onlyCommits(messages), pause?.number);
     if (kind === "send") this.#start(session, messages, now);
@@ -192,8 +212,7 @@ export class Sessions {
 
   #start(session: Session, messages: readonly Message[], now: number): void {
     const { sql, isKnown } = session.sqlIn(messages);
-    const { named, all } = this.copy.schema.codeReachedBy(sql);
-    const refusal = refusalOf(named);
+    const { refusal, all } = this.copy.schema.codeReachedBy(sql);
     if (refusal) throw new ServerError(refusal);
     const hidden = isKnown ? /\b(?:currval|lastval|ctid)\b/.exec(all)?.[0] : "a reused unnamed statement";
     if (hidden && !this.isExact) throw new UnmergeableError(hidden);
@@ -215,23 +234,45 @@ export class Sessions {
         writes.push({ oid: event[0] === "row" ? event[1] : event[2], position: positionOf(event[5]) });
   }
 
+  /** Checks the dynamic SQL that the running request has reported, and adds it to the request's code. */
+  #noteDynamicSql({ running }: Session, events: readonly ServerEvent[]): void {
+    for (const sql of new Set(events.flatMap((event) => (event[0] === "sql" ? event[1] : [])))) {
+      const { refusal, all } = this.copy.schema.codeReachedBy(sql);
+      const keyword = clockKeywordIn(sql);
+      if (refusal || keyword)
+        throw new ServerError(refusal ?? refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
+      if (!running!.code.includes(all)) running!.code += `;${all}`;
+    }
+  }
+
   async #noteEffects(session: Session, answer: readonly Message[]): Promise<void> {
     const { copy } = this;
-    const { code, messages } = session.running!;
     const tags = decodeAll("C", answer).map(({ text }) => text);
     const events = eventsIn(answer);
+    this.#noteDynamicSql(session, events);
+    const { code, messages } = session.running!;
+    this.counters.note({ code, tags, events, answer });
+    if (events.some(([kind]) => kind === "timeout")) session.noteTimeouts(answer);
+    // The server gives this warning if a backslash has ended a string elsewhere than the lexer expects.
+    if (answer.some(({ type, body }) => type === "N" && body.includes("\0C22P06\0")) && /current_|localtime/.test(code))
+      throw new ServerError(
+        refusalText("the clock while `standard_conforming_strings` is off", "turn it on, or use now()"),
+      );
     if (tags.some((tag) => maintenance.test(tag)) || /\bsetval\b|\brestart identity\b/.test(code)) events.push(["ddl"]);
     for (const event of events) copy.note(event);
     // A session that has run DDL may have temporary tables, which no other can read.
     session.hasRunDdl ||= events.some(([kind]) => kind === "ddl");
     const closesStatement = messages.some(({ type, body }) => type === "C" && body.startsWith("S"));
-    const customizes = session.hasRunDdl || closesStatement || sessionChange.test(code);
+    // A function's plan and a named statement keep the value of `'now'` for the rest of the session.
+    const isNamed = messages.some((one) => one.type === "P" && statementNameOf(one) !== "");
+    const keepsTime = events.some(([kind, isInFunction]) => kind === "timeWord" && (isInFunction || isNamed));
+    const customizes = keepsTime || session.hasRunDdl || closesStatement || sessionChange.test(code);
     this.effects = { code, tags, events, customizes };
     session.isCustomized ||= customizes;
     session.mayHoldLocks ||= code.includes("advisory_lock");
     session.listens ||= customizes && /\blisten /.test(code);
     for (const [kind, name] of events)
-      if (kind === "refused")
+      if (kind === "refused" && !(name === "pg_backend_pid" && sessionView.test(code)))
         throw new ServerError(
           refusalText(
             `\`${name}()\``,

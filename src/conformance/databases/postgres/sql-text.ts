@@ -1,4 +1,6 @@
 /** Rewrites the parts of SQL that would use the server's real clock, and finds those that the search cannot control. */
+import { cached } from "../../../base/source/index.ts";
+import { endOfExpression, nameOf, syntaxOf, type Token, tokensOf } from "./lexer.ts";
 import { joined, type Message, messagesIn, openingIn, sqlOf } from "./messages.ts";
 
 /** The server's timeouts. Each is redirected to a setting `lockstep.NAME`, which follows the virtual clock. */
@@ -19,95 +21,190 @@ export const clockKeywords = {
   localtime: "time",
 } as const;
 
-/** Comments, strings, quoted names, words, and single characters. */
-const token =
-  /--.*|\/\*[\s\S]*?\*\/|e'(?:[^'\\]|\\[\s\S]|'')*'|(?:'[^']*')+|(?:"[^"]*")+|(\$(?:[a-z_]\w*)?\$)[\s\S]*?\1|[\w\x80-\xff][\w$\x80-\xff]*|::|\S/gi;
-const isComment = (text: string): boolean => /^(?:--|\/\*)/.test(text);
-/** A string after these words is code: the body of a function, or dynamic SQL. */
-const beforeCode = / (?:as|do|plpgsql|execute|execute format \()$/;
-const beforeSetting =
-  / (?:(?:;|begin|then|else) (?:set|reset|show)|set (?:local|session)|(?:set_config|current_setting) \()$/;
-const realTimeouts = new RegExp(String.raw`\b(?:${timeoutNames.join("|")}|deadlock_timeout)\b`, "gi");
-const redirected = (text: string): string => text.replace(realTimeouts, "lockstep.$&");
+export const redirectedSettings: readonly string[] = [...timeoutNames, "deadlock_timeout"];
 
-/** Replaces each token, also within code in strings. `before` has the last few tokens in lower case. */
-function mapTokens(
-  sql: string,
-  change: (text: string, before: string, after: string, command: string) => string,
-): string {
-  let [before, command] = [" ;", ""];
-  return sql.replace(token, (text: string, tag: string | undefined, at: number) => {
-    if (isComment(text)) return change(text, "", "", command);
-    if (before.endsWith(" ;")) command = text.toLowerCase();
-    const quote = tag ?? (text.length > 1 && text.startsWith("'") ? "'" : undefined);
-    let result: string;
-    if (quote === undefined || !beforeCode.test(before))
-      result = change(text, before, sql.slice(at + text.length, at + text.length + 20), command);
-    else if (tag) result = tag + mapTokens(text.slice(tag.length, -tag.length), change) + tag;
-    else result = `'${mapTokens(text.slice(1, -1).replaceAll("''", "'"), change).replaceAll("'", "''")}'`;
-    before = `${before} ${text.slice(0, 20).toLowerCase()}`.slice(-40);
-    return result;
-  });
+/** In SQL or PL/pgSQL, a statement can start after these. */
+const beforeStatement = [";", "begin", "then", "else", "loop"];
+/** The first argument of these functions is a query. */
+const queryFunctions = ["query_to_xml", "query_to_xml_and_xmlschema", "ts_stat", "crosstab"];
+
+const startsStatement = (tokens: readonly Token[], at: number): boolean =>
+  at === 0 || beforeStatement.includes(syntaxOf(tokens[at - 1]));
+
+/** The first word of the statement that contains a token. */
+function commandAt(tokens: readonly Token[], at: number): string {
+  let start = at;
+  while (!startsStatement(tokens, start)) start--;
+  return syntaxOf(tokens[start]);
 }
 
-export function withVirtualClock(sql: string): string {
-  if (!/current_(?:date|time)|localtime|_timeout/i.test(sql)) return sql;
-  return mapTokens(sql, (text, before, after, command) => {
-    const word = text.toLowerCase();
-    if (Object.hasOwn(clockKeywords, word) && !/ (?:as|\.)$/.test(before))
-      return `pg_catalog."${word}"${/^\s*\(/.test(after) ? "" : "()"}`;
-    const isSetting = beforeSetting.test(before) || (/^(?:alter|create)$/.test(command) && / (?:re)?set$/.test(before));
-    return isSetting && !word.includes(".") ? redirected(text) : text;
-  });
+/** Whether a string is code: the body of a function or DO block, or the start of dynamic SQL. */
+function isCode(tokens: readonly Token[], at: number): boolean {
+  if (tokens[at]!.kind !== "string") return false;
+  const [third, second, first] = [3, 2, 1].map((back) => syntaxOf(tokens[at - back]));
+  if (first === "(") return second === "format" && third === "execute";
+  return first === "as" || first === "do" || first === "execute" || (third === "do" && second === "language");
 }
 
-/** The code in lower case with single spaces, without comments, and without strings that are data. */
-export const codeOf = (sql: string): string =>
-  mapTokens(sql, (text) =>
-    isComment(text)
-      ? " "
-      : /^(?:e?'|\$\D)/i.test(text) && !/^'(?:now(?:\(\))?|today|tomorrow|yesterday)'$/i.test(text)
-        ? "''"
-        : text,
-  )
-    .replace(/\s+/g, " ")
-    .toLowerCase();
+/** A keyword is only a name after AS or a dot, and as the label in `select 1 current_date`. */
+function isClockKeyword(tokens: readonly Token[], at: number): boolean {
+  if (!Object.hasOwn(clockKeywords, syntaxOf(tokens[at]))) return false;
+  const previous = tokens[at - 1];
+  return previous === undefined || !["", "as", "."].includes(syntaxOf(previous));
+}
 
-const inSetup = "do that in `setup`";
-/** The first group of each pattern names the feature. */
-const unsupported: readonly (readonly [RegExp, advice: string])[] = [
-  [/(?:^|;) ?(copy)\b/, "use INSERT and SELECT, or load the data in `setup`"],
-  [/(?:^|;) ?(prepare transaction)\b/, "use an ordinary COMMIT"],
-  [/(?:^|;) ?((?:create|alter|drop) (?:database|role|user|group|system|tablespace|subscription))\b/, inSetup],
-  [/\b(tablesample)\b(?!.*\brepeatable\b)/, "add REPEATABLE, or use ORDER BY random()"],
-  [/\b(pg_stat_\w+|pg_locks)\b/, "leave monitoring out of the explored code"],
-  [
-    /('now\(\)'|'\w+'(?= ?(?:::|as) ?(?:time|date))|(?<=\b(?:timestamp(?:tz)?|time zone|date) )'\w+')/,
-    "use now() or CURRENT_DATE",
-  ],
-];
+/** Whether a token names a timeout in SET, RESET or SHOW. In `UPDATE t SET lock_timeout = 1`, it names a column. */
+function isTimeoutSetting(tokens: readonly Token[], at: number): boolean {
+  if (!redirectedSettings.includes(nameOf(tokens[at]).toLowerCase())) return false;
+  const verb = at - (["local", "session"].includes(syntaxOf(tokens[at - 1])) ? 2 : 1);
+  if (!["set", "reset", "show"].includes(syntaxOf(tokens[verb]))) return false;
+  return startsStatement(tokens, verb) || ["alter", "create"].includes(commandAt(tokens, verb));
+}
+
+/**
+ * If the expression that starts at a token computes SQL or the name of a setting, returns the function of
+ * `dynamic-sql.ts` that must see its value, and the index after the expression.
+ */
+function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): readonly [string, number] | undefined {
+  const [token, previous] = [tokens[at]!, syntaxOf(tokens[at - 1])];
+  if (nameOf(token) === "lockstep" || (token.kind === "symbol" && token.value !== "(")) return undefined;
+  if (previous === "execute" && isPlpgsql) {
+    if (![...beforeStatement, "query", "in", "for"].includes(syntaxOf(tokens[at - 2]))) return undefined;
+    const end = endOfExpression(tokens, at, ["into", "using", "loop"]);
+    return end === at + 1 && token.kind === "string" ? undefined : ["dynamic_sql", end];
+  }
+  const called = previous === "(" ? nameOf(tokens[at - 2]) : "";
+  const isQuery = queryFunctions.includes(called);
+  if (!isQuery && called !== "current_setting") return undefined;
+  // A definition, such as `create function app.crosstab(text)`, has types in place of arguments.
+  const before = syntaxOf(tokens[at - (syntaxOf(tokens[at - 3]) === "." ? 5 : 3)]);
+  if (["function", "exists", "table", "into", "view", "with", "on", "references"].includes(before)) return undefined;
+  const end = endOfExpression(tokens, at, [","]);
+  if (isQuery) return ["dynamic_sql", end];
+  const isOther = end === at + 1 && token.kind === "string" && !redirectedSettings.includes(token.value.toLowerCase());
+  return isOther ? undefined : ["setting_name", end];
+}
+
+/** Rewrites the clock keywords and the timeouts, also in function bodies. The result keeps the line numbers. */
+export function withVirtualClock(sql: string, isBody = false): string {
+  const tokens = tokensOf(sql);
+  const isPlpgsql = isBody && ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
+  const filterEnds: number[] = [];
+  const parts = tokens.map(({ value, start, end }, at) => {
+    let text = sql.slice(start, end);
+    if (isCode(tokens, at)) text = requoted(text, value, withVirtualClock(value, true));
+    else if (isClockKeyword(tokens, at)) text = `pg_catalog."${value}"${syntaxOf(tokens[at + 1]) === "(" ? "" : "()"}`;
+    else if (isTimeoutSetting(tokens, at)) text = ` lockstep.${value}`;
+    const filter = filterAt(tokens, at, isPlpgsql);
+    if (filter && filter[1] > at) {
+      text = ` lockstep.${filter[0]}((${text}`;
+      filterEnds.push(filter[1]);
+    }
+    for (; filterEnds.at(-1) === at + 1; filterEnds.pop()) text += ")::text)";
+    return sql.slice(tokens[at - 1]?.end ?? 0, start) + text;
+  });
+  return parts.join("") + sql.slice(tokens.at(-1)?.end ?? 0);
+}
+
+/** Gives the string `text`, which holds `value`, a new value. */
+function requoted(text: string, value: string, changed: string): string {
+  if (changed === value) return text;
+  if (!text.startsWith("$")) return `'${changed.replaceAll("'", "''")}'`;
+  const tag = text.slice(0, text.indexOf("$", 1) + 1);
+  return tag + changed + tag;
+}
+
+/** Calls `find` for each token, also within code in strings, and returns its results. */
+function findAll<Found>(sql: string, find: (tokens: readonly Token[], at: number) => Found | undefined): Found[] {
+  return tokensOf(sql).flatMap(({ value }, at, tokens) =>
+    isCode(tokens, at) ? findAll(value, find) : (find(tokens, at) ?? []),
+  );
+}
+
+/** The first keyword that would read the real clock, in SQL that `withVirtualClock` has not seen. */
+export const clockKeywordIn = (sql: string): string | undefined =>
+  findAll(sql, (tokens, at) => (isClockKeyword(tokens, at) ? tokens[at]!.value.toUpperCase() : undefined))[0];
+
+/** Whether `sql` has a PREPARE or DECLARE, whose query a later request may run. */
+export const storesSql = (sql: string): boolean =>
+  tokensOf(sql).some(
+    (token, at, tokens) => ["prepare", "declare"].includes(syntaxOf(token)) && startsStatement(tokens, at),
+  );
+
+/** The timeouts that the SET statements in `sql` choose, in order. */
+export const timeoutsSetBy = (sql: string): { readonly name: string; readonly value: string }[] =>
+  findAll(sql, (tokens, at) =>
+    isTimeoutSetting(tokens, at) && ["=", "to"].includes(syntaxOf(tokens[at + 1]))
+      ? { name: tokens[at]!.value.toLowerCase(), value: tokens[at + 2]?.value ?? "" }
+      : undefined,
+  );
+
+/**
+ * The canonical spelling of code, in which patterns can be matched. It is in lower case, and has no comments. Strings that
+ * are data are empty, names have no quotes, and a space separates only what would otherwise be one token.
+ */
+export function codeOf(sql: string): string {
+  const texts = tokensOf(sql).map(({ kind, value }, at, tokens) => {
+    const gap = at > 0 && kind !== "symbol" && tokens[at - 1]!.kind !== "symbol" ? " " : "";
+    if (kind === "string") return gap + (isCode(tokens, at) ? `;${codeOf(value)};` : "''");
+    return gap + (kind === "name" ? value.replace(/\W/g, "_") : value);
+  });
+  return texts.join("").toLowerCase();
+}
 
 export const refusalText = (feature: string, advice: string): string =>
   `the search cannot control ${feature}; ${advice}`;
 
-/** `code` is a result of `codeOf`. */
-export function refusalOf(code: string): string | undefined {
-  for (const [pattern, advice] of unsupported) {
-    const feature = pattern.exec(code)?.[1];
-    if (feature) return refusalText(`\`${/^[a-z ]+$/.test(feature) ? feature.toUpperCase() : feature}\``, advice);
-  }
-  return undefined;
+const serverObjects = ["database", "role", "user", "group", "system", "tablespace", "subscription"];
+
+/** The statistics that describe the private server's real work. `statistics.ts` makes the others repeatable. */
+const serverStatistics =
+  /^pg_stat_(?:database(?:_conflicts)?|bgwriter|checkpointer|archiver|wal|io|slru|ssl|gssapi|recovery_prefetch|statements(?:_info)?|file|get_\w+)$/;
+
+/** The first feature in `sql` that the search cannot control, as a message. */
+export const refusalOf = (sql: string): string | undefined => findAll(sql, refusalAt)[0];
+
+function refusalAt(tokens: readonly Token[], at: number): string | undefined {
+  const [previous, first, second] = [syntaxOf(tokens[at - 1]), syntaxOf(tokens[at]), syntaxOf(tokens[at + 1])];
+  const isCommand = at === 0 || previous === ";";
+  // In PL/pgSQL, `copy` may be a variable, whose declaration or assignment has neither FROM nor TO.
+  if (
+    isCommand &&
+    first === "copy" &&
+    ["from", "to"].includes(syntaxOf(tokens[endOfExpression(tokens, at, ["from", "to", "="])]))
+  )
+    return refusalText("`COPY`", "use INSERT and SELECT, or load the data in `setup`");
+  if (isCommand && first === "prepare" && second === "transaction" && tokens[at + 2]?.kind === "string")
+    return refusalText("`PREPARE TRANSACTION`", "use an ordinary COMMIT");
+  if (startsStatement(tokens, at) && ["create", "alter", "drop"].includes(first) && serverObjects.includes(second))
+    return refusalText(`\`${first} ${second}\``.toUpperCase(), "do that in `setup`");
+  if (previous === "as") return undefined;
+  if (first === "tablesample" && previous !== "." && syntaxOf(tokens[at + 2]) === "(")
+    return syntaxOf(tokens[endOfExpression(tokens, at + 3, []) + 1]) === "repeatable"
+      ? undefined
+      : refusalText("`TABLESAMPLE`", "add REPEATABLE, or use ORDER BY random()");
+  const name = nameOf(tokens[at]);
+  return serverStatistics.test(name)
+    ? refusalText(`\`${name}\``, "leave monitoring out of the explored code")
+    : undefined;
 }
+
+/** A search sends the same few statements again and again. */
+const rewritten = new Map<string, string>();
+const maxRewritten = 1000;
 
 export function rewriteMessage(given: Message): Message {
   const sql = sqlOf(given);
   if (sql === undefined) return given;
   const start = given.type === "P" ? given.body.indexOf("\0") + 1 : 0;
-  return { ...given, body: given.body.slice(0, start) + withVirtualClock(sql) + given.body.slice(start + sql.length) };
+  if (rewritten.size > maxRewritten) rewritten.clear();
+  const changed = cached(rewritten, sql, () => withVirtualClock(sql));
+  return { ...given, body: given.body.slice(0, start) + changed + given.body.slice(start + sql.length) };
 }
 
 /** Redirects the timeouts among the parameters with which a session starts. */
-export const rewriteSettings = redirected;
+export const rewriteSettings = (settings: string): string =>
+  settings.replace(/[\w.]+/g, (name) => (redirectedSettings.includes(name.toLowerCase()) ? `lockstep.${name}` : name));
 
 /** Rewrites the SQL of `setup`, so that the defaults, views and functions that it creates use the virtual clock. */
 export function createSetupFilter(): (bytes: string) => string {

@@ -3,12 +3,15 @@
  * again and restored, so the size of the schema hardly matters. After DDL, the copy must be replaced.
  */
 import { digest } from "../core/bytes.ts";
-import { type Entry, ServerError } from "../core/server.ts";
+import { type Entry, ServerError, type ServerOmission } from "../core/server.ts";
 import { Backend, quoted, SqlError } from "./backend.ts";
+import type { Reading } from "./clock.ts";
 import type { Cluster } from "./cluster.ts";
-import { clockSequences, type ServerEvent } from "./instrumentation.ts";
+import { type Inputs, initialTick, inputsSql, type ServerEvent, valueIn } from "./instrumentation.ts";
 import { Schema, type Table } from "./schema.ts";
+import { omissionsOfSort, type Sort } from "./sort-order.ts";
 import { refusalText } from "./sql-text.ts";
+import { adminName } from "./statistics.ts";
 
 export interface TableData extends Entry {
   readonly oid: string;
@@ -30,6 +33,7 @@ export function positionOf(ctid: string): number {
 }
 
 const adminSettings = Object.entries({
+  application_name: adminName,
   session_replication_role: "replica",
   default_transaction_isolation: "read committed",
   default_transaction_read_only: "off",
@@ -41,6 +45,11 @@ const adminSettings = Object.entries({
   .map((pair) => `${pair.join("\0")}\0`)
   .join("");
 
+const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
+/** Holds the initial rows of a table. Tools that list the user's tables skip its schema. */
+const backupOf = (oid: string): string => `information_schema.lockstep_t${oid}`;
+
 /** TRUNCATE leaves dead rows in the catalog. */
 const resetsPerVacuum = 100;
 
@@ -49,13 +58,16 @@ export class WorkingCopy {
   readonly admin: Backend;
   schema: Schema;
   hasDdl = false;
+  /** The last reading of the clock in `setup`. Its `now` is NaN if there was none. */
+  endOfSetup!: Reading;
+  #hasCollation = false;
   readonly #written = new Map<string, Table>();
   readonly #initial = new Map<string, TableData>();
   readonly #prepared = new Map<string, string>();
   /** By table, the statement that inserts its initial rows. */
   readonly #refills = new Map<string, string>();
   #resetSequences = "";
-  #clocks = "";
+  #inputs: Inputs = {};
   #resets = 0;
 
   static async of(cluster: Cluster, template: string): Promise<WorkingCopy> {
@@ -81,17 +93,32 @@ export class WorkingCopy {
       for (const table of this.schema.familyOf(event[1])) this.#written.set(table.oid, table);
   }
 
-  /** `values` are those of `clockSequences`. */
-  async setClocks(values: readonly number[]): Promise<void> {
-    const sql = `select ${clockSequences.map((name, at) => `setval('lockstep.${name}', ${Math.floor(values[at]!)})`)}`;
-    if (sql !== this.#clocks) await this.admin.query(sql);
-    this.#clocks = sql;
+  async setInputs(inputs: Inputs): Promise<void> {
+    const changed = Object.entries(inputs).filter(([name, value]) => this.#inputs[name as keyof Inputs] !== value);
+    if (changed.length > 0) await this.admin.query(inputsSql(Object.fromEntries(changed)));
+    this.#inputs = inputs;
+  }
+
+  /** What these sorts leave out. The session has uncommitted rows in the tables `written`, which only it can read. */
+  async omissionsOf(sorts: readonly Sort<Table>[], written: readonly string[]): Promise<ServerOmission[]> {
+    const omissions: ServerOmission[] = [];
+    for (const sort of sorts) {
+      const { oid, sqlName } = sort.table;
+      const read = async (columns: readonly string[]) =>
+        this.schema.familyOf(oid).some((table) => written.includes(table.oid))
+          ? undefined
+          : unlessLocked(this.admin.query(`select ${columns.map(quotedName)} from ${sqlName}`));
+      omissions.push(...(await omissionsOfSort(sort, this.#hasCollation, read)));
+    }
+    return omissions;
   }
 
   /** Restores the initial rows. No transaction may be open. DELETE would be faster, but makes the order of later rows vary. */
   async reset(): Promise<void> {
     const tables = [...this.#written.values()].filter(({ hasStorage }) => hasStorage);
     this.#written.clear();
+    // A CHECK constraint that reads the clock advances it.
+    this.#inputs = { ...this.#inputs, tick: -1 };
     // TRUNCATE insists on the tables that refer to one, unless it appears to have no triggers.
     const referenced = tables.flatMap(({ isReferenced, oid }) => (isReferenced ? oid : []));
     const setTriggers = (value: boolean) =>
@@ -141,11 +168,7 @@ export class WorkingCopy {
   }
 
   async #readTable({ oid, name, sqlName, primaryKey, hasStorage }: Table): Promise<TableData> {
-    const order = [
-      ...primaryKey.map((column) => `"row$"."${column.replaceAll('"', '""')}"`),
-      '"row$".tableoid',
-      '"row$".ctid',
-    ];
+    const order = [...primaryKey.map((column) => `"row$".${quotedName(column)}`), '"row$".tableoid', '"row$".ctid'];
     const rows = await this.query(
       `select ctid, "row$"::text, to_json("row$") from ${sqlName} "row$" order by ${order}`,
     );
@@ -171,6 +194,11 @@ export class WorkingCopy {
   async #prepare(): Promise<void> {
     const { admin, schema } = this;
     this.#refuseUnsupported();
+    const [now, tick, collation] = (
+      await admin.query(`select ${valueIn("clock")}, ${valueIn("tick")}, current_setting('lockstep.locale', true)`)
+    ).flat();
+    this.endOfSetup = { now: Number(tick) > initialTick ? Number(now) : Number.NaN, tick: Number(tick) };
+    this.#hasCollation = collation !== "";
     const used = (
       await admin.query(
         "select oid from pg_class where relkind = 'r' and oid >= 16384 and (reltuples >= 0 or pg_relation_size(oid) > 0)",
@@ -180,15 +208,17 @@ export class WorkingCopy {
       const { oid, sqlName, columns } = table;
       await admin.query(`select lockstep.watch(${oid})`);
       if (!used.includes(oid)) continue;
-      await admin.query(`create table lockstep.t${oid} as select ${columns ?? ""} from only ${sqlName}`);
+      await admin.query(`create table ${backupOf(oid)} as select ${columns ?? ""} from only ${sqlName}`);
       this.#refills.set(
         oid,
-        `insert into ${sqlName} ${columns ? `(${columns})` : ""} overriding system value table lockstep.t${oid}`,
+        `insert into ${sqlName} ${columns ? `(${columns})` : ""} overriding system value table ${backupOf(oid)}`,
       );
       this.#written.set(oid, table);
     }
+    // Tools that list the user's triggers skip internal ones, and so does DISABLE TRIGGER USER.
+    await admin.query("update pg_trigger set tgisinternal = true where tgname ~ '^lockstep_'");
     // Drivers list all array types when they connect, and those of the new tables have other ids in each copy.
-    await admin.query("delete from pg_type where typnamespace = 'lockstep'::regnamespace and typcategory = 'A'");
+    await admin.query("delete from pg_type where typname ~ '^_lockstep_t[0-9]+$' and typcategory = 'A'");
     const sequences = await admin.query(
       schema.sequences
         .map((name) => `select ${quoted(name)}::regclass::oid, last_value, is_called from ${name};`)

@@ -33,6 +33,10 @@ export class ServerSearch {
   unmergeable: string | undefined;
   /** The first statement that has touched each kind of omission. */
   readonly omissions = new Map<ServerOmission, string>();
+  /** The counters that a request has shown. A search that adds one starts again. */
+  tracked: NonNullable<ServerRequest["tracked"]> = [];
+  /** A start time at which a client's clock would be behind the times that `setup` has stored. */
+  earlyStart: number | undefined;
   /** What the clock shows at the virtual time 0. */
   startTime = Number.NaN;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
@@ -87,9 +91,12 @@ export class ServerSearch {
     const known = this.#steps.get(key) ?? this.#steps.get(`${key} ${seed}`);
     if (known) return known;
     if (this.#problems.has(key)) throw this.#problems.get(key);
-    const asked = attempt(() => this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, request)));
+    const asked = attempt(() =>
+      this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, { ...request, tracked: this.tracked })),
+    );
     if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
     const step = asked.value;
+    this.#restartFor(step.reply, now);
     for (const omission of step.reply.omissions ?? [])
       cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
@@ -114,6 +121,15 @@ export class ServerSearch {
   /** Those entries as a new object. */
   view(state: StateFacts, now: number): object {
     return userRealm().Object.fromEntries(this.entries(state, now).map(({ name, json }) => [name, dataOf(json)]));
+  }
+
+  #restartFor({ counters = [], followsSetup }: ServerStep["reply"], now: number): void {
+    const untracked = counters.filter((counter) => !this.tracked.includes(counter));
+    if (followsSetup && now === this.startTime) this.earlyStart = now;
+    else if (untracked.length === 0) return;
+    this.tracked = [...this.tracked, ...untracked];
+    this.#steps.clear();
+    throw new Restart();
   }
 
   #ask<Result>(call: (server: Server) => Result): Result {

@@ -175,8 +175,10 @@ export class ServerTable {
     const isNew = !value.connections.includes(request.connection!);
     if (isNew && isClose(request)) return [this.#idOf({ ...value, deferred }), noReply];
     const { isDeferrable } = wireProtocols[this.search.server.kind];
+    // BEGIN chooses the time of its transaction.
+    const mayDefer = !this.isExact && !this.search.tracked.includes("clock");
     if (first) [value] = this.#run(value, first.request, first.now);
-    else if (isNew && !this.isExact && isDeferrable?.(bytesOf(request))) {
+    else if (isNew && mayDefer && isDeferrable?.(bytesOf(request))) {
       const [{ state }, reply] = this.#run(this.#values.values[0]!, request, now);
       deferred.push({ request, now, session: state.sessions[0] });
       return [this.#idOf({ ...value, deferred }), reply];

@@ -202,11 +202,9 @@ it.each([
   ["pg_backend_pid", ["do $$ begin perform pg_backend_pid(); exception when others then end $$"]],
   ["gen_salt", ["select gen_salt('bf')"]],
   ["COPY", ["/* x */ copy account from stdin"]],
-  ["'today'", ["select 'today'::date"]],
-  ["pg_stat_activity", ["select count(*) from pg_stat_activity"]],
+  ["pg_stat_database", ["select count(*) from pg_stat_database"]],
   ["CREATE ROLE", ["create role other"]],
   ["idle_in_transaction_session_timeout", ["set idle_in_transaction_session_timeout = 10", "begin", 20, "commit"]],
-  ["not deterministic", ["insert into event (at) values ('now')"]],
   ["not deterministic", [`${debit(1)} returning xmin`]],
   ["connects to localhost:1", ({ script }) => script([], { connectionString: "postgres://localhost:1/x" })],
 ])("refuses %s by name", async (name, script) =>

@@ -1,0 +1,84 @@
+/** The SQL that migration tools and job queues send by themselves, and what a verdict says about sorting. */
+import { describe, expect, it } from "vitest";
+import { explore } from "../../../../src/index.ts";
+import { outcomesOf, systemOf } from "./scripts.ts";
+import { startPostgres } from "./servers.ts";
+
+const setup = `create table item (id serial primary key, name text unique, rank int, size int);
+  insert into item (name, rank, size) values ('apple', 1, 1), ('Pear', 1, 2)`;
+const db = await startPostgres(setup);
+
+const resultsOf = async (scripts, store = db) => (await outcomesOf(store, scripts)).map(({ a }) => a);
+const omissionsOf = async (script, store = db) =>
+  ((await explore(systemOf(store, [script]))).omissions ?? []).map(({ kind }) => kind);
+
+describe("set_config", () => {
+  it.each([
+    [1000, ["", 1000]],
+    [9000, ["55P03", 2001]],
+  ])("limits the wait of its own statement for a lock that is held for %i ms", async (held, expected) => {
+    const text = "with t as (select set_config($1, $2, true)) select pg_advisory_lock(1) from t";
+    const waiter = async ({ script }) => [
+      ...(await script([1, { text, values: ["lock_timeout", 2000] }])),
+      performance.now(),
+    ];
+    expect(await resultsOf([waiter, ["select pg_advisory_lock(1)", held]])).toEqual([expected]);
+  });
+
+  it("validates a timeout, and keeps it for the session or the transaction", async () => {
+    const set = (value, isLocal) => `select set_config('lock_timeout', '${value}', ${isLocal})`;
+    const script = [set(2000, false), set(5, true), set("soon", true), "select current_setting('lock_' || 'timeout')"];
+    expect(await resultsOf([script])).toEqual([["2s", "5ms", "22023", "2s"]]);
+  });
+});
+
+it("shows the locks and transactions of clients in the statistics, and no counts", async () => {
+  const script = [
+    "select count(*) from pg_locks where locktype = 'advisory'",
+    "select state, xact_start = now() from pg_stat_activity where pid <> pg_backend_pid()",
+    "select relname, n_dead_tup, last_vacuum from pg_stat_user_tables",
+  ];
+  const other = ["begin; select pg_advisory_xact_lock(1); delete from item", 20];
+  expect(await resultsOf([[10, ...script], other])).toEqual([["1", "idle in transaction", true, "item", "0", null]]);
+  expect(await omissionsOf(script)).toEqual(["statistics"]);
+});
+
+it("hides Lockstep's objects from introspection", async () => {
+  const isUsers = "not in ('pg_catalog', 'information_schema', 'pg_toast')";
+  const script = [
+    `select table_name from information_schema.tables where table_schema ${isUsers}`,
+    `select tablename from pg_tables where schemaname ${isUsers}`,
+    "select trigger_name from information_schema.triggers",
+  ];
+  expect(await resultsOf([script])).toEqual([["item", "item"]]);
+});
+
+describe("sorting", () => {
+  const byName = "select name from item order by name";
+
+  it("follows the option `collation`", async () => {
+    const english = await startPostgres(setup, { collation: "en_US.UTF-8" });
+    expect(await resultsOf([[byName]])).toEqual([["Pear", "apple"]]);
+    expect(await resultsOf([[byName, "select date 'today'::text"]], english)).toEqual([
+      ["apple", "Pear", "2030-01-01"],
+    ]);
+    expect(await omissionsOf([byName], english)).toEqual([]);
+    await expect(startPostgres(setup, { collation: "it's" })).rejects.toThrow("no collation `it's`");
+  });
+
+  it.each([
+    [[byName], ["collation"]],
+    [["update item set name = lower(name)", byName], []],
+    [['select id from item i order by i."rank" desc nulls last limit 1'], ["tie"]],
+    [["select id from item order by size / 10"], ["tie"]],
+    [["begin; update item set size = 1", "select id from item order by size"], ["tie"]],
+    [["select id from item order by rank, id", "select 'order by rank' from item order by size"], []],
+  ])("in %j leaves out %j", async (script, kinds) => expect(await omissionsOf(script)).toEqual(kinds));
+});
+
+it("refuses in a few lines after a long run", async () => {
+  const script = [...Array(100).fill("select 1"), "select pg_sleep(1)"];
+  const { message } = await explore(systemOf(db, [script])).catch((error) => error);
+  expect(message).toContain("pg_sleep");
+  expect(message.split("\n").length).toBeLessThan(15);
+});
