@@ -35,6 +35,9 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
   const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
   const located = problems.filter(hasLocation);
   const ids = [...new Set(problems.map(ruleOf))].sort();
+  const omitted = checks.flatMap((check) =>
+    check.verdict === "not requested" ? `${check.suite}: ${check.name}: ${check.reason}` : [],
+  );
   const document = {
     $schema: "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
     version: "2.1.0",
@@ -42,6 +45,7 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
       {
         tool: { driver: { name: "lockstep", version: run.version, rules: ids.map(descriptor) } },
         automationDetails: { id: `lockstep-${run.category}/` },
+        ...(omitted.length > 0 && { properties: { notChecked: omitted } }),
         columnKind: "utf16CodeUnits",
         invocations: [
           {

@@ -183,6 +183,10 @@ describe("the other tools", () => {
       places: [{ file: "async.mjs", line: 2 }],
     });
     expect((await agent.ask("explore", { path: "async.mjs", only: "a", seconds })).verdict).toBe("inconclusive");
+    expect(await agent.ask("explore", { path: "async.mjs", only: "a", delays: 1, seconds })).toMatchObject({
+      verdict: "holds",
+      results: [{ within: "without faults, delays ≤ 1" }],
+    });
   });
 
   it("name the operation of a history", async () => {

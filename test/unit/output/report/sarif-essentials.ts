@@ -58,44 +58,47 @@ const location = object(
   { physicalLocation: object({ artifactLocation: object({ uri }), region }) },
   { logicalLocations: list(object({ fullyQualifiedName: text })) },
 );
-const run = object({
-  tool: object({
-    driver: object({
-      name: text,
-      version: text,
-      rules: list(
-        object({
-          id: text,
-          shortDescription: message,
-          fullDescription: message,
-          help: message,
-          defaultConfiguration: object({ level }),
-        }),
-      ),
+const run = object(
+  {
+    tool: object({
+      driver: object({
+        name: text,
+        version: text,
+        rules: list(
+          object({
+            id: text,
+            shortDescription: message,
+            fullDescription: message,
+            help: message,
+            defaultConfiguration: object({ level }),
+          }),
+        ),
+      }),
     }),
-  }),
-  automationDetails: object({ id: text }),
-  columnKind: oneOf("utf16CodeUnits", "unicodeCodePoints"),
-  invocations: list(
-    object({
-      executionSuccessful: booleanValue,
-      exitCode: integer(0),
-      toolExecutionNotifications: list(
-        object({ level, message, associatedRule: object({ id: text, index: integer(0) }) }),
-      ),
-    }),
-  ),
-  results: list(
-    object({
-      ruleId: text,
-      ruleIndex: integer(0),
-      level,
-      message,
-      locations: list(location, 1),
-      partialFingerprints: texts,
-    }),
-  ),
-});
+    automationDetails: object({ id: text }),
+    columnKind: oneOf("utf16CodeUnits", "unicodeCodePoints"),
+    invocations: list(
+      object({
+        executionSuccessful: booleanValue,
+        exitCode: integer(0),
+        toolExecutionNotifications: list(
+          object({ level, message, associatedRule: object({ id: text, index: integer(0) }) }),
+        ),
+      }),
+    ),
+    results: list(
+      object({
+        ruleId: text,
+        ruleIndex: integer(0),
+        level,
+        message,
+        locations: list(location, 1),
+        partialFingerprints: texts,
+      }),
+    ),
+  },
+  { properties: object({ notChecked: list(text, 1) }) },
+);
 const log = object({ $schema: text, version: oneOf("2.1.0"), runs: list(run, 1) });
 
 export interface SarifDocument {
