@@ -153,20 +153,50 @@ class Exploration {
   readonly #seconds = (): number => (this.#runtime.realNow() - this.#began) / 1000;
 
   async #decide(runner: Runner): Promise<Verdict> {
-    const { settings, saved, realTime } = this.#input;
+    const { settings, saved } = this.#input;
     await testNodeInternals(this.#runtime);
     await this.#code.prepare();
     const observers = [...settings.stores.values(), settings.always, settings.atEnd, settings.as];
     if (this.#runtime.outerScopes.some((scope) => keepsIterationFunction(scope, observers)))
       for (const store of settings.stores.keys()) this.#plan.orderedStores.add(store);
     for (const server of this.#code.servers.values()) await server.begin(settings.now ?? server.server.now ?? epoch);
+    const verdict = await this.#search(runner);
+    const mayNeedSharing = saved && this.#code.copiesScenario && this.#runtime.disk.isAwaitedByScenario;
+    return mayNeedSharing && !this.#isReproduced(verdict) ? this.#replayShared(runner, verdict) : verdict;
+  }
+
+  /**
+   * In earlier releases, the nodes shared the first evaluation of a scenario that reads files asynchronously. So a saved
+   * failure may lack the timers and random values of its top level. The `first` verdict stays unless sharing fits better.
+   */
+  async #replayShared(runner: Runner, first: Verdict): Promise<Verdict> {
+    const [attempt, start, warningCount] = [this.#attempt, this.#start, this.#code.warnings.length];
+    this.#code.useFirstEvaluation("the saved failure fits only in that way");
+    const verdict = await this.#search(runner);
+    if (
+      this.#isReproduced(verdict) ||
+      (verdict.verdict === "holds" && "cause" in first && first.cause === "staleReplay")
+    )
+      return verdict;
+    [this.#attempt, this.#start, this.#code.warnings.length] = [attempt, start, warningCount];
+    return first;
+  }
+
+  #isReproduced(verdict: Verdict): boolean {
+    return (
+      verdict.verdict === "violated" && verdict.counterexample.replay.steps.length === this.#input.saved?.steps.length
+    );
+  }
+
+  async #search(runner: Runner): Promise<Verdict> {
+    const { settings, saved, realTime } = this.#input;
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
     );
     const verdict = await this.#searchFrom(first!, runner);
-    const isReproduced =
-      verdict.verdict === "violated" && verdict.counterexample.replay.steps.length === saved?.steps.length;
-    return this.#checkSharedState(second && !isReproduced ? await this.#searchFrom(second, runner) : verdict);
+    return this.#checkSharedState(
+      second && !this.#isReproduced(verdict) ? await this.#searchFrom(second, runner) : verdict,
+    );
   }
 
   async #searchFrom(wanted: StartTime, runner: Runner): Promise<Verdict> {

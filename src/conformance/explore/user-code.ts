@@ -131,12 +131,18 @@ export class UserCode {
   /** Throws `Restart` if a refusal comes from the top level of the scenario. The nodes then use its first evaluation. */
   recoverFrom({ message }: Error): void {
     if (!this.#scenario?.isEvaluating) return;
-    this.#scenario = undefined;
-    const reason = message.split(/\. |\n/)[0];
-    this.warnings.push(
-      `the nodes share the modules that ${path.basename(this.#source.file)} imports, because that file cannot run inside a node (${reason}); get the code with \`load\` to give each node its own`,
+    throw new Restart(() =>
+      this.useFirstEvaluation(`that file cannot run inside a node (${message.split(/\. |\n/)[0]})`),
     );
-    throw new Restart(() => this.#useGivenNodes({}));
+  }
+
+  /** Lets all nodes use the scenario's first evaluation, with a warning. Must be called between two attempts. */
+  useFirstEvaluation(reason: string): void {
+    this.#scenario = undefined;
+    this.warnings.push(
+      `the nodes share the modules that ${path.basename(this.#source.file)} imports, because ${reason}; get the code with \`load\` to give each node its own`,
+    );
+    this.#useGivenNodes({});
   }
 
   /** Throws `UnexplorableError` if a store depends on something outside it that has changed. */

@@ -114,13 +114,32 @@ it("states the bound of --delays, which replaces the search that the file select
   expect(await explored("--delays", "1")).toMatchObject([bounded, bounded]);
   expect(await explored("--delays", "all")).toMatchObject([{ mode: "exhaustive" }, { mode: "exhaustive" }]);
   expect(await explored("--seeds", "1")).toMatchObject([{ mode: "random" }, { mode: "random" }]);
-  const { exit, text } = await run([file, "--only", "b", "--junit", inFolder("bounded.xml")]);
+  const formats = ["junit", "sarif", "html"];
+  const { exit, text } = await run([
+    file,
+    "--only",
+    "b",
+    ...formats.flatMap((name) => [`--${name}`, inFolder(`bounded.${name}`)]),
+  ]);
   expect([exit, text.split("\n")[0]]).toEqual([
     0,
     "✓ b holds in all 3 schedules with at most 0 delays, without faults",
   ]);
-  expect(readFileSync(inFolder("bounded.xml"), "utf8")).toContain("3 schedules with at most 0 delays");
+  for (const name of formats)
+    expect(readFileSync(inFolder(`bounded.${name}`), "utf8"), name).toContain("3 schedules with at most 0 delays");
   expect((await run([racy, "--delays", "0"])).text).toContain("again  check explore racy.mjs --delays 0\n");
+});
+
+it("replays a released failure of a scenario that awaits a file and a timer at its top level", async () => {
+  const fixture = "test/compat/587ab68e/top-level-read";
+  const source = readFileSync(`${fixture}/scenario.mjs`, "utf8");
+  const replay = (name, text) => run([write(name, text), "--replay", `${fixture}/failure.json`]);
+  expect(await replay("reads.mjs", source)).toMatchObject({
+    exit: 12,
+    text: expect.stringContaining("10 steps, replayed"),
+  });
+  const fixed = await replay("reads-fixed.mjs", source.replace("=== 2", "> 0"));
+  expect(fixed).toMatchObject({ exit: 0, text: expect.stringContaining("passes the saved trace") });
 });
 
 it("is inconclusive at a limit, and names the flag that raises it", async () => {

@@ -45,6 +45,7 @@ function perform(disk: DiskSnapshot, name: string, given: readonly unknown[], fr
   // A stream closes its file in the background. So does detect-libc, which the loaders of native add-ons use.
   const isCleanUp = name === "close" && (process.modules?.isLoading || hasFrame(frames, /^node:internal\/fs\/streams/));
   const isPrompt = call.isByLogger || isLog || open?.isPrompt || isCleanUp || process.isSilent;
+  disk.isAwaitedByScenario ||= process.isSilent && !isCleanUp;
   function schedule(settle: (result: Attempt<unknown>) => void): void {
     function complete(): void {
       const later = currentActivity()!;

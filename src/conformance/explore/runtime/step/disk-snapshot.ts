@@ -6,6 +6,8 @@ import { cached } from "../../../../base/source/index.ts";
 export class DiskSnapshot {
   /** Whether the order of some concurrent operations was fixed, which the verdict states as an assumption. */
   hasBatches = false;
+  /** Whether the top level of a scenario has used a file asynchronously in a node. */
+  isAwaitedByScenario = false;
   readonly #results = new Map<string, { readonly value: unknown } | { readonly error: Error }>();
   readonly #users = { reads: new Map<string, Set<string>>(), writes: new Map<string, Set<string>>() };
 
