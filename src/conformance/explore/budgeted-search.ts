@@ -49,6 +49,10 @@ export class BudgetedSearch implements Search {
     return this.#exhaustive.found ?? this.#runs?.found;
   }
 
+  get refusal(): unknown {
+    return this.#exhaustive.refusal;
+  }
+
   get priorityRuns(): number | undefined {
     return this.#runs?.counts.runs;
   }
@@ -59,7 +63,11 @@ export class BudgetedSearch implements Search {
     let next = search.next();
     for (; !next.done; next = search.next()) {
       const isDue =
-        !this.#runs && Number.isFinite(maxTime) && !this.found && this.#seconds() > timeShare.from * maxTime;
+        !this.#runs &&
+        Number.isFinite(maxTime) &&
+        !this.found &&
+        !this.refusal &&
+        this.#seconds() > timeShare.from * maxTime;
       const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to * maxTime));
       if (found) return found;
       yield;

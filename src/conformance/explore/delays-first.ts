@@ -14,7 +14,7 @@ import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
 import type { Run } from "./run.ts";
 import type { SearchPlan } from "./search-plan.ts";
-import { closePauses, findShortest } from "./shortening.ts";
+import { closePauses, findShortest, refusalBudget } from "./shortening.ts";
 
 /** The bounded search that precedes an exhaustive one. It ends early if a run is this long, and probably endless. */
 const opening = { delays: 1, endlessDepth: 2000 };
@@ -30,6 +30,7 @@ const isLocal = (problem: unknown): boolean => isRefusal(problem) || problem ins
 
 export class DelaysFirst implements Search {
   found: Violated | undefined;
+  refusal: unknown;
   readonly #checked: CheckedSystem;
   readonly #settings: Settings;
   readonly #plan: SearchPlan;
@@ -68,7 +69,8 @@ export class DelaysFirst implements Search {
     } catch (problem) {
       if (this.#active !== this.#bounded || !isLocal(problem)) throw problem;
       // A failure that takes fewer steps than the refused one has priority, as in a breadth-first search.
-      const earlier = yield* this.#shortest(yield* this.current());
+      this.refusal = problem;
+      const earlier = yield* this.#shortest(yield* this.current(), isBounded ? undefined : refusalBudget);
       if (earlier) return earlier;
       throw problem;
     }
@@ -120,9 +122,9 @@ export class DelaysFirst implements Search {
   }
 
   /** A shortest failure, if one with at most about as many steps as `run` is cheap to find. */
-  *#shortest(run: Run): Pausable<Violated | undefined> {
+  *#shortest(run: Run, budget?: typeof refusalBudget): Pausable<Violated | undefined> {
     try {
-      const shortest = yield* findShortest(this.#exhaustive, this.#checked, run.steps.length);
+      const shortest = yield* findShortest(this.#exhaustive, this.#checked, run.steps.length, budget);
       if (shortest && this.#settings.delays === undefined) this.#active = this.#exhaustive;
       return shortest;
     } catch (problem) {

@@ -44,6 +44,8 @@ export interface Search {
   readonly counts: Counts;
   /** A violation that is known although `run` has not ended. */
   readonly found?: Violated | undefined;
+  /** The error of a refused step, while `run` looks for a failure with fewer steps. It is reported if the search is stopped. */
+  readonly refusal?: unknown;
   /** The number of random runs that an exhaustive search has added. */
   readonly priorityRuns?: number | undefined;
   /** The delay bound within which every schedule has passed so far. */

@@ -91,6 +91,7 @@ export class SearchAttempt {
     const result = await runner.run(this.#find(), this.#progress, (slice) =>
       this.#runtime.turn(() => this.#follower?.timed(slice) ?? slice()),
     );
+    if ("stop" in result && this.search?.refusal) throw this.search.refusal;
     this.#hasSearchEnded = true;
     const found = "stop" in result ? (this.search?.found ?? this.#stopped(result.stop)) : result.value;
     const finding = found && "failure" in found ? await this.#finish(this.#confirm(found)) : found;
@@ -106,8 +107,9 @@ export class SearchAttempt {
   /** The covered bound comes first, because a narrow terminal truncates the line. */
   readonly #progress = (): string => {
     const { code, settings } = this.#input;
-    const { counts, covered, found } = this.search ?? {};
+    const { counts, covered, found, refusal } = this.search ?? {};
     if (found) return "shortening a failure";
+    if (refusal) return `a step was refused (${delaysOption(settings, 1)} shows it); looking for an earlier failure`;
     return [
       ...(covered
         ? [`delays ≤ ${covered.delays} covered (${delaysOption(settings, covered.delays)} stops there)`]

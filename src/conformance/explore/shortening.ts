@@ -13,6 +13,8 @@ import type { Failure } from "./violations.ts";
  * `forecast`, which is higher because the last levels of a small system are cheaper than those in the middle.
  */
 const searchBudget = { least: 200, most: 6000, forecast: 20_000 };
+/** After a refused step, the result decides the verdict and not only the length of a trace, so the budget is much larger. */
+export const refusalBudget: typeof searchBudget = { least: 15_000, most: 100_000, forecast: 100_000 };
 /** Omitting steps ends at either limit. */
 const shrinkBudget = { steps: 50_000, effort: 3000 };
 
@@ -24,6 +26,7 @@ export function* findShortest(
   search: ExhaustiveSearch,
   { system }: CheckedSystem,
   depth: number,
+  budget = searchBudget,
 ): Pausable<Violated | undefined> {
   const { counts } = search;
   const start = effortOf(system, counts.states);
@@ -35,7 +38,7 @@ export function* findShortest(
     if (counts.depth > level.depth) level = { depth: counts.depth, spentBefore: spent };
     spent = effortOf(system, counts.states) - start;
     const forecast = spent + (spent - level.spentBefore) * Math.max(0, depth - level.depth);
-    if (spent > searchBudget.most || (spent > searchBudget.least && forecast > searchBudget.forecast)) return undefined;
+    if (spent > budget.most || (spent > budget.least && forecast > budget.forecast)) return undefined;
     yield;
   }
 }

@@ -1,8 +1,9 @@
 /** With servers, every search begins with the schedules that have few delays. */
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { applications, setup, ticketSystem } from "../../../clients/tickets/system.js";
-import { counterexampleOf, outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
+import { counterexampleOf, Log, outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
 import { systemOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
@@ -67,6 +68,19 @@ it("finds an early failure although the first schedules never end", async () => 
     });
   const system = systemOf(db, [poll, sale], { always: ({ db }) => db.shows[0].seats === 4 });
   expect(await counterexampleOf(system)).toMatchObject({ isShortest: true, steps: { length: 1 } });
+});
+
+it("reports a failure that takes fewer steps than a refusal in the first schedule", async () => {
+  const node = async ({ log }, name) => {
+    for (let calls = 0; calls < 30; calls++) await log.add(name);
+    execFileSync(process.execPath, ["--version"]);
+  };
+  const system = { stores: { db, log: new Log() }, nodes: { a: node, b: node, c: node, d: node } };
+  const always = ({ log }) => log.entries.join("") !== "dcbadcb";
+  expect(await counterexampleOf({ ...system, always })).toMatchObject({ isShortest: true });
+  // The bounded search does not look that far, and a limit must not hide the refusal.
+  for (const limit of [{ delays: 1 }, { maxStates: 500 }])
+    expect((await outcomeOf({ ...system, always, ...limit })).verdict).toBe("error");
 });
 
 it("lists a server that was never used", async () => {
