@@ -11,15 +11,30 @@ export interface ClassSettings {
   readonly definesFields: boolean;
   readonly emitsMetadata: boolean;
   readonly hasStrictNulls: boolean;
+  /** Whether the configuration lacks `experimentalDecorators`, so that the decorators may be written for the standard. */
+  readonly mayBeStandard: boolean;
 }
 
-const helpers = `
+const standardAdvice = "standard decorators need the project's compiler: run `npm install -D typescript`";
+
+/** A standard decorator returns a function for a member, which would be ignored, or fails on its missing context. */
+const checkedCall = `
+  let result;
+  try { result = decorate(...given); } catch (error) {
+    if (error instanceof TypeError) error.message += "; ${standardAdvice}";
+    throw error;
+  }
+  if (given.length > 1 && typeof result === "function" && result !== given[0]) throw new TypeError("${standardAdvice}");
+  return result;`;
+
+const helpersFor = ({ mayBeStandard }: ClassSettings): string => `
+  function __callDecorator(decorate, ...given) { ${mayBeStandard ? checkedCall : "return decorate(...given);"} }
   function __decorateClass(decorators, target) {
-    return decorators.reduceRight((result, decorate) => (decorate && decorate(result)) || result, target);
+    return decorators.reduceRight((result, decorate) => (decorate && __callDecorator(decorate, result)) || result, target);
   }
   function __decorateMember(decorators, target, key, isField) {
     const initial = isField ? undefined : Object.getOwnPropertyDescriptor(target, key);
-    const descriptor = decorators.reduceRight((result, decorate) => (decorate && decorate(target, key, result)) || result, initial);
+    const descriptor = decorators.reduceRight((result, decorate) => (decorate && __callDecorator(decorate, target, key, result)) || result, initial);
     if (descriptor) Object.defineProperty(target, key, descriptor);
   }
   function __decorateParameter(index, decorate) {
@@ -166,7 +181,7 @@ export const lowerClasses =
         if (settings.definesFields) lowering.defineParameterFields(found.node);
         else lowering.assignFields(found.node);
       }
-      if (lowering.usesHelpers) path.node.body.push(...api.template.statements.ast(helpers));
+      if (lowering.usesHelpers) path.node.body.push(...api.template.statements.ast(helpersFor(settings)));
       dropMovedPositions(api, path.node);
       // An import is removed unless the scope knows of a use as a value.
       path.scope.crawl();

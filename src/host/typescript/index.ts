@@ -20,6 +20,9 @@ const isCompiledSyntax = (node: Node): boolean =>
   node.type === "ClassAccessorProperty" ||
   (node.type === "VariableDeclaration" && node.kind.endsWith("using"));
 
+const isDecoratedParameter = (node: Node): boolean =>
+  !node.type.startsWith("Class") && "decorators" in node && Boolean(node.decorators?.length);
+
 /** With `verbatimModuleSyntax`, a module is evaluated even if none of its names is used. */
 const keepImports: BabelPlugin = ({ types }) => ({
   pre({ path }) {
@@ -58,22 +61,23 @@ export class TypeScriptCompiler {
     const definesFields = config?.definesFields ?? true;
     const hasDecorators = nodes.some(({ type }) => type === "Decorator");
     const changesClasses = hasDecorators || (!definesFields && nodes.some(({ type }) => type === "ClassProperty"));
+    // Standard decorators do not exist for parameters, so `tsc` would drop these.
+    const lacksOption = !config?.options.experimentalDecorators && nodes.some(isDecoratedParameter);
 
-    if (config?.compiler && (changesClasses || nodes.some(isCompiledSyntax))) {
+    if (config?.compiler && !lacksOption && (changesClasses || nodes.some(isCompiledSyntax))) {
       if (!outputOf(config, filename, source)) runSlowly(() => runCompiler(config, rootsFor(config, filename, loaded)));
       const { code, map } = outputOf(config, filename, source)!;
       return run([originalLines(source, map)], { source: code, ts: false, babel: { inputSourceMap: false } });
     }
     const given = config?.options ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
-    if (hasDecorators && !given.experimentalDecorators)
-      throw new Error(
-        `standard decorators need the project's compiler: run \`npm install -D typescript\`, or set \`experimentalDecorators\` in ${config!.file}`,
-      );
-    const emitsMetadata = Boolean(given.emitDecoratorMetadata);
+    // Lockstep compiles only experimental decorators. If the option is missing, they get metadata as without a configuration.
+    const emitsMetadata = Boolean(given.emitDecoratorMetadata ?? !given.experimentalDecorators);
     const hasStrictNulls = Boolean(given.strictNullChecks ?? given.strict);
     return run([
       ...(given.verbatimModuleSyntax ? [keepImports] : []),
-      ...(changesClasses ? [lowerClasses({ definesFields, emitsMetadata, hasStrictNulls })] : []),
+      ...(changesClasses
+        ? [lowerClasses({ definesFields, emitsMetadata, hasStrictNulls, mayBeStandard: !given.experimentalDecorators })]
+        : []),
     ]);
   }
 }

@@ -119,6 +119,16 @@ it("runs standard decorators, or asks for a compiler", async () => {
   await expect(compare({ "main.ts": main }, {}, "none")).rejects.toThrow(/npm\s+install/);
 });
 
+it.each(["none", "7"])("runs experimental decorators without their option, with compiler %s", async (version) => {
+  const main = `import { note, seen } from "./support";
+    @note("class") class Shop { constructor(@note("parameter") size: number) {} }
+    export const run = (log: any) => log.add(seen);`;
+  const files = { "main.ts": main, "support.ts": support };
+  expect(await endsOf(scenario(install(files, {}, version)), ({ log }) => log.entries[0])).toEqual([
+    referenceOf(files, legacy),
+  ]);
+});
+
 it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
   const files = {
     "main.ts": 'import * as f from "f"; import { unused } from "./b"; export const run = (log) => log.add(f())',
