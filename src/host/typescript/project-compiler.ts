@@ -8,6 +8,7 @@ import type { SourceMapPayload } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { cached } from "../../base/source/index.ts";
+import { cachedCompilation } from "./compiler-cache.ts";
 import type { ProjectConfig } from "./project-config.ts";
 
 export interface CompilerOutput {
@@ -20,6 +21,9 @@ interface Compilation {
   readonly source: string;
   readonly result: CompilerOutput | string;
 }
+
+/** Increase it when `Compilation` changes. */
+const cacheFormat = 1;
 
 /** By configuration and by file, for all searches of the process. */
 const compilations = new Map<string, Map<string, Compilation>>();
@@ -59,30 +63,45 @@ function overridesFor({ file, options, compiler, definesFields }: ProjectConfig,
 
 /** Compiles `files` and their imports. The project's folder is not changed. */
 export function runCompiler(config: ProjectConfig, files: readonly string[]): void {
-  const known = compilationsOf(config);
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), "lockstep-tsc-")));
-  const record = (file: string, result: Compilation["result"]) =>
-    known.set(file, { source: readFileSync(file, "utf8"), result });
   try {
-    const compilerOptions = overridesFor(config, path.join(folder, "out"));
-    const settings = { extends: config.file, compilerOptions, files, include: [] };
-    writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(settings));
-    // Type errors do not matter, so neither does the exit code.
-    const run = spawnSync(process.execPath, [config.compiler!.program, "--project", folder], {
-      encoding: "utf8",
-      maxBuffer: Number.POSITIVE_INFINITY,
+    const key = JSON.stringify([cacheFormat, config, overridesFor(config, ""), files]);
+    const compiled = cachedCompilation(key, files, folder, (nodeFlags) => {
+      const result = [...compileIn(folder, config, files, nodeFlags)];
+      return { result, isComplete: result.every(([, one]) => typeof one.result !== "string") };
     });
-    for (const file of files) record(file, run.error?.message ?? run.stdout + run.stderr);
-    for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
-      if (!name.endsWith("js.map")) continue;
-      const mapFile = path.join(folder, name);
-      const map: SourceMapPayload = JSON.parse(readFileSync(mapFile, "utf8"));
-      const code = readFileSync(mapFile.slice(0, -".map".length), "utf8");
-      if (map.sources[0]) record(path.resolve(path.dirname(mapFile), map.sources[0]), { code, map });
-    }
+    for (const [file, compilation] of compiled) compilationsOf(config).set(file, compilation);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function compileIn(
+  folder: string,
+  config: ProjectConfig,
+  files: readonly string[],
+  nodeFlags: readonly string[],
+): ReadonlyMap<string, Compilation> {
+  const compiled = new Map<string, Compilation>();
+  const record = (file: string, result: Compilation["result"]) =>
+    compiled.set(file, { source: readFileSync(file, "utf8"), result });
+  const compilerOptions = overridesFor(config, path.join(folder, "out"));
+  const settings = { extends: config.file, compilerOptions, files, include: [] };
+  writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(settings));
+  // Type errors do not matter, so neither does the exit code.
+  const run = spawnSync(process.execPath, [...nodeFlags, config.compiler!.program, "--project", folder], {
+    encoding: "utf8",
+    maxBuffer: Number.POSITIVE_INFINITY,
+  });
+  for (const file of files) record(file, run.error?.message ?? run.stdout + run.stderr);
+  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    if (!name.endsWith("js.map")) continue;
+    const mapFile = path.join(folder, name);
+    const map: SourceMapPayload = JSON.parse(readFileSync(mapFile, "utf8"));
+    const code = readFileSync(mapFile.slice(0, -".map".length), "utf8");
+    if (map.sources[0]) record(path.resolve(path.dirname(mapFile), map.sources[0]), { code, map });
+  }
+  return compiled;
 }
 
 /**
