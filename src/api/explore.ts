@@ -56,9 +56,10 @@ export type Namespaces<Store> = {
 /**
  * Returns the node's own copy of a module and of its imports, or a promise of it if one of them has top-level `await`. A
  * path is relative to the calling file. For types, write `load<typeof import("./shop.ts")>("./shop.ts")`.
+ * With `main: true`, the module is the program's entry point, as in `if (require.main === module) app.listen(80)`.
  */
 // biome-ignore lint/suspicious/noExplicitAny: a module's type cannot be derived from its path
-export type Load = <Module = any>(specifier: string | URL) => Module;
+export type Load = <Module = any>(specifier: string | URL, options?: { readonly main?: boolean }) => Module;
 
 /** The handles that a node gets. Other nodes are untyped, because their types would depend on this one. */
 export type NodeHandles<Stores, Names extends PropertyKey = never> = {

@@ -18,7 +18,7 @@ import { defaultVariable, importVariable, ModuleSyntax } from "./module-syntax.t
 
 export type Factory = (this: unknown, ...given: unknown[]) => unknown;
 
-const commonParameters = `${importVariable}, require, __filename, __dirname`;
+const commonParameters = `${importVariable}, require, __filename, __dirname, module`;
 /** Precedes the module's own text. Coverage looks for it. */
 const codeMarker = "/* module */";
 /** `import()` needs the keyword, which cannot be escaped, and then a parenthesis or the start of a comment. */
@@ -81,9 +81,9 @@ export class CompiledFile {
     });
   }
 
-  /** Its parameters are the `commonParameters`, `module` and `exports`. */
+  /** Its parameters are the `commonParameters` and `exports`. */
   commonJsFactory(): Factory {
-    return this.#compile(`(function (${commonParameters}, module, exports) {`, () => {
+    return this.#compile(`(function (${commonParameters}, exports) {`, () => {
       const body = this.#parsed?.body ?? this.text;
       return `${body}\n;${importVariable}.bind(${this.#getter()}); })`;
     });
@@ -93,7 +93,7 @@ export class CompiledFile {
   moduleFactory(copied: readonly string[]): Factory {
     const syntax = this.syntax!;
     const head = [
-      `(function (${this.isNativeModule ? importVariable : `${commonParameters}, module`}) {`,
+      `(function (${this.isNativeModule ? importVariable : commonParameters}) {`,
       copied.length < syntax.imports.size ? `with (${importVariable}.live)` : "",
       `return ${syntax.hasAwait ? "async function" : "function*"} () { "use strict";`,
       copied.length > 0 ? `let ${copied.join()};` : "",

@@ -75,6 +75,7 @@ export class ModuleGraph {
         (name !== undefined && (testTools.test(name) || this.#external.includes(name)));
       return {
         file,
+        folder: path.dirname(file),
         suffix,
         package: name,
         kind: isExternal ? "external" : file.endsWith(".json") ? "json" : "code",
@@ -86,7 +87,7 @@ export class ModuleGraph {
 
   /** Throws an error with Node's `code` if there is no such module. */
   resolve(from: ModuleRecord, specifier: string, how: "import" | "require" = "import"): ModuleRecord {
-    return cached(from.resolved, `${how} ${specifier}`, () => {
+    return cached(from.resolved, how === "require" ? specifier : `import ${specifier}`, () => {
       const [, plain, suffix] = (how === "import" && /^((?:\.{0,2}\/|file:)[^?#]*)([?#].+)$/.exec(specifier)) || [];
       if (plain !== undefined) {
         const target = this.resolve(from, plain);
@@ -102,7 +103,7 @@ export class ModuleGraph {
   #resolveReal(from: ModuleRecord, specifier: string, how: "import" | "require"): ModuleRecord {
     if (specifier === "lockstep") return this.recordOf(specifier);
     if (isBuiltin(specifier)) return this.recordOf(specifier.replace(/^(?:node:)?/, "node:"));
-    const found = cached(this.#found, `${how} ${path.dirname(from.file)} ${specifier}`, () =>
+    const found = cached(this.#found, `${how} ${from.folder} ${specifier}`, () =>
       this.#find(from.file, specifier, how),
     );
     if (found) return this.recordOf(found);

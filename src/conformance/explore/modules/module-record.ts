@@ -14,6 +14,7 @@ export interface TypeScriptSettings {
 export interface ModuleRecord {
   /** A path, the name of a built-in module, or `lockstep`. */
   readonly file: string;
+  readonly folder: string;
   /** The query and fragment of the URL. Each gives a separate instance of an ES module. */
   readonly suffix?: string | undefined;
   /** Undefined for the user's own files. */
@@ -22,11 +23,13 @@ export interface ModuleRecord {
   readonly kind: "code" | "json" | "external" | "stand-in";
   /** For a stand-in: returns the exports for one instance. `load` evaluates another module in that instance. */
   readonly create?: (load: (record: ModuleRecord) => unknown) => unknown;
-  /** The modules that it has asked for, by `import` or `require` and their specifier. */
+  /** The modules that it has asked for, by the specifier of `require`, or by `import SPECIFIER`. */
   readonly resolved: Map<string, ModuleRecord>;
   /** Undefined unless the file is TypeScript. */
   readonly typeScript?: TypeScriptSettings | undefined;
   compiled?: CompiledFile;
+  /** For CommonJS. That of an ES module is in `link`. */
+  factory?: Factory;
   link?: Link;
   exports?: ReadonlyMap<string, Export>;
 }

@@ -1,5 +1,4 @@
 /** One copy of each module that a node's instance has loaded. It evaluates them as Node does. */
-import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -21,7 +20,16 @@ import {
 } from "../runtime/index.ts";
 import type { CompiledFile } from "./compiled-file.ts";
 import type { ModuleGraph } from "./module-graph.ts";
-import { type CommonJsModule, createModule } from "./module-object.ts";
+import {
+  type CommonJsModule,
+  commonKey,
+  commonProperties,
+  createExtensions,
+  createModule,
+  type ExtensionHandlers,
+  handlerFor,
+  runHandler,
+} from "./module-object.ts";
 import type { Export, ModuleRecord } from "./module-record.ts";
 import { defaultVariable, importingConstructor } from "./module-syntax.ts";
 import { NodeGlobals } from "./node-globals.ts";
@@ -54,7 +62,7 @@ class ModuleCopy {
   error: unknown;
   /** Set while the module or one of its dependencies awaits. */
   pending: Promise<void> | undefined;
-  /** Node's `module`, unless this is an ES module. */
+  /** Node's `module`. An ES module does not keep its exports there. */
   module: CommonJsModule = { exports: undefined };
   /** The CommonJS module that `import` has seen first. */
   imported: CommonJsModule | undefined;
@@ -91,6 +99,12 @@ export class ModuleRegistry implements NodeModules {
   /** `require.cache`, by file. The code may delete or replace its entries. */
   readonly #cache: Record<string, CommonJsModule | undefined> = Object.create(null);
   #isCacheExposed = false;
+  /** `require.extensions`, once the code has used it. */
+  #extensions: ExtensionHandlers | undefined;
+  /** The module that was loaded with `main: true`. */
+  #main: ModuleRecord | undefined;
+  /** The `parent` of the modules that no CommonJS module has required. It stands for the scenario. */
+  #root: CommonJsModule | undefined;
   /** The modules that are being evaluated. */
   readonly #loading = new Set<ModuleRecord>();
   readonly #globals: NodeGlobals;
@@ -117,17 +131,27 @@ export class ModuleRegistry implements NodeModules {
   }
 
   /** A module that cannot be found, compiled or evaluated is a mistake in the scenario, even if the code catches the error. */
-  load(specifier: string, from: string): unknown {
+  load(specifier: string, from: string, isMain: boolean): unknown {
     const graph = this.#graph;
-    const loaded = attempt(() =>
-      this.exportsOf(
-        outside(() => graph.resolve(graph.recordOf(from ? path.resolve(from) : this.#host.baseFile), specifier)),
-      ),
-    );
+    const loaded = attempt(() => {
+      const record = outside(() =>
+        graph.resolve(graph.recordOf(from ? path.resolve(from) : this.#host.baseFile), specifier),
+      );
+      if (isMain) this.#setMain(record);
+      return this.exportsOf(record);
+    });
     if (loaded.ok) return loaded.value;
     const site = outsideActivity(() => errorSite(loaded.error));
     const reason = `${Object(loaded.error).message ?? loaded.error}${site.file === from ? "" : atSite(site)}.`;
     throw currentActivity()!.refuse("usage", `cannot load \`${specifier}\``, reason);
+  }
+
+  #setMain(record: ModuleRecord): void {
+    // A shared package would not see this node's `require.main`.
+    this.#host.packages.stop();
+    if (this.#main !== record && (this.#main || this.#copyOf(record).status !== "new"))
+      throw new Error("A node has one main module, which must not have been loaded before");
+    this.#main = record;
   }
 
   /** Evaluates a module. Returns a promise if it has top-level `await`. */
@@ -161,6 +185,7 @@ export class ModuleRegistry implements NodeModules {
   readonly allExports = (): readonly unknown[] => [
     ...[...this.#copies.keys()].flatMap((record) => [record.file, ...this.valuesOf(record)]),
     this.#isCacheExposed && this.#cache,
+    this.#extensions,
   ];
 
   /** The exported values of a module. */
@@ -198,7 +223,7 @@ export class ModuleRegistry implements NodeModules {
     return cached(this.#ownerOf(record).#copies, record, () => new ModuleCopy());
   }
 
-  #evaluate(record: ModuleRecord): Promise<void> | undefined {
+  #evaluate(record: ModuleRecord, parent?: CommonJsModule): Promise<void> | undefined {
     const owner = this.#ownerOf(record);
     if (owner !== this) {
       this.#host.packages.noteImport(record);
@@ -207,7 +232,8 @@ export class ModuleRegistry implements NodeModules {
     const copy = this.#copyOf(record);
     if (copy.status === "failed") throw copy.error;
     if (copy.status !== "new") return copy.pending;
-    const compiled = record.compiled ?? outside(() => this.#graph.compile(record));
+    const handler = this.#extensions && record.kind === "code" && handlerFor(record.file, this.#extensions);
+    const compiled = handler ? undefined : (record.compiled ?? outside(() => this.#graph.compile(record)));
     const finish = () => {
       this.#loading.delete(record);
       copy.status = "evaluated";
@@ -230,7 +256,10 @@ export class ModuleRegistry implements NodeModules {
       finish();
       return undefined;
     }
-    const run = () => (compiled ? this.#runCode(record, compiled, copy) : this.#loadData(record, copy));
+    const run = () => {
+      if (handler) return runHandler(handler, this.#addModule(record, copy, parent), record);
+      return compiled ? this.#runCode(record, compiled, copy, parent) : this.#loadData(record, copy, parent);
+    };
     const isPackage = record.package !== undefined && record.kind !== "external";
     const result = attempt(() => (isPackage ? this.#host.packages.evaluate(record, this, run) : run()));
     if (!result.ok) fail(result.error);
@@ -239,14 +268,37 @@ export class ModuleRegistry implements NodeModules {
     return copy.pending;
   }
 
-  #loadData(record: ModuleRecord, { module }: ModuleCopy): undefined {
+  #createModule(record: ModuleRecord, parent: CommonJsModule | undefined): CommonJsModule {
+    this.#root ??= createModule(
+      outside(() => this.#graph.recordOf(this.#host.baseFile)),
+      undefined,
+      null,
+    );
+    const require = this.#requireOf(record);
+    const module = createModule(record, require, record === this.#main ? null : (parent ?? this.#root));
+    if (record === this.#main) Object.assign(require, { main: module });
+    return module;
+  }
+
+  /** Creates the `module` of a copy, and puts it in `require.cache`. */
+  #addModule(record: ModuleRecord, copy: ModuleCopy, parent: CommonJsModule | undefined): CommonJsModule {
+    const module = this.#createModule(record, parent);
+    copy.module = module;
+    this.#cache[record.file] = module;
+    return module;
+  }
+
+  #loadData(record: ModuleRecord, { module }: ModuleCopy, parent: CommonJsModule | undefined): undefined {
     if (record.create) module.exports = record.create((other) => this.exportsOf(other));
     else if (record.kind === "json")
-      module.exports = userRealm().JSON.parse(readFileSync(record.file, "utf8").trimStart());
+      module.exports = userRealm().JSON.parse(outside(() => this.#graph.textOf(record)).trimStart());
     else if (record.file === "lockstep") module.exports = this.library ?? this.#graph.tools.library;
     else module.exports = outside(() => this.#host.externalExportsOf(record));
     if (record.kind === "json" && !record.suffix)
-      this.#cache[record.file] = { ...createModule(record.file, undefined), exports: module.exports, loaded: true };
+      this.#cache[record.file] = Object.assign(this.#createModule(record, parent), {
+        exports: module.exports,
+        loaded: true,
+      });
     if (record.file !== "node:module") return;
     const create = this.#loader((from: string | URL) =>
       this.#requireOf(this.#graph.recordOf(String(from).startsWith("file:") ? fileURLToPath(from) : String(from))),
@@ -256,18 +308,20 @@ export class ModuleRegistry implements NodeModules {
     module.exports = this.#loader(new Proxy(module.exports as object, { get }));
   }
 
-  #runCode(record: ModuleRecord, compiled: CompiledFile, copy: ModuleCopy): Promise<unknown> | undefined {
-    const { file } = record;
+  #runCode(
+    record: ModuleRecord,
+    compiled: CompiledFile,
+    copy: ModuleCopy,
+    parent?: CommonJsModule,
+  ): Promise<unknown> | undefined {
+    const { file, folder } = record;
     this.size += compiled.text.length;
     const importer = this.#importerOf(record, compiled, copy);
-    const require = compiled.isNativeModule ? undefined : this.#requireOf(record);
-    const given = [importer, require, file, path.dirname(file)];
     if (!compiled.syntax) {
-      const module = createModule(file, require);
-      const { exports } = module;
-      this.#cache[file] = module;
-      copy.module = module;
-      outside(() => compiled.commonJsFactory()).call(exports, ...given, module, exports);
+      const module = this.#addModule(record, copy, parent);
+      const { exports, require } = module;
+      record.factory ??= outside(() => compiled.commonJsFactory());
+      record.factory.call(exports, importer, require, file, folder, module, exports);
       module.loaded = true;
       return undefined;
     }
@@ -279,8 +333,10 @@ export class ModuleRegistry implements NodeModules {
       return result.ok ? result.value : undefined;
     };
     for (const [name, source] of live) Object.defineProperty(importer.live, name, { get: () => read(source) });
-    // TypeScript that is compiled to CommonJS can use `module`, as in `require.main === module` or `module.hot`.
-    const start = factory(...given, record.typeScript && createModule(file, require)) as () => Generator &
+    // TypeScript that is built as CommonJS may test `require.main === module`.
+    if (!compiled.isNativeModule) copy.module = this.#createModule(record, parent);
+    const { module } = copy;
+    const start = factory(importer, module.require, file, folder, record.typeScript && module) as () => Generator &
       Promise<void>;
     const steps = compiled.syntax.hasAwait ? undefined : start();
     steps?.next();
@@ -291,7 +347,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   /** The value of `$mport` in a module (see `compiled-file.ts`). */
-  #importerOf(record: ModuleRecord, { isNativeModule, usesImporter }: CompiledFile, copy: ModuleCopy) {
+  #importerOf(record: ModuleRecord, { isNativeModule, usesImporter, syntax }: CompiledFile, copy: ModuleCopy) {
     const honoursMarker = !isNativeModule && !/\.c?js$/.test(record.file);
     const importer = async (specifier: unknown) => {
       await undefined;
@@ -299,7 +355,7 @@ export class ModuleRegistry implements NodeModules {
       await this.#evaluate(target);
       return this.#namespaceOf(target, honoursMarker);
     };
-    importer.live = Object.create(null) as object;
+    importer.live = (syntax && Object.create(null)) as object;
     importer.meta = usesImporter && this.#metaOf(record, isNativeModule);
     importer.F = usesImporter && importingConstructor(userRealm().Function, importer);
     importer.bind = (get: Accessor, set: Accessor) => {
@@ -323,7 +379,8 @@ export class ModuleRegistry implements NodeModules {
         return isNativeModule ? undefined : userRealm().process.env;
       },
       filename: record.file,
-      dirname: path.dirname(record.file),
+      dirname: record.folder,
+      main: record === this.#main,
       resolve: (specifier: string) => {
         if (/^\.*\//.test(specifier)) return new URL(specifier, pathToFileURL(record.file)).href;
         const { file } = outside(() => this.#graph.resolve(record, specifier));
@@ -334,15 +391,17 @@ export class ModuleRegistry implements NodeModules {
 
   #requireOf(record: ModuleRecord): object {
     const require = (specifier: string) => {
-      const target = outside(() => this.#graph.resolve(record, specifier, "require"));
+      const target = record.resolved.get(specifier) ?? outside(() => this.#graph.resolve(record, specifier, "require"));
       // As in Node, an entry such as `fs` replaces a built-in module, unless the specifier is `node:fs`.
-      const key = target.file === `node:${specifier}` ? specifier : target.file;
+      const key = target.kind === "external" && target.file === `node:${specifier}` ? specifier : target.file;
+      const self = this.#copies.get(record)?.module;
       if (!this.#cache[key]) this.#forget(target);
-      if (!this.#cache[key] && this.#evaluate(target))
+      if (!this.#cache[key] && this.#evaluate(target, self?.require && self))
         throw Object.assign(new Error(`require() cannot load '${specifier}', which has top-level await`), {
           code: "ERR_REQUIRE_ASYNC_MODULE",
         });
-      const [entry, siblings] = [this.#cache[key], this.#cache[record.file]?.children];
+      const entry = this.#cache[key];
+      const siblings = self?.children;
       if (entry && siblings && !siblings.includes(entry)) siblings.push(entry);
       if (entry) return entry.exports;
       if (!target.compiled?.syntax) return this.#copyOf(target).module.exports;
@@ -351,8 +410,10 @@ export class ModuleRegistry implements NodeModules {
     };
     require.resolve = (specifier: string, options?: object) =>
       outside(() => createRequire(record.file).resolve(specifier, options));
-    Object.defineProperty(require, "cache", { get: this.#exposeCache, enumerable: true });
-    require.extensions = {};
+    const main = this.#main && this.#copyOf(this.#main).module;
+    require.main = main?.require && main;
+    require[commonKey] = this.#common;
+    for (const [key, descriptor] of commonProperties) Object.defineProperty(require, key, descriptor);
     return this.#loader(require);
   }
 
@@ -361,6 +422,16 @@ export class ModuleRegistry implements NodeModules {
     this.#host.packages.stop();
     this.#isCacheExposed = true;
     return this.#cache;
+  };
+
+  readonly #common = {
+    cache: this.#exposeCache,
+    extensions: (): object => {
+      // A shared package would see other handlers than the node's.
+      this.#host.packages.stop();
+      this.#extensions ??= createExtensions();
+      return this.#extensions;
+    },
   };
 
   /** Lets a module that the code has deleted from the cache be evaluated again. `import` keeps giving the old exports. */
@@ -396,12 +467,16 @@ export class ModuleRegistry implements NodeModules {
     if (copy.namespaces[index]) return copy.namespaces[index];
     const namespace = Object.create(null, { [Symbol.toStringTag]: { value: "Module" }, __esModule: { value: true } });
     copy.namespaces[index] = namespace;
-    heldValues.set(namespace, () => {
+    const contents = () => {
       const values = attempt(() => (record.kind === "external" ? [] : Object.values(namespace)));
       return [record.file, ...(values.ok ? values.value : this.allExports())];
-    });
-    const add = (name: string, source: Export) =>
-      Reflect.defineProperty(namespace, name, { get: () => this.#read(source, index === 1), enumerable: true });
+    };
+    heldValues.set(namespace, contents);
+    const add = (name: string, source: Export) => {
+      const get = () => this.#read(source, index === 1);
+      heldValues.set(get, contents);
+      Reflect.defineProperty(namespace, name, { get, enumerable: true });
+    };
     if (isModule)
       for (const [name, source] of record.exports ?? outside(() => this.#graph.exportsOf(record))) add(name, source);
     else add("default", { owner: record, name: "default" });

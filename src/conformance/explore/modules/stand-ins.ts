@@ -81,6 +81,13 @@ export class StandIns {
   /** Without a package, it counts as the user's code, so the packages that import it are never shared between nodes. */
   #recordOf(name: string, create: ModuleRecord["create"], owner?: string): ModuleRecord {
     const file = `${name} (stand-in)`;
-    return cached(this.#records, file, () => ({ file, package: owner, kind: "stand-in", resolved: new Map(), create }));
+    return cached(this.#records, file, () => ({
+      file,
+      folder: "",
+      package: owner,
+      kind: "stand-in",
+      resolved: new Map(),
+      create,
+    }));
   }
 }

@@ -6,7 +6,8 @@ import { isOptionalProperty, parseFile } from "../../javascript/index.ts";
 import { callerFile, callerSite } from "./errors/source-lines.ts";
 import { attempt, currentActivity, type NodeServices, outsideActivity } from "./step/activity.ts";
 import type { Directory } from "./step/steps.ts";
-import { handleNames, heldValues } from "./values/encode.ts";
+import { handleNames } from "./values/encode.ts";
+import { heldValues } from "./values/held-values.ts";
 import { userRealm } from "./values/realm.ts";
 
 /** Names that `await`, `JSON.stringify` and test runners look up on any object. */
@@ -84,14 +85,14 @@ export function handlesOf(node: NodeServices, directory: Directory | undefined, 
 
   const handles = realm.Object.fromEntries(targets.map((name) => [name, handleOf(name, "", new realm.Object())]));
   for (const { target, store } of node.connections?.routes.values() ?? []) handles[target] = store;
-  const load = (specifier: unknown) => loadModule(specifier);
+  const load = (specifier: unknown, options?: unknown) => loadModule(specifier, Object(options).main === true);
   if (canLoad && !targets.includes("load"))
     Object.defineProperty(handles, "load", { value: load, writable: true, configurable: true });
   heldValues.set(load, () => node.process.modules?.allExports() ?? []);
   return directory ? refusingUnknownNames(handles, targets, true) : handles;
 }
 
-function loadModule(specifier: unknown): unknown {
+function loadModule(specifier: unknown, isMain: boolean): unknown {
   const activity = currentActivity();
   if (!activity) throw new Error("`load` can only be called while a node runs");
   const { process, targets } = activity.requireNode("calls `load`");
@@ -101,5 +102,6 @@ function loadModule(specifier: unknown): unknown {
   return process.requireModules().load(
     String(specifier),
     outsideActivity(() => callerSite().file ?? ""),
+    isMain,
   );
 }

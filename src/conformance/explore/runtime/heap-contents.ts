@@ -5,7 +5,8 @@ import { factsOf, isNative, sourceOf } from "../../javascript/index.ts";
 import { type AnyFunction, isHook } from "./globals/patches.ts";
 import type { Runtime } from "./runtime.ts";
 import { VirtualTimer } from "./step/virtual-timers.ts";
-import { handleNames, heldValues } from "./values/encode.ts";
+import { handleNames } from "./values/encode.ts";
+import { heldValues } from "./values/held-values.ts";
 
 /** A label for the kind of an object, and the values below it. */
 export type Contents = readonly [label: string, parts: readonly unknown[]];

@@ -9,7 +9,7 @@ export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";
 export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";
-export { type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
+export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
 export { isHttpApplication } from "./http/server-hooks.ts";
 export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";
@@ -39,5 +39,6 @@ export {
 export { classNameOf, keyOfClass, prototypeOf } from "./values/classes.ts";
 export { decode } from "./values/decode.ts";
 export { describeArguments, describeValue } from "./values/describe.ts";
-export { type Encoded, encode, encodeData, encodeThrown, hasCallback, heldValues } from "./values/encode.ts";
+export { type Encoded, encode, encodeData, encodeThrown, hasCallback } from "./values/encode.ts";
+export { heldValues } from "./values/held-values.ts";
 export { realmOf, userRealm } from "./values/realm.ts";

@@ -21,7 +21,8 @@ import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
 import { platformFilter } from "./platform-code.ts";
 import { type Change, ScopeChanges } from "./scope-changes.ts";
-import { handleNames, heldValues } from "./values/encode.ts";
+import { handleNames } from "./values/encode.ts";
+import { heldValues } from "./values/held-values.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;

@@ -183,6 +183,19 @@ it.each([
     },
   ],
   [
+    "`module.parent` and `require.extensions`",
+    {
+      "a.cjs": `const keys = Object.keys(require.extensions).filter((key) => !key.endsWith("ts"));
+        const read = (file) => require("fs").readFileSync(file, "utf8");
+        require.extensions[".sql"] = (module, file) => { module.exports = read(file) };
+        require.extensions[".sum"] = (module, file) => module._compile("module.exports = " + read(file), file);
+        exports.run = () => [keys, require("./b.cjs")]`,
+      "b.cjs": 'module.exports = [module.parent.filename, require("./c.sql"), require("./d.sum")]',
+      "c.sql": "select 1",
+      "d.sum": "1 + 2",
+    },
+  ],
+  [
     "imports with a query or a fragment",
     {
       "a.mjs": `export async function run() {
@@ -211,6 +224,19 @@ it.each([
     execFileSync(process.execPath, ["--no-warnings", "--input-type=module"], { input: script, env: {} }),
   );
   expect(await resultsOf(file)).toEqual([[real, real]]);
+});
+
+it.each([
+  ["a.cjs", "exports.isMain = !module.parent"],
+  ["a.cjs", 'exports.isMain = require("./b.cjs") === module'],
+  ["a.ts", "export const isMain: boolean = require.main === module"],
+  ["a.mjs", "export const isMain = import.meta.main"],
+])("makes %s the entry point only with `main`: %s", async (name, text) => {
+  const file = project({ [name]: text, "b.cjs": "module.exports = module.parent && require.main" });
+  const nodes = { a: ({ load }) => load(file, { main: true }).isMain, b: ({ load }) => load(file).isMain };
+  expect(await endsOf({ nodes }, ({ a, b }) => [a, b])).toEqual(["[true,false]"]);
+  const late = ({ load }) => load(file) && load(file, { main: true });
+  expect((await outcomeOf({ nodes: { late } })).message).toContain("must not have been loaded before");
 });
 
 it("runs top-level code in the node, with its clock, random values and `env`", async () => {

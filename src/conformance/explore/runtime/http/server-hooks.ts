@@ -3,7 +3,7 @@ import type { ListenOptions, Server } from "node:net";
 import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
-import { heldValues } from "../values/encode.ts";
+import { heldValues } from "../values/held-values.ts";
 import { firstDynamicPort, loopback } from "./memory-socket.ts";
 import { networkError } from "./messages.ts";
 

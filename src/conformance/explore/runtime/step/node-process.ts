@@ -1,6 +1,6 @@
 /** What one instance of a node has as a process of its own: modules, environment variables and async contexts. */
 import type { AsyncLocalStorage } from "node:async_hooks";
-import { heldValues } from "../values/encode.ts";
+import { heldValues } from "../values/held-values.ts";
 import { NodeFiles } from "./node-files.ts";
 
 /** One instance's copies of the modules that it has loaded. */
@@ -10,7 +10,7 @@ export interface NodeModules {
   /** The length of the evaluated source text, as a measure of memory. */
   readonly size: number;
   /** Returns the exports of a module, or a promise of them if it has top-level `await`. `from` is the calling file. */
-  load(specifier: string, from: string): unknown;
+  load(specifier: string, from: string, isMain: boolean): unknown;
   /** Whether one of the user's own files imports a package. */
   isImportedByUser(name: string): boolean;
   /** The prototype of this instance's copy of a class, by the class's key. */

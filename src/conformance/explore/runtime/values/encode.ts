@@ -11,9 +11,6 @@ export type Encoded = string;
 /** The handles of stores and nodes, with their names. A handle appears to have every method. */
 export const handleNames = new WeakMap<object, string>();
 
-/** Other objects that Lockstep gives to user code, each with the state that can be reached through it. */
-export const heldValues = new WeakMap<object, () => readonly unknown[]>();
-
 /** Stands for a function among the arguments of a store's method. The function itself stays in the node. */
 export const callbackMarker = Symbol("callback");
 
