@@ -5,7 +5,7 @@
 import { EventEmitter } from "node:events";
 import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
-import { attempt, currentActivity, numberedFilesOf } from "../runtime/index.ts";
+import { attempt, currentActivity, defaultTarget, numberedFilesOf } from "../runtime/index.ts";
 import { noop, noopWith } from "./noop-module.ts";
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -99,8 +99,26 @@ function withRequestScopeAdvice(real: Exports): Exports {
   return { ...real, cookies: advising("cookies"), headers: advising("headers") };
 }
 
-const sentry = "Sentry is not initialized";
-const openTelemetry = "OpenTelemetry exports nothing, and its automatic instrumentation is off";
+/** Whether the scenario has a store or a node that receives requests for other hosts, and so may inspect telemetry. */
+const receivesRequests = (): boolean => currentActivity()?.node?.targets.includes(defaultTarget) ?? false;
+
+/** Sentry's default integrations patch Node. Without them, it is initialized if the scenario can receive its events. */
+function withLimitedInit(real: Exports): Exports {
+  function init(options: Exports = {}): unknown {
+    const { defaultIntegrations, transport } = options;
+    const isBare = defaultIntegrations === false || Object(defaultIntegrations).length === 0;
+    if (!isBare || !(transport || receivesRequests())) return undefined;
+    const withoutHooks = { registerEsmLoaderHooks: false, enableRuntimeChannelInjection: false };
+    return (real.init as typeof init)({ ...options, ...withoutHooks });
+  }
+  const initWithoutDefaultIntegrations = (options?: Exports) => init({ defaultIntegrations: false, ...options });
+  return { ...real, init, initWithoutDefaultIntegrations, preloadOpenTelemetry() {} };
+}
+
+const discardingExporters = noopWith((name) => (String(name).endsWith("Exporter") ? DiscardingExporter : undefined));
+
+const sentry = "Sentry is not initialized with its default integrations";
+const openTelemetry = "OpenTelemetry exports only to a store `http`, and its automatic instrumentation is off";
 
 export const companions: readonly Companion[] = [
   { specifier: /^next\/headers(?:\.js)?$/, create: (loadReal) => withRequestScopeAdvice(loadReal()) },
@@ -113,18 +131,18 @@ export const companions: readonly Companion[] = [
   {
     specifier: /^@sentry\/(?:node|node-core|nestjs|nextjs)$/,
     assumption: sentry,
-    create: (loadReal) => ({
-      ...loadReal(),
-      init() {},
-      initWithoutDefaultIntegrations() {},
-      preloadOpenTelemetry() {},
-    }),
+    create: (loadReal) => withLimitedInit(loadReal()),
   },
   { specifier: /^@sentry\/(?:profiling-node|node\/(?:preload|import|init))$/, assumption: sentry, create: () => noop },
   {
+    specifier: /^@opentelemetry\/exporter-(?:\w+-otlp-(?:http|proto)|zipkin)$/,
+    assumption: openTelemetry,
+    create: (loadReal) => (receivesRequests() ? loadReal() : discardingExporters),
+  },
+  {
     specifier: /^@opentelemetry\/exporter-(?!prometheus)[^/]+$/,
     assumption: openTelemetry,
-    create: () => noopWith((name) => (String(name).endsWith("Exporter") ? DiscardingExporter : undefined)),
+    create: () => discardingExporters,
   },
   {
     specifier: /^@opentelemetry\/(?:instrumentation-[^/]+|auto-instrumentations-node(?:\/register)?)$/,

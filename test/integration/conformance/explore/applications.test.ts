@@ -50,6 +50,22 @@ it.each([
   expect([verdict, message]).toEqual(["error", expect.stringContaining(path.basename(folder) + name)]);
 });
 
+it.each([
+  ["sentry", "/api/1/envelope"],
+  ["opentelemetry", "/v1/traces"],
+])("sends the requests of %s to the store `http`", async (companion, route) => {
+  const http = {
+    urls: [],
+    fetch({ url }) {
+      this.urls.push(url);
+      return { status: 200, body: {} };
+    },
+  };
+  const { stores, nodes, env } = await counting(companion, { http });
+  const options = { stores, nodes: { a: nodes.a }, env: { ...env, BARE: "1" }, seeds: 1 };
+  expect(await endsOf(options, ({ http }) => http.urls)).toEqual([expect.stringContaining(route)]);
+});
+
 it("refuses a mailer with its address, and with the line that replaces it", async () => {
   const options = await counting("mail");
   const { message } = await outcomeOf(options);
