@@ -4,6 +4,7 @@ import { types } from "node:util";
 import { arrowsWithHiddenThis, type Inspector, isModule } from "../../interception/index.ts";
 import { isNative } from "../../javascript/index.ts";
 import { heldValues, isHook, OuterScope } from "../runtime/index.ts";
+import { isZodMethod, isZodSetup } from "./zod-setup.ts";
 
 /** The built-in classes whose instances a snapshot describes completely. */
 const readableClass =
@@ -14,31 +15,55 @@ export class PackageState {
   readonly scope: OuterScope;
   /** False if it reaches a generator, a proxy, a native object or anything else whose changes would go unnoticed. */
   readonly isReadable: boolean;
-  readonly #shapes: readonly (readonly [object, readonly unknown[]])[];
+  readonly #shapes: Map<object, readonly unknown[]>;
+  readonly #inspector: Inspector;
+  readonly #isZod: boolean;
+  /** The prototypes to which zod has added its methods. */
+  readonly #extended = new Set<object>();
 
   /** `values` are the exports of its modules, and its globals. `others` are the packages that it imports. */
-  constructor(inspector: Inspector, values: readonly unknown[], others: readonly PackageState[]) {
+  constructor(inspector: Inspector, name: string, values: readonly unknown[], others: readonly PackageState[]) {
+    this.#inspector = inspector;
+    this.#isZod = name === "zod";
     const modules = values.filter(isModule);
     const isExcluded = (value: object) => others.some(({ scope }) => scope.reaches(value));
     this.scope = new OuterScope(inspector, [...values, ...modules.flatMap(Object.values)], { isExcluded });
     const { references, objects, isPartial } = this.scope.reachable;
-    const own = ([...references.keys()] as object[]).filter((value) => !isExcluded(value));
+    const own = ([...references.keys()] as object[]).filter((value) => !isExcluded(value) && !isLoaderFunction(value));
     this.isReadable =
       !isPartial && own.every((value) => isReadable(value, inspector)) && arrowsWithHiddenThis(own).length === 0;
     const whole = [...objects.keys()].flatMap(({ object, only }) =>
       only || ArrayBuffer.isView(object) ? [] : [object],
     );
-    this.#shapes = [...whole, ...modules].map((object) => [object, shapeOf(object)]);
+    this.#shapes = new Map([...whole, ...modules].map((object) => [object, shapeOf(object)]));
   }
 
   get hasChanged(): boolean {
-    const differs = (before: readonly unknown[], now: readonly unknown[]) =>
-      before.length !== now.length || before.some((part, at) => !Object.is(part, now[at]));
-    return (
-      this.scope.changes.findInData().length > 0 ||
-      this.#shapes.some(([object, shape]) => differs(shape, shapeOf(object)))
-    );
+    for (const [object, shape] of this.#shapes)
+      if (!hasShape(object, shape) && !(this.#isZod && this.#acceptMethods(object, shape))) return true;
+    return this.scope.changes.findInData().some((change) => !(this.#isZod && isZodSetup(change, this.#extended)));
   }
+
+  /** Records the new shape of an object if it has only gained methods of zod, and returns whether it has. */
+  #acceptMethods(object: object, shape: readonly unknown[]): boolean {
+    const keys = Reflect.ownKeys(object);
+    const others = keys.filter((key) => shape.includes(key) || !isZodMethod(object, key, this.#inspector));
+    if (!hasShape(object, shape, others)) return false;
+    this.#shapes.set(object, shapeOf(object));
+    this.#extended.add(object);
+    return true;
+  }
+}
+
+/** Whether `shapeOf` would return `shape`, if the object had only these keys. */
+function hasShape(object: object, shape: readonly unknown[], keys = Reflect.ownKeys(object)): boolean {
+  if (shape[0] !== Object.getPrototypeOf(object) || shape[1] !== Object.isExtensible(object)) return false;
+  let at = 2;
+  for (const key of keys) {
+    const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
+    if (shape[at++] !== key || !Object.is(shape[at++], get ?? value) || shape[at++] !== set) return false;
+  }
+  return at === shape.length;
 }
 
 /** All that reflection shows of an object. Unlike a snapshot, it includes accessors and the position of a pattern. */
@@ -51,9 +76,11 @@ function shapeOf(object: object): readonly unknown[] {
   return parts;
 }
 
+/** For example `require`, or a getter of a module namespace. These lead only to exports, which are watched anyway. */
+const isLoaderFunction = (value: object): boolean => typeof value === "function" && heldValues.has(value);
+
 function isReadable(value: object, inspector: Inspector): boolean {
-  if (types.isProxy(value))
-    return typeof value === "function" && (isHook(value as () => void) || heldValues.has(value));
+  if (types.isProxy(value)) return typeof value === "function" && isHook(value as () => void);
   if (typeof value === "function" || Object.hasOwn(value, "constructor")) return true;
   if (types.isPromise(value)) {
     const { state, value: result } = inspector.promiseStateOf(value);

@@ -21,6 +21,7 @@ import {
 import type { ModuleRecord } from "./module-record.ts";
 import type { ModuleRegistry } from "./module-registry.ts";
 import { PackageState } from "./package-state.ts";
+import { applyZodDefaults } from "./zod-setup.ts";
 
 class Package {
   /** The modules that have been evaluated, in the order of their starts. */
@@ -151,7 +152,7 @@ export class SharedPackages {
     const main = () => {
       currentActivity()!.node!.process.requireModules();
       for (const one of this.#shared.values()) {
-        for (const record of one.modules) registry.exportsOf(record);
+        for (const record of one.modules) applyZodDefaults(record, registry.exportsOf(record));
         for (const key of one.globals.keys()) one.globals.set(key, Reflect.get(userRealm(), key));
       }
     };
@@ -168,7 +169,7 @@ export class SharedPackages {
     if (!result.ok || !instance.describe().isIdle) this.#shared.clear();
     this.#isWatching = true;
     this.#dropStateful();
-    for (const one of this.#shared.values()) this.#watch(one);
+    for (const [name, one] of this.#shared) this.#watch(name, one);
   }
 
   /** Throws `Restart` if a shared package has changed, or has imported a stateful one since it was shared. */
@@ -215,10 +216,10 @@ export class SharedPackages {
         for (const [key, value] of one.globals) this.#globals.replace(userRealm(), key, value as object);
   }
 
-  #watch(one: Package): void {
+  #watch(name: string, one: Package): void {
     const values = [...one.modules].flatMap((record) => this.#registry!.valuesOf(record));
     const others = [...this.#dependenciesOf(one)].flatMap((other) => (other !== one && other?.state) || []);
-    one.state = new PackageState(this.#runtime.inspector!, [...values, ...one.globals.values()], others);
+    one.state = new PackageState(this.#runtime.inspector!, name, [...values, ...one.globals.values()], others);
     this.#runtime.addSharedScope(one.state.scope);
     one.isStateful ||= !one.state.isReadable;
     this.#dropStateful();
