@@ -15,7 +15,7 @@ export interface ClassSettings {
   readonly mayBeStandard: boolean;
 }
 
-const standardAdvice = "standard decorators need the project's compiler: run `npm install -D typescript`";
+export const standardAdvice = "standard decorators need the project's compiler: run `npm install -D typescript`";
 
 /** A standard decorator returns a function for a member, which would be ignored, or fails on its missing context. */
 const checkedCall = `

@@ -6,7 +6,7 @@ import type { Jiti, TransformOptions } from "jiti";
 import { cached } from "../../base/source/index.ts";
 import { type Node, parseFile } from "../../conformance/javascript/index.ts";
 import type { BabelPlugin } from "./babel.ts";
-import { lowerClasses } from "./class-lowering.ts";
+import { lowerClasses, standardAdvice } from "./class-lowering.ts";
 import { originalLines } from "./original-lines.ts";
 import { outputOf, rootsFor, runCompiler } from "./project-compiler.ts";
 import { type ProjectConfig, ProjectConfigs } from "./project-config.ts";
@@ -20,8 +20,11 @@ const isCompiledSyntax = (node: Node): boolean =>
   node.type === "ClassAccessorProperty" ||
   (node.type === "VariableDeclaration" && node.kind.endsWith("using"));
 
-const isDecoratedParameter = (node: Node): boolean =>
-  !node.type.startsWith("Class") && "decorators" in node && Boolean(node.decorators?.length);
+const isDecorated = (node: Node): boolean => "decorators" in node && Boolean(node.decorators?.length);
+const isDecoratedParameter = (node: Node): boolean => !node.type.startsWith("Class") && isDecorated(node);
+/** Experimental decorators are not allowed in class expressions. */
+const hasStandardDecorator = (node: Node): boolean =>
+  node.type === "ClassExpression" && [node, ...node.body.body].some(isDecorated);
 
 /** With `verbatimModuleSyntax`, a module is evaluated even if none of its names is used. */
 const keepImports: BabelPlugin = ({ types }) => ({
@@ -70,6 +73,7 @@ export class TypeScriptCompiler {
       return run([originalLines(source, map)], { source: code, ts: false, babel: { inputSourceMap: false } });
     }
     const given = config?.options ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
+    if (!given.experimentalDecorators && nodes.some(hasStandardDecorator)) throw new Error(standardAdvice);
     // Lockstep compiles only experimental decorators. If the option is missing, they get metadata as without a configuration.
     const emitsMetadata = Boolean(given.emitDecoratorMetadata ?? !given.experimentalDecorators);
     const hasStrictNulls = Boolean(given.strictNullChecks ?? given.strict);

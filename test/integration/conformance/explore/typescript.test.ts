@@ -117,6 +117,10 @@ it("runs standard decorators, or asks for a compiler", async () => {
     export const run = (log: any) => log.add(new (class { @twice size = 4 })().size);`;
   await compare({ "main.ts": main }, { target: "es2022" }, "7");
   await expect(compare({ "main.ts": main }, {}, "none")).rejects.toThrow(/npm\s+install/);
+  for (const decorator of ["(method) => () => 2 * method()", "(_, context) => context.addInitializer(() => {})"]) {
+    const file = install({ "main.ts": `const wrap = ${decorator}; class Shop { @wrap size() {} }` }, {}, "none");
+    await expect(endsOf(scenario(file), () => 0)).rejects.toThrow(/npm\s+install/);
+  }
 });
 
 it.each(["none", "7"])("runs experimental decorators without their option, with compiler %s", async (version) => {
