@@ -104,12 +104,18 @@ const receivesRequests = (): boolean => currentActivity()?.node?.targets.include
 
 /** Sentry's default integrations patch Node. Without them, it is initialized if the scenario can receive its events. */
 function withLimitedInit(real: Exports): Exports {
+  // The frames below a step are those of the search, and differ between a first run and a replay.
+  const stackParser = (stack: string, ...rest: unknown[]): unknown =>
+    Object(real).defaultStackParser(
+      stack.split(/\n.*(?:runInAsyncScope|node:internal\/process\/task_queues)/)[0],
+      ...rest,
+    );
   function init(options: Exports = {}): unknown {
     const { defaultIntegrations, transport } = options;
     const isBare = defaultIntegrations === false || Object(defaultIntegrations).length === 0;
     if (!isBare || !(transport || receivesRequests())) return undefined;
     const withoutHooks = { registerEsmLoaderHooks: false, enableRuntimeChannelInjection: false };
-    return (real.init as typeof init)({ ...options, ...withoutHooks });
+    return (real.init as typeof init)({ stackParser, ...options, ...withoutHooks });
   }
   const initWithoutDefaultIntegrations = (options?: Exports) => init({ defaultIntegrations: false, ...options });
   return { ...real, init, initWithoutDefaultIntegrations, preloadOpenTelemetry() {} };

@@ -56,7 +56,7 @@ it.each([
 ])("sends the requests of %s to the store `http`", async (companion, route) => {
   const http = {
     urls: [],
-    fetch({ url }) {
+    fetch(url) {
       this.urls.push(url);
       return { status: 200, body: {} };
     },
