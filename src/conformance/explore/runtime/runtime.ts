@@ -14,6 +14,7 @@ import { hookProcess, type SignalListeners } from "./globals/process.ts";
 import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
 import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
+import { hookResourceUsage } from "./globals/resource-usage.ts";
 import { hookThreadPool, hookWebAssembly } from "./globals/thread-pool.ts";
 import { hookTimers } from "./globals/timers.ts";
 import { hookHttpClients } from "./http/client-hooks.ts";
@@ -163,6 +164,7 @@ export class Runtime {
     hookAddons(patches, this.#addons);
     // Jest copies some globals into its context on first use, which must happen before they are hooked here.
     for (const realm of [...this.#realms].reverse()) {
+      hookResourceUsage(patches, realm);
       hookProcess(patches, realm, this.signalListeners, this.assumptions);
       for (const hook of [
         hookReadings,
