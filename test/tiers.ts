@@ -11,7 +11,7 @@ export const nodeVersionTests = [
   "test/unit/apps/cli/code-cache.test.ts",
   "test/unit/conformance/explore/**/*.test.ts",
   "test/unit/conformance/compare/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
-  "test/integration/conformance/explore/real-node.test.ts",
+  "test/integration/conformance/explore/{http-failures,real-http,real-node}.test.ts",
   "test/e2e/installed/{runners,startup}.test.ts",
   "test/e2e/queue/inputs.test.ts",
 ];

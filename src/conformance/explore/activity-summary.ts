@@ -34,6 +34,7 @@ export class ActivitySummary {
   readonly #isBlind = new Map<string, boolean>();
   readonly #drawingServers = new Set<string>();
   readonly #outlasted = new Map<string, string>();
+  readonly #awaitedHosts = new Set<string>();
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
   #hasRequestReachedStore = false;
@@ -60,6 +61,7 @@ export class ActivitySummary {
     for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
     for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
     for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
+    for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.usedStores) this.#usedStores.add(name);
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
@@ -126,6 +128,7 @@ export class ActivitySummary {
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
     for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
+    for (const host of this.#awaitedHosts) sites.push({ kind: "downtime", owner: host, subject: host });
     return omissionsOf(sites, this.#settings);
   }
 

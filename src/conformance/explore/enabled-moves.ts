@@ -1,6 +1,7 @@
 /** Decides which moves a row enables: the pending work, the passing of time, and the faults that have budget left. */
 import type { Clock } from "./clock.ts";
 import { emptyLoop } from "./event-loop.ts";
+import type { HttpFailures } from "./http-failures.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
@@ -17,6 +18,7 @@ interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly outages: Outages;
+  readonly http: HttpFailures;
   readonly scheduling: ServerScheduling | undefined;
   valueOf(row: Row, node: NodeColumn): ColumnValue;
   nodeAt(index: number): NodeColumn | undefined;
@@ -127,6 +129,10 @@ export class EnabledMoves {
   #isDeliverable(row: Row, move: NodeMove): boolean {
     const { kind, call } = move;
     if (kind === "refuse") return this.#system.outages.mayRefuse(row, move, this.#system.clock.timeOf(row));
+    if (move.ending?.refusalLimit !== undefined) {
+      const { refused } = this.#system.valueOf(row, this.#system.nodeAt(call!.target)!);
+      return this.#system.http.mayRefuse(move.ending.refusalLimit, move.owner!.index, call!.target, refused);
+    }
     if (kind !== "arrive") return true;
     if (call!.request.connection) return this.#system.scheduling!.accepts(row, move, this.#system.clock.timeOf(row));
     const node = this.#system.nodeAt(call!.target);

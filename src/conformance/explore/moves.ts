@@ -1,4 +1,5 @@
 /** The choices of the search, and what it remembers about where they lead. */
+import type { Ending } from "./http-failures.ts";
 import type { PendingCall, PendingCalls } from "./pending-calls.ts";
 import type { NodeEffect } from "./runtime/index.ts";
 import type { Failure } from "./violations.ts";
@@ -41,6 +42,8 @@ export class Move<Owner> {
    * or an ended connection.
    */
   readonly argument: number;
+  /** The error that a move of the kind `answer` or `fail` gives to an HTTP request. */
+  readonly ending: Ending | undefined;
   /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
   next: Map<number, number> | undefined = undefined;
   /** The owner's steps, if it runs. */
@@ -49,11 +52,12 @@ export class Move<Owner> {
   keyColumn = 0;
   shortcuts: Map<number, Shortcut> | undefined = undefined;
 
-  constructor(kind: MoveKind, owner?: Owner, call?: PendingCall, argument = 0) {
+  constructor(kind: MoveKind, owner?: Owner, call?: PendingCall, argument = 0, ending?: Ending) {
     this.kind = kind;
     this.owner = owner;
     this.call = call;
     this.argument = argument;
+    this.ending = ending;
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { cached } from "../../base/source/index.ts";
 import { Interner } from "../search/index.ts";
+import { CallerEdits, type EditSetting } from "./caller-edits.ts";
 import {
   dueOf,
   type EventLoop,
@@ -15,9 +16,11 @@ import {
   type Phase,
   shiftedLoop,
 } from "./event-loop.ts";
+import type { Ending } from "./http-failures.ts";
 import { type CallerEdit, Move, type NodeStep, StepCache } from "./moves.ts";
 import {
   abandon,
+  afterPart,
   answer,
   arriving,
   inCanonicalOrder,
@@ -61,6 +64,8 @@ interface Contents {
   readonly ended: readonly string[];
   /** Like the `delay` of a call, for the node's start, its tasks and its ended connections. */
   readonly delay: number;
+  /** Set from the crash of an HTTP server until it listens again: the caller's index for each request that it has refused. */
+  readonly refused?: readonly number[] | undefined;
 }
 
 interface Moves {
@@ -85,14 +90,14 @@ export interface ColumnValue extends Contents {
   /** The id of what checks see of the node, or -1 until one reads it. */
   view: number;
   moves: Moves | undefined;
-  /** The node's steps for incoming requests, by their ids. */
+  /** The node's steps for incoming requests by their ids, and for closed connections by `-1 - slot`. */
   requests: Map<number, StepCache> | undefined;
   /** The values after edits, by their ids. */
   edited: Map<number, number> | undefined;
 }
 
 /** What the columns of one system share. */
-export interface ColumnSetting {
+export interface ColumnSetting extends EditSetting {
   readonly isOrdered: boolean;
   readonly storeCount: number;
   /** The milliseconds that a timeout of 0 takes. */
@@ -100,9 +105,6 @@ export interface ColumnSetting {
   readonly random: readonly number[] | undefined;
   /** The index of each store and node. */
   readonly indexes: ReadonlyMap<string, number>;
-  readonly edits: Interner<CallerEdit>;
-  /** What a caller gets when a call fails, or when the node that serves it crashes. */
-  readonly failure: NumberedAnswer;
   readonly traffic: Traffic;
   requestOf(call: NodeCall): Request;
   answerOf(answer: Answer): NumberedAnswer;
@@ -116,6 +118,7 @@ export class NodeColumn {
   /** The index of the node among the stores and nodes. */
   readonly index: number;
   readonly table: NodeTable;
+  readonly callerEdits: CallerEdits;
   readonly values: readonly ColumnValue[];
   /** Whether a step has called `Math.random`, used any random source, or read the clock. */
   hasDrawn = false;
@@ -133,6 +136,7 @@ export class NodeColumn {
     this.name = name;
     this.index = setting.indexes.get(name)!;
     this.table = table;
+    this.callerEdits = new CallerEdits(this.index, setting);
     this.values = this.#values.values;
     this.#setting = setting;
     this.#idOf({ local: table.initial(0), incarnation: 0, calls: [], ended: [], loop: emptyLoop, delay: 0 });
@@ -209,10 +213,9 @@ export class NodeColumn {
     return this.#stepOf(this.values[this.after(value, move, given)]!, move, now, transition, []);
   }
 
-  /** The calls that this node was serving fail. */
-  get crashEdit(): CallerEdit {
-    const isServed = ({ target, phase }: PendingCall) => target === this.index && phase === "accepted";
-    return this.#edit("crash", (calls) => answer(calls, isServed, this.#setting.failure));
+  /** The value after this node, which is down, has refused a request of `caller`. */
+  refusing(value: ColumnValue, caller: NodeColumn): number {
+    return this.#idOf({ ...value, refused: [...value.refused!, caller.index].sort() });
   }
 
   /** The outcomes of one of this node's own moves, or of the arrival of a call. */
@@ -220,7 +223,8 @@ export class NodeColumn {
     let cache: StepCache;
     if (move.kind === "arrive") {
       value.requests ??= new Map();
-      cache = cached(value.requests, move.call!.request.id, newStepCache);
+      const { phase, slot, request } = move.call!;
+      cache = cached(value.requests, phase === "closing" ? -1 - slot : request.id, newStepCache);
     } else {
       move.steps ??= new StepCache();
       cache = move.steps;
@@ -258,7 +262,7 @@ export class NodeColumn {
   }
 
   #inputOf({ calls }: ColumnValue, move: NodeMove): NodeInput {
-    const { kind, call, argument } = move;
+    const { kind, call, argument, ending } = move;
     if (kind === "start") return { kind };
     if (kind === "connect" || kind === "refuse")
       return { kind: "answer", call: call!.call, ok: kind === "connect", value: this.#setting.failure.value };
@@ -267,9 +271,10 @@ export class NodeColumn {
       return { kind, connection, isAbrupt: calls.some(({ request }) => request.connection === connection) };
     }
     if (!call) return { kind: "timer", timer: argument };
+    if (call.phase === "closing") return { kind: "hangUp", request: call.slot };
     if (kind === "arrive") return { kind: "request", method: call!.request.method, args: call!.request.args };
-    const { ok, value } = kind === "fail" ? this.#setting.failure : call!.answer!;
-    return { kind: "answer", call: call!.call, ok, value };
+    const { ok, value, isPartial } = ending?.answer ?? (kind === "fail" ? this.#setting.failure : call.answer!);
+    return { kind: "answer", call: call.call, ok, value, isPartial, truncated: ending?.truncated };
   }
 
   #stepOf(
@@ -282,7 +287,7 @@ export class NodeColumn {
     const setting = this.#setting;
     const { effects } = transition;
     setting.traffic.add(value.state, move, effects);
-    const { isAlive, calls: awaited, resets } = this.table.state(transition.state);
+    const { isAlive, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;
     const loop = loopAfter(value.loop, {
@@ -296,30 +301,40 @@ export class NodeColumn {
     });
     this.hasSpun ||= isThrottled(loop);
     let { calls } = value;
-    if (move.call && move.kind !== "arrive") calls = abandon(calls, (call) => call === move.call, setting.isOrdered);
+    if (move.kind === "answer")
+      calls =
+        !move.ending && move.call!.answer!.isPartial
+          ? afterPart(calls, move.call!)
+          : calls.filter((call) => call !== move.call);
+    else if (move.call && move.kind !== "arrive")
+      calls = abandon(calls, (call) => call === move.call, setting.isOrdered, move.kind === "fail");
     if (value.loop.isPolling && !loop.isPolling) calls = calls.map((call) => ({ ...call, isDeferred: false }));
-    const edits = loop.isPolling && !value.loop.isPolling ? [this.#pollEdit()] : [];
+    const edits = loop.isPolling && !value.loop.isPolling ? [this.callerEdits.poll()] : [];
     let failure: Failure | undefined;
     for (const effect of effects)
       if (effect.kind === "call") {
         if (effect.call === abandoned)
           calls = abandon(calls, ({ request }) => request.connection === effect.connection, false);
         if (!value.ended.includes(effect.connection!)) calls = [...calls, this.#sent(effect, loop.isPolling)];
-      } else if (effect.kind === "accept") edits.push(this.#acceptEdit(effect.request));
+      } else if (effect.kind === "cancel")
+        calls = abandon(calls, ({ call }) => call === effect.call, setting.isOrdered);
+      else if (effect.kind === "accept") edits.push(this.callerEdits.accept(effect.request));
       else if (effect.kind === "reply") {
-        edits.push(this.#replyEdit(effect.request, setting.answerOf(effect)));
+        edits.push(this.callerEdits.reply(effect.request, setting.answerOf(effect)));
         failure ??= assertionIn(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
     const ended = value.ended.filter((one) => resets.some(({ connection }) => connection === one));
     const isDelayed =
       loop.tasks.length + ended.length > 0 &&
       loop.tasks.every((task) => task !== fired && value.loop.tasks.includes(task));
+    const refused = takesHttp ? undefined : value.refused;
     const next = this.#idOf({
       ...value,
       local: transition.state,
       calls,
       ended,
       loop,
+      refused,
       delay: isDelayed ? value.delay : 0,
     });
     return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
@@ -335,34 +350,12 @@ export class NodeColumn {
       phase: "sent",
       slot: 0,
       answer: undefined,
+      laterAnswers: undefined,
+      damage: undefined,
       delay: 0,
       isDeferred,
       isPolled: false,
     };
-  }
-
-  #isAccepted(slot: number): (call: PendingCall) => boolean {
-    return (call) => call.target === this.index && call.phase === "accepted" && call.slot === slot;
-  }
-
-  #pollEdit(): CallerEdit {
-    const isOnItsWay = ({ target, phase }: PendingCall) => target === this.index && phase === "sent";
-    return this.#edit("poll", (calls) => calls.map((call) => (isOnItsWay(call) ? { ...call, isPolled: true } : call)));
-  }
-
-  #acceptEdit(slot: number): CallerEdit {
-    const isArriving = this.#isAccepted(arriving);
-    return this.#edit(`accept ${slot}`, (calls) =>
-      calls.some(isArriving) ? calls.map((call) => (isArriving(call) ? { ...call, slot } : call)) : calls,
-    );
-  }
-
-  #replyEdit(slot: number, given: NumberedAnswer): CallerEdit {
-    return this.#edit(`reply ${slot} ${given.id}`, (calls) => answer(calls, this.#isAccepted(slot), given));
-  }
-
-  #edit(key: string, apply: CallerEdit["apply"]): CallerEdit {
-    return this.#setting.edits.intern(`${this.index} ${key}`, (id) => ({ id, apply }));
   }
 
   #contentsAfter(value: ColumnValue, move: NodeMove, given: NumberedAnswer | undefined): Contents {
@@ -372,7 +365,16 @@ export class NodeColumn {
       // Each server notices the crash in a later step, and holds the locks until then.
       const resets = value.state.resets.map((reset) => this.#sent(reset, false));
       const left = [...abandon(calls, () => true, this.#setting.isOrdered), ...resets];
-      return { local: this.table.initial(incarnation), incarnation, calls: left, ended: [], loop: emptyLoop, delay: 0 };
+      const refused = value.state.hasListened || value.refused ? [] : undefined;
+      return {
+        local: this.table.initial(incarnation),
+        incarnation,
+        calls: left,
+        ended: [],
+        loop: emptyLoop,
+        delay: 0,
+        refused,
+      };
     }
     const call = move.call!;
     const { connection } = call.request;
@@ -380,32 +382,43 @@ export class NodeColumn {
       calls = calls.filter(
         (other) => other === call || other.phase !== "sent" || other.request.connection !== connection,
       );
-    if (call.call === abandoned) return { ...value, calls: calls.toSpliced(calls.indexOf(call), 1) };
+    const at = calls.indexOf(call);
+    const arrived = { ...call, slot: arriving, isPolled: false };
+    if (call.call === abandoned) {
+      // The end of an HTTP connection follows its request to a node.
+      const isClosing = call.request.isHttp && call.phase === "sent" && move.kind === "arrive" && !given;
+      return { ...value, calls: isClosing ? calls.with(at, { ...arrived, phase: "closing" }) : calls.toSpliced(at, 1) };
+    }
     if (given) return { ...value, calls: answer(calls, (other) => other === call, given) };
-    return {
-      ...value,
-      calls: calls.with(calls.indexOf(call), { ...call, phase: "accepted", slot: arriving, isPolled: false }),
-    };
+    return { ...value, calls: calls.with(at, { ...arrived, phase: "accepted", damage: undefined }) };
   }
 
   #listMoves({ state, calls, ended, loop }: ColumnValue): Moves {
     const regular: NodeMove[] = state.status === "new" ? [new Move("start", this)] : [];
     const failures: NodeMove[] = [];
+    const afterCrash: NodeMove[] = [];
+    const { http, storeCount } = this.#setting;
     for (const [at, call] of calls.entries()) {
       const isHeard = loop.checking === 0 && !call.isDeferred;
       if (isConnect(call.request)) {
         if (isHeard) regular.push(new Move("connect", this, call), new Move("refuse", this, call));
         continue;
       }
-      if (call.call !== abandoned && isHeard && isFirstOfConnection(calls, at))
-        failures.push(new Move("fail", this, call));
+      const mayFail = call.call !== abandoned && isHeard && isFirstOfConnection(calls, at);
+      if (mayFail && call.request.isHttp) {
+        const moveOf = (kind: NodeMove["kind"]) => (ending: Ending) => new Move(kind, this, call, 0, ending);
+        failures.push(...http.injected(call).map(moveOf("fail")));
+        if (call.target >= storeCount) afterCrash.push(...http.afterCrash(call).map(moveOf("answer")));
+      } else if (mayFail) failures.push(new Move("fail", this, call));
       if (call.phase === "accepted" || !isNext(calls, at, this.#setting.isOrdered)) continue;
       // A call with a callback needs its caller.
-      const isFree = call.phase === "sent" && !call.request.hasCallback;
+      const isFree = call.phase !== "answered" && !call.request.hasCallback;
       if (isFree || (isHeard && call.call !== abandoned))
-        regular.push(new Move(call.phase === "sent" ? "arrive" : "answer", this, call));
-      if (call.call === abandoned && !call.request.connection) regular.push(new Move("lose", this, call));
+        regular.push(new Move(call.phase === "answered" ? "answer" : "arrive", this, call));
+      const mayBeLost = call.phase === "closing" ? call.damage === "fail" : !call.request.connection;
+      if (call.call === abandoned && mayBeLost) regular.push(new Move("lose", this, call));
     }
+    regular.push(...afterCrash);
     const firing = (kind: NodeMove["kind"], id: number | undefined) =>
       id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
     if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
@@ -426,13 +439,14 @@ export class NodeColumn {
       timer: firing("timer", loop.timers[0]?.timer),
       immediate: firing("immediate", loop.immediates[0]),
       crash: mayCrash ? [new Move("crash", this)] : noMoves,
-      mayBeHeld: calls.some(({ target, request }) => target >= this.#setting.storeCount || request.connection),
+      mayBeHeld: calls.some(({ target, request }) => target >= storeCount || request.connection),
     };
   }
 
-  #idOf({ local, incarnation, calls: unsorted, ended, loop, delay }: Contents): number {
+  #idOf({ local, incarnation, calls: unsorted, ended, loop, delay, refused }: Contents): number {
     const calls = inCanonicalOrder(unsorted, this.#setting.isOrdered);
     let key = `${local} ${incarnation} ${delay}`;
+    if (refused) key += ` down ${refused.join(" ")}`;
     for (const call of calls) key += `,${keyOfCall(call)}`;
     for (const connection of ended) key += `!${connection}`;
     key += keyOfLoop(loop);
@@ -443,6 +457,7 @@ export class NodeColumn {
       ended,
       loop,
       delay,
+      refused,
       state: this.table.state(local),
       due: dueOf(loop),
       timerAt: firstTimerAt(loop),

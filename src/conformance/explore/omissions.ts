@@ -9,7 +9,7 @@ import type { Omission, SourceLine } from "./outcome.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | "signal" | "longOutage";
+  readonly kind: ServerOmission | "signal" | "longOutage" | "downtime";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -45,6 +45,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `the statistics of ${owner} show no counts, ages or idle sessions to ${subject}; test the code that reacts to them separately`,
   clientTime: (owner, subject) =>
     `requests take no time, so a recent now() of ${owner} is always after the client's time in ${subject}; compare with now(), or let the scenario wait 1 ms first`,
+  downtime: (_, subject, { refusals }) =>
+    `after a crash, ${subject} listens again before a client gives up; raise \`refusals\` from ${refusals} for slower restarts`,
 };
 
 const maxSubjectLength = 60;

@@ -42,8 +42,8 @@ export interface StatementResult {
   readonly waitsFor: readonly string[];
 }
 
-/** How a call ended. `value` is absent if it returned `undefined`. */
-export type TraceAnswer = { readonly value?: string } | { readonly error: string };
+/** How a call ended. `value` is absent if it returned `undefined`. If `isPartial`, more of an HTTP response follows. */
+export type TraceAnswer = { readonly value?: string; readonly isPartial?: boolean } | { readonly error: string };
 
 /** What the search decided in one step. */
 export type TraceEvent =
@@ -53,14 +53,23 @@ export type TraceEvent =
       readonly kind: "arrive";
       readonly call: TraceCall;
       readonly isAbandoned: boolean;
+      /** Set if this HTTP request has arrived earlier, and the server now notices that its client has gone. */
+      readonly isDisconnect?: boolean;
       readonly result?: StatementResult;
     }
   /** The caller receives the answer. */
   | { readonly kind: "answer"; readonly call: TraceCall; readonly answer: TraceAnswer }
   /** The caller receives an injected error. A call that has not arrived yet may still do so. */
-  | { readonly kind: "fail"; readonly call: TraceCall; readonly hasArrived: boolean; readonly error: string }
-  /** An abandoned call is lost before it arrives. */
-  | { readonly kind: "lose"; readonly call: TraceCall }
+  | {
+      readonly kind: "fail";
+      readonly call: TraceCall;
+      readonly hasArrived: boolean;
+      readonly error: string;
+      /** Set if the caller gets the beginning of an HTTP response before the error. */
+      readonly isTruncated?: boolean;
+    }
+  /** An abandoned call is lost before it arrives. If `isDisconnect`, only the end of its HTTP connection is lost. */
+  | { readonly kind: "lose"; readonly call: TraceCall; readonly isDisconnect?: boolean }
   /** `task` is `immediate`, or names a function that finishes in the thread pool. A timeout or an interval has none. */
   | { readonly kind: "timer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }
   /** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer or an expiry. */
@@ -83,6 +92,8 @@ export type TraceEvent =
 /** What a node or store did in response to an event. */
 export type TraceEffect =
   | { readonly kind: "call"; readonly call: TraceCall }
+  /** It has closed the connection of an HTTP request before the end of the response. */
+  | { readonly kind: "abort"; readonly call: TraceCall }
   /** It has answered a call. The caller receives the answer in a later step. */
   | { readonly kind: "reply"; readonly call: TraceCall; readonly answer: TraceAnswer }
   | { readonly kind: "setTimer"; readonly ms: number; readonly task?: string; readonly source?: SourceLine }

@@ -50,7 +50,7 @@ class NodeRecord {
   readonly timers = new Map<number, Timer>();
   /** In the order in which they were made. */
   abandoned: Call[] = [];
-  /** The calls to servers that have no answer yet. */
+  /** The calls to servers that have no answer yet, and the HTTP requests that have not arrived. */
   readonly unanswered = new Set<Call>();
 
   abandon(calls: readonly Call[]): void {
@@ -91,9 +91,9 @@ const traceTimer = ({ delay, task, site }: Pick<Timer, "delay" | "task" | "site"
   ...sourceOf(site),
 });
 
-function traceAnswer({ ok, value }: Answer): TraceAnswer {
+function traceAnswer({ ok, value, isPartial }: Answer): TraceAnswer {
   if (!ok) return { error: valueText(value) };
-  return decode(value) === undefined ? {} : { value: valueText(value) };
+  return decode(value) === undefined ? {} : { value: valueText(value), ...(isPartial && { isPartial }) };
 }
 
 const randomSuffix = (step: NodeStep | undefined): string =>
@@ -185,7 +185,8 @@ export class Run {
     if (kind === "disconnect") return `${kind} ${owner!.connectionOf(move)}`;
     if (!owner) return kind === "stall" ? `stall ${move.argument} ms` : "advance to the next timer";
     if (kind === "task") return `${kind} ${this.#timerOf(move).label}`;
-    return `${kind} ${call ? this.#callOf(owner, call).label : owner.name}`;
+    const suffix = call?.phase === "closing" ? " disconnect" : (move.ending?.suffix ?? "");
+    return `${kind} ${call ? this.#callOf(owner, call).label : owner.name}${suffix}`;
   }
 
   /**
@@ -242,9 +243,14 @@ export class Run {
     const record = this.#records.get(owner)!;
     if (pending.call !== abandoned) return record.calls.get(pending.call)!;
     const { target, request } = pending;
+    if (pending.phase === "closing")
+      return this.#records.get(this.#system.nodeAt(target)!)!.requests.get(pending.slot)!;
     const equal = this.#system
       .valueOf(this.row, owner)
-      .calls.filter((other) => other.call === abandoned && other.target === target && other.request === request);
+      .calls.filter(
+        (other) =>
+          other.call === abandoned && other.phase === "sent" && other.target === target && other.request === request,
+      );
     const name = this.#system.names[target];
     return record.abandoned.filter(
       ({ effect }) => effect.target === name && effect.method === request.method && effect.args === request.args,
@@ -270,6 +276,8 @@ export class Run {
       effects.push(() => ({ kind: "reply", call: traceCall(call!), answer: traceAnswer(lastStoreStep.answer) }));
     if (lastStep?.random.length) effects.push(() => ({ kind: "random", values: lastStep.random }));
     for (const effect of lastStep?.effects ?? []) {
+      // This reply only frees the number of a request whose client has gone.
+      if (pending?.phase === "closing" && effect.kind === "reply" && effect.request === pending.slot) continue;
       const described = this.#effectOf(this.#system.nodeAt(actor) ?? owner!, effect, call);
       if (described) effects.push(described);
     }
@@ -295,13 +303,14 @@ export class Run {
   }
 
   #eventOf(move: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {
-    const { kind, call: pending, argument } = move;
+    const { kind, call: pending, argument, ending } = move;
     const record = this.#records.get(owner)!;
     const value = this.#system.valueOf(this.row, owner);
     const abandon = (calls: readonly PendingCall[]) => {
       const unsent = calls.filter((one) => one.phase === "sent" && one.call !== abandoned);
       record.abandon(unsent.map((one) => record.calls.get(one.call)!));
     };
+    const disconnect = pending?.phase === "closing" && { isDisconnect: true };
     switch (kind) {
       case "start":
         return () => ({ kind, isRestart: value.incarnation > 0 });
@@ -322,19 +331,34 @@ export class Run {
         return () => ({ ...event, ...sourceOf(call?.effect.site) });
       }
       case "answer":
-        return () => ({ kind, call: traceCall(call!), answer: traceAnswer(pending!.answer!) });
+        return () => ({
+          kind,
+          call: traceCall(call!),
+          answer: traceAnswer(ending?.answer ?? pending!.answer!),
+        });
       case "fail": {
         abandon([pending!]);
         const hasArrived = pending!.phase !== "sent";
-        return () => ({ kind, call: traceCall(call!), hasArrived, error: valueText(this.#system.failure.value) });
+        return () => ({
+          kind,
+          call: traceCall(call!),
+          hasArrived,
+          error: valueText((ending?.answer ?? this.#system.failure).value),
+          ...(ending?.truncated !== undefined && { isTruncated: true }),
+        });
       }
       default:
         if (!this.#system.lastStoreStep?.isBlocked) {
           record.abandoned = record.abandoned.filter((other) => other !== call);
           record.unanswered.delete(call!);
         }
-        if (kind === "lose") return () => ({ kind, call: traceCall(call!) });
-        return () => ({ kind: "arrive", call: traceCall(call!), isAbandoned: pending!.call === abandoned });
+        if (kind === "lose") return () => ({ kind, call: traceCall(call!), ...disconnect });
+        return () => ({
+          kind: "arrive",
+          call: traceCall(call!),
+          isAbandoned: pending!.call === abandoned,
+          ...disconnect,
+        });
     }
   }
 
@@ -343,7 +367,7 @@ export class Run {
     const route = `${node.name} > ${effect.target}.${effect.method}`;
     const call = { id: ++this.#calls, from: node.name, effect, ...this.#identify(route) };
     record.calls.set(effect.call, call);
-    if (effect.connection) record.unanswered.add(call);
+    if (effect.connection || effect.isHttp) record.unanswered.add(call);
     if (effect.call === abandoned)
       record.abandon([...record.unanswered].filter((one) => one.effect.connection === effect.connection));
     return call;
@@ -356,6 +380,11 @@ export class Run {
       case "call": {
         const call = this.#addCall(node, effect);
         return effect.connection ? undefined : () => ({ kind: "call", call: traceCall(call) });
+      }
+      case "cancel": {
+        const call = record.calls.get(effect.call)!;
+        if (record.unanswered.has(call)) record.abandon([call]);
+        return () => ({ kind: "abort", call: traceCall(call) });
       }
       case "accept":
         record.requests.set(effect.request, arrived!);

@@ -22,7 +22,7 @@ import { RandomRuns } from "./random-runs.ts";
 import { repetitionIn } from "./repetition.ts";
 import { Replay } from "./replay.ts";
 import { NodeError, Restart, type Runtime } from "./runtime/index.ts";
-import { isFirstFormat, savedFailureOf } from "./saved-failure.ts";
+import { hasPlainHttpCalls, isFirstFormat, savedFailureOf } from "./saved-failure.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import type { StartTime } from "./start-time.ts";
 import { settleStatementLines } from "./statement-trace.ts";
@@ -70,6 +70,7 @@ export class SearchAttempt {
     this.#input = input;
     this.#runtime = input.code.runtime;
     this.#follower = input.follower;
+    this.#runtime.hosts.usesPlainCalls = hasPlainHttpCalls(input.saved);
     if (input.saved) this.#runtime.hosts.noteSavedSteps(input.saved.steps, input.settings.nodes.keys());
     this.activity = new ActivitySummary(input.settings);
   }
@@ -236,9 +237,10 @@ export class SearchAttempt {
       isShortest,
       ...(seed === undefined ? {} : { seed }),
       finalState: finalStateOf(run, inspector),
-      replay: isFirstFormat(saved)
-        ? saved!
-        : savedFailureOf(run.labels, run.checked.seed, { now, dataTime, predicates }),
+      replay:
+        isFirstFormat(saved) || hasPlainHttpCalls(saved)
+          ? saved!
+          : savedFailureOf(run.labels, run.checked.seed, { now, dataTime, predicates }),
     };
     return { verdict: "violated", counterexample };
   }

@@ -6,6 +6,7 @@ import { Interner } from "../search/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
 import { EnabledMoves } from "./enabled-moves.ts";
+import { HttpFailures } from "./http-failures.ts";
 import type { CallerEdit, NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
@@ -69,6 +70,7 @@ export class System {
   readonly width: number;
   readonly violations = new Violations();
   readonly failure: NumberedAnswer;
+  readonly http: HttpFailures;
   /** The node's step in the last move that `apply` made, if a node ran. */
   lastStep: NodeStep | undefined;
   /** The store's step in the last move that `apply` made, if a call reached a store. */
@@ -91,6 +93,7 @@ export class System {
     this.traffic = new Traffic(stores.keys());
     this.width = columns.actors + this.names.length;
     this.failure = this.#answerOf({ ok: false, value: encode(connectionReset()) });
+    this.http = new HttpFailures(settings.refusals, (answer) => this.#answerOf(answer));
     const reductions = new Reductions(settings, plan, options.isReduced);
     this.reductions = reductions;
     const context = {
@@ -118,13 +121,15 @@ export class System {
       indexes: new Map(this.names.map((name, index) => [name, index])),
       edits: new Interner<CallerEdit>(),
       failure: this.failure,
+      http: this.http,
       traffic: this.traffic,
-      requestOf: ({ method, args, connection }) =>
-        this.#requests.intern(`${args}${method}`, (id) => ({
+      requestOf: ({ method, args, connection, isHttp }) =>
+        this.#requests.intern(`${isHttp ? "http " : ""}${args}${method}`, (id) => ({
           id,
           method,
           args,
           connection,
+          isHttp,
           hasCallback: !connection && hasCallback(args),
         })),
       answerOf: (answer) => this.#answerOf(answer),
@@ -265,12 +270,19 @@ export class System {
       case "lose":
         target[column] = owner.after(value, move);
         return 1;
-      case "crash":
+      case "answer": {
+        const server = move.ending?.refusalLimit !== undefined && this.nodeAt(move.call!.target);
+        if (server) target[columns.actors + server.index] = server.refusing(this.valueOf(row, server), owner);
+        break;
+      }
+      case "crash": {
         this.made.crash = true;
         target[columns.crash]!++;
         target[column] = owner.after(value, move);
-        if (value.state.requests.length > 0) this.#editCallers(target, owner.crashEdit);
+        const edit = owner.callerEdits.crash(value.state);
+        if (edit) this.#editCallers(target, edit);
         return 1;
+      }
       case "fail":
         this.made.fail = true;
         target[columns.fail]!++;
@@ -305,7 +317,8 @@ export class System {
     const { owner, kind, call } = move;
     if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
     if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
-    if (kind === "crash" && this.valueOf(row, owner).state.requests.length > 0) return;
+    if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(this.valueOf(row, owner).state)))
+      return;
     if (kind === "connect" || kind === "refuse") return;
     const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
     const ownerColumn = columns.actors + owner.index;
@@ -394,7 +407,7 @@ export class System {
     }
   }
 
-  #answerOf({ ok, value }: Answer): NumberedAnswer {
-    return this.#answers.intern(`${Number(ok)}${value}`, (id) => ({ id, ok, value }));
+  #answerOf({ ok, value, isPartial }: Answer): NumberedAnswer {
+    return this.#answers.intern(`${isPartial ? "part" : Number(ok)}${value}`, (id) => ({ id, ok, value, isPartial }));
   }
 }

@@ -18,12 +18,12 @@ export class Traffic {
 
   /** The statuses of the HTTP responses that nodes have received from nodes that listen. */
   get statuses(): readonly number[] {
-    return Array.from(this.#responses, ({ value }) => (decode(value) as { status: number }).status);
+    return [...this.#responses].flatMap(({ value }) => (decode(value) as { status?: number }).status ?? []);
   }
 
   /** Call it for each distinct step of a node, with the node's state before that step. */
   add(state: NodeState, { kind, call }: Move<unknown>, effects: readonly NodeEffect[]): void {
-    if (kind === "answer" && call!.answer!.ok && call!.request.method === httpMethod)
+    if (kind === "answer" && call!.answer?.ok && call!.request.method === httpMethod)
       this.#responses.add(call!.answer!);
     for (const effect of effects) {
       if (effect.kind !== "call" || effect.call === abandoned || !this.#stores.has(effect.target)) continue;

@@ -19,8 +19,10 @@ export type BaseOrder = (typeof baseOrders)[number];
 /** The keys of the items of work, from front to back. */
 export type WorkQueue = readonly string[];
 
-const callKey = (node: number, { call, phase, target, request }: PendingCall): string =>
-  call === abandoned ? `${node} abandoned ${target} ${request.id}` : `${node} ${phase} ${call}`;
+const callKey = (node: number, { call, phase, target, request, slot }: PendingCall): string =>
+  call === abandoned
+    ? `${node} abandoned ${target} ${phase === "closing" ? `closing ${slot}` : request.id}`
+    : `${node} ${phase} ${call}`;
 
 /**
  * Identifies the work that a move completes, in every row in which that work is pending. The arrival of a call has the same

@@ -32,6 +32,7 @@ import type {
   NodeInput,
   NodeOptions,
   NodeState,
+  PartListener,
   PendingCall,
   StepResult,
   ThrowOrigin,
@@ -46,6 +47,7 @@ interface OpenCall {
   readonly effect: PendingCall;
   /** The original arguments, if some of them are functions. */
   readonly callbacks: readonly unknown[] | undefined;
+  readonly onPart: PartListener | undefined;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -120,7 +122,8 @@ export class NodeInstance {
         lane: () => this.lane,
       }),
       network: new NodeNetwork(runtime.hosts, options),
-      call: (target, method, args, site) => this.#call(target, method, args, site),
+      call: (target, method, args, site, onPart) => this.#call(target, method, args, site, onPart),
+      cancel: (onPart) => this.#cancel(onPart),
       threw: (origin, error) => this.#threw(origin, error),
     };
   }
@@ -168,6 +171,7 @@ export class NodeInstance {
       status,
       hasMethods: isService,
       takesHttp,
+      hasListened,
       isAlive,
       calls,
       resets: this.#connections?.resets ?? [],
@@ -209,6 +213,7 @@ export class NodeInstance {
     const taken = attempt(() => this.#take(input, method));
     if (!taken.ok) this.#threw("callback", taken.error);
     const drained = attempt(drainMicrotasks);
+    this.#services.network.flush();
     activity.end();
     this.#wasRefused = activity.refusal !== undefined;
     if (activity.refusal) throw activity.refusal;
@@ -241,9 +246,12 @@ export class NodeInstance {
       inNewContext(() => this.#runCallback(call, method!));
     } else if (input.kind === "timer") this.#services.timers.fire(input.timer);
     else if (input.kind === "disconnect") this.#connections!.disconnect(input.connection, input.isAbrupt);
+    else if (input.kind === "hangUp") inNewContext(() => this.#services.network.disconnect(input.request));
+    else if (input.isPartial) this.#calls.get(input.call)!.onPart?.(this.#decode(input.value), false);
     else {
-      const { effect, resolve, reject } = this.#calls.get(input.call)!;
+      const { effect, resolve, reject, onPart } = this.#calls.get(input.call)!;
       this.#calls.delete(input.call);
+      if (input.truncated) onPart!(this.#decode(input.truncated), true);
       const value = this.#decode(input.value);
       if (!input.ok && Object(value) === value) this.#failedCalls.set(value as object, effect.site);
       this.#services.network.hasSeenFailure ||= !input.ok;
@@ -278,10 +286,16 @@ export class NodeInstance {
     try {
       const { network } = this.#services;
       const isHttp = method === httpMethodOf(this.#options.name) && (method !== "fetch" || network.hasListened);
-      const { owner, value: serve } = isHttp ? memberAt(network, "serve") : memberAt(this.#result, method);
-      if (typeof serve !== "function") throw this.#missingMethod(method);
-      const value: unknown = await serve.apply(owner, this.#decode(args));
-      reply = { ok: true, value: this.#copy(value === owner ? undefined : value, `returns from ${method}`) };
+      if (isHttp) {
+        const sendPart = (part: unknown) =>
+          this.#emit({ kind: "reply", request, ok: true, value: encode(part), isPartial: true });
+        reply = { ok: true, value: encode(await network.serve(request, this.#decode(args) as never, sendPart)) };
+      } else {
+        const { owner, value: serve } = memberAt(this.#result, method);
+        if (typeof serve !== "function") throw this.#missingMethod(method);
+        const value: unknown = await serve.apply(owner, this.#decode(args));
+        reply = { ok: true, value: this.#copy(value === owner ? undefined : value, `returns from ${method}`) };
+      }
     } catch (error) {
       reply = { ok: false, value: encodeThrown(error), error };
     }
@@ -320,6 +334,7 @@ export class NodeInstance {
   #laneOf(input: NodeInput): number {
     const { lanes } = this.#options;
     if (!lanes || input.kind === "start" || input.kind === "disconnect") return 0;
+    if (input.kind === "hangUp") return laneOf(input.request);
     if (input.kind !== "request") return laneOf(input.kind === "timer" ? input.timer : input.call);
     const open = openLanesOf(this.describe());
     for (let count = 0; ; count++) {
@@ -333,7 +348,13 @@ export class NodeInstance {
     return decode(text, modules && ((key) => modules.prototypeOf(key)));
   }
 
-  #call(target: string, method: string, given: readonly unknown[], site?: CallSite): Promise<unknown> {
+  #call(
+    target: string,
+    method: string,
+    given: readonly unknown[],
+    site?: CallSite,
+    onPart?: PartListener,
+  ): Promise<unknown> {
     // Native work that was refused may still complete. Its callback must not end the process with an exception.
     if (this.#wasRefused && !currentActivity()) return new Promise(() => {});
     this.#running();
@@ -345,7 +366,15 @@ export class NodeInstance {
       : undefined;
     const data = callbacks ? given.map((one) => (isFunction(one) ? callbackMarker : one)) : given;
     const args = this.#copy(data, `passes to ${target}.${method}`);
-    return this.#await({ target, method, args, site: site ?? this.#site() }, callbacks);
+    return this.#await({ target, method, args, site: site ?? this.#site() }, callbacks, onPart);
+  }
+
+  #cancel(onPart: PartListener): void {
+    for (const [call, open] of this.#calls) {
+      if (open.onPart !== onPart) continue;
+      this.#calls.delete(call);
+      this.#emit({ kind: "cancel", call });
+    }
   }
 
   #hangUp(call: PendingCall): void {
@@ -354,17 +383,18 @@ export class NodeInstance {
     this.#effects.push({ kind: "call", ...call });
   }
 
-  #await(call: Omit<PendingCall, "call">, callbacks: OpenCall["callbacks"]): Promise<unknown> {
+  #await(call: Omit<PendingCall, "call">, callbacks: OpenCall["callbacks"], onPart?: PartListener): Promise<unknown> {
     this.#running();
     const effect = {
       kind: "call",
       ...call,
+      ...(onPart && { isHttp: true }),
       call: this.#calls.firstFree(this.lane),
       site: this.#site(() => call.site),
     } as const;
     this.#effects.push(effect);
     return new (userRealm().Promise)((resolve, reject) =>
-      this.#calls.set(effect.call, { effect, callbacks, resolve, reject }),
+      this.#calls.set(effect.call, { effect, callbacks, onPart, resolve, reject }),
     );
   }
 
@@ -428,7 +458,7 @@ export class NodeInstance {
 }
 
 /** Keeps what `AsyncLocalStorage.enterWith` sets from other nodes and requests. */
-const inNewContext = (start: () => Promise<void>): void => void new AsyncResource("VirtualNode").runInAsyncScope(start);
+const inNewContext = (start: () => unknown): void => void new AsyncResource("VirtualNode").runInAsyncScope(start);
 
 export const sharingAdvice =
   "The search runs a node's function many times, so everything that the node changes must be created inside that function, " +

@@ -400,7 +400,9 @@ function prefixesOf(history: History): readonly History[] {
 
 function inputKey(input: NodeInput): string {
   const head = `${input.kind} ${input.random ?? ""} `;
-  if (input.kind === "answer") return `${head}${input.call} ${input.ok} ${input.value}`;
+  if (input.kind === "answer")
+    return `${head}${input.call} ${input.isPartial ? "part" : input.ok} ${input.value}${input.truncated ?? ""}`;
+  if (input.kind === "hangUp") return `${head}${input.request}`;
   if (input.kind === "disconnect") return `${head}${input.isAbrupt} ${input.connection}`;
   if (input.kind === "callback") return `${head}${input.call} ${input.key}`;
   if (input.kind === "request") return `${head}${JSON.stringify(input.method)} ${input.args}`;

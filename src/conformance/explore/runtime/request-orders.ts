@@ -115,6 +115,7 @@ function isPlatformObject(object: object): boolean {
 }
 
 function laneOfEffect(effect: NodeEffect): number | undefined {
+  if (effect.kind === "cancel") return laneOf(effect.call);
   if ("request" in effect) return laneOf(effect.request);
   return "timer" in effect ? laneOf(effect.timer) : undefined;
 }

@@ -30,6 +30,7 @@ export interface Request {
   readonly args: Encoded;
   /** Set if it goes to a server. */
   readonly connection: string | undefined;
+  readonly isHttp?: boolean | undefined;
   /** Whether a function is among the arguments. */
   readonly hasCallback: boolean;
   /** Calls a method with those arguments, in a new instance of the caller. `settled` is undefined if it has to wait. */
@@ -49,6 +50,8 @@ export interface StoreContext {
 export interface Answer {
   readonly ok: boolean;
   readonly value: Encoded;
+  /** Set if it is a part of an HTTP response, and another answer follows. */
+  readonly isPartial?: boolean | undefined;
 }
 
 export interface StoreStep {

@@ -82,14 +82,19 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
 }
 
 function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
-  const requests = new Map<number, MessageData>();
-  const answers = new Map<number, MessageData>();
+  // By the id of their call. An HTTP response can have several parts, which arrive in order.
+  const requests = new Map<number, MessageData[]>();
+  const answers = new Map<number, MessageData[]>();
   /** The calls whose callers no longer wait for an answer. */
   const abandoned = new Set<number>();
   const calls: TraceCall[] = [];
-  function end(among: Map<number, MessageData>, id: number, step: number, fate: MessageData["fate"]): void {
-    const message = among.get(id);
-    if (message?.fate === "in flight") among.set(id, { ...message, end: step, fate });
+  function end(among: Map<number, MessageData[]>, id: number, step: number, fate: MessageData["fate"]): void {
+    const messages = among.get(id) ?? [];
+    for (const [at, message] of messages.entries()) {
+      if (message.fate !== "in flight") continue;
+      messages[at] = { ...message, end: step, fate };
+      if (fate === "received") return;
+    }
   }
   function abandon(id: number, step: number): void {
     abandoned.add(id);
@@ -100,22 +105,27 @@ function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
     const sent = { origin: "sent", begin: step, fate: "in flight" } as const;
     if (event.kind === "arrive") end(requests, event.call.id, step, "received");
     else if (event.kind === "lose") end(requests, event.call.id, step, "lost");
-    else if (event.kind === "answer") end(answers, event.call.id, step, "received");
-    else if (event.kind === "fail") abandon(event.call.id, step);
+    else if (event.kind === "answer") {
+      // A request that a crashed server refuses never arrives.
+      end(requests, event.call.id, step, "lost");
+      end(answers, event.call.id, step, "received");
+    } else if (event.kind === "fail") abandon(event.call.id, step);
     else if (event.kind === "crash") for (const { id, from } of calls) if (from === actor) abandon(id, step);
     for (const effect of effects) {
+      if (effect.kind === "abort") abandon(effect.call.id, step);
       if (effect.kind !== "call" && effect.kind !== "reply") continue;
       const { id, from, to, method } = effect.call;
       if (effect.kind === "call") {
         calls.push(effect.call);
-        requests.set(id, { ...sent, from, to, name: method, text: methodText(effect.call) });
+        requests.set(id, [{ ...sent, from, to, name: method, text: methodText(effect.call) }]);
       } else if (!abandoned.has(id)) {
         const name = "error" in effect.answer ? "error" : "result";
-        answers.set(id, { ...sent, from: to, to: from, name, text: answerText(effect.answer, effect.call) });
+        const answer = { ...sent, from: to, to: from, name, text: answerText(effect.answer, effect.call) };
+        answers.set(id, [...(answers.get(id) ?? []), answer]);
       }
     }
   }
-  return markLate([...requests.values(), ...answers.values()].sort((a, b) => a.begin - b.begin));
+  return markLate([...requests.values(), ...answers.values()].flat().sort((a, b) => a.begin - b.begin));
 }
 
 /** The state before the first step and after each one. It has the values that change somewhere in the trace. */

@@ -22,6 +22,11 @@ const routes = {
   gzip: (response) => response.setHeader("content-encoding", "gzip").end(gzipSync("text")),
   brotli: (response) => response.setHeader("content-encoding", "br").end(brotliCompressSync("text")),
   chunks: (response) => response.write("a\r\n0\r\n", () => setTimeout(() => response.end("é"), 1)),
+  gzipParts(response) {
+    const bytes = gzipSync("some longer text");
+    response.setHeader("content-encoding", "gzip").write(bytes.subarray(0, 18));
+    setTimeout(() => response.end(bytes.subarray(18)), 1);
+  },
   pipe: (response, request) => request.pipe(response),
   empty: (response) => response.writeHead(204).end(),
   hints: (response) => response.writeEarlyHints({ link: "</a>; rel=preload" }, () => response.end("late")),
@@ -41,7 +46,7 @@ async function viaFetch(...given) {
     const body = Buffer.from(await response.arrayBuffer()).toString("latin1");
     return [status, statusText, redirected, new URL(url).pathname, ownHeaders([...headers]), body];
   } catch (error) {
-    return String(error);
+    return `${error} (${error.cause?.code})`.replace(/@.*/, "");
   }
 }
 
@@ -85,5 +90,46 @@ export async function exchangeAll(origin) {
   results.push(await viaFetch(new Request(`${origin}/echo`, post(Uint8Array.of(255)))));
   results.push(await viaFetch(`${origin}/echo`, { body: "a" }));
   results.push(await viaHttp(`${origin}/silent`, { timeout: 5 }));
+  return results;
+}
+
+export async function misuseFetch(origin) {
+  const url = `${origin}/echo`;
+  const request = new Request(url, post("once"));
+  const stream = ReadableStream.from([Buffer.from("once")]);
+  const badHeaders = [
+    ["content-length", "9"],
+    ["content-length", "x"],
+    ["transfer-encoding", "chunked"],
+    ["expect", "1"],
+    ["a b", ""],
+  ];
+  const results = [];
+  for (const given of [
+    [request],
+    [request],
+    [url, post(stream, { duplex: undefined })],
+    [url, post(stream)],
+    [url, post(stream)],
+    [`${origin}/redirect?307`, post(Readable.from(["a"]))],
+    [url, new Request(url, { method: "DELETE" })],
+    ["/echo"],
+    [url.replace("//", "//user:password@")],
+    [url.replace("http", "ftp")],
+    [url, { body: form() }],
+    [url, { redirect: "never" }],
+    [url, { signal: {} }],
+    [url, { signal: AbortSignal.abort("early") }],
+    [url, { headers: { "content-length": "3" } }],
+    ...["put", "purge", "TRACE"].map((method) => [url, { method }]),
+    ...badHeaders.map((header) => [`${origin}/silent`, post("abc", { headers: [header] })]),
+  ])
+    results.push(await viaFetch(...given));
+  for (const read of [(response) => response.text(), (response) => response.body.getReader().read()]) {
+    const controller = new AbortController();
+    const response = await fetch(new Request(url), { signal: controller.signal });
+    controller.abort(new Error("reason"));
+    results.push(await read(response).catch(String));
+  }
   return results;
 }

@@ -6,7 +6,7 @@ import https from "node:https";
 import net from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { explore } from "../../../../src/index.ts";
-import { createServer, exchangeAll, viaHttp } from "./http-exchanges.mjs";
+import { createServer, exchangeAll, misuseFetch, viaHttp } from "./http-exchanges.mjs";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "./outcomes.ts";
 
 const serve = (text, port = 3000) => http.createServer((_, response) => response.end(text)).listen(port);
@@ -20,20 +20,23 @@ const client = () => get();
 const resultsOf = async (nodes, more = {}) =>
   (await endsOf({ nodes: { client, ...nodes }, ...more }, ({ client }) => client)).map((end) => JSON.parse(end));
 
-it("gives the results of real HTTP", async () => {
+it.each([
+  ["exchanges", exchangeAll],
+  ["mistakes with `fetch`", misuseFetch],
+])("gives the results of real HTTP: %s", async (_, run) => {
   const real = createServer();
   await once(real.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => real.close().closeAllConnections());
-  const expected = await exchangeAll(`http://127.0.0.1:${real.address().port}`);
-  const nodes = { shop: () => createServer().listen(80), client: () => exchangeAll("http://shop") };
+  const expected = await run(`http://127.0.0.1:${real.address().port}`);
+  const nodes = { shop: () => createServer().listen(80), client: () => run("http://shop") };
   expect(await resultsOf(nodes)).toEqual([expected]);
-  expect(await exchangeAll(`http://127.0.0.1:${real.address().port}`)).toEqual(expected);
+  expect(await run(`http://127.0.0.1:${real.address().port}`)).toEqual(expected);
 });
 
 describe.each([
   ["fetch", client],
   ["node:http", () => viaHttp("http://shop/").then((result) => (Array.isArray(result) ? result[3] : result))],
-])("a request of %s", (_, client) => {
+])("a request of %s", (name, client) => {
   it("takes two steps, sets no timer, and can be replayed", async () => {
     const options = { nodes: { shop, client }, atEnd: () => false };
     const { steps, replay } = await counterexampleOf(options);
@@ -42,9 +45,11 @@ describe.each([
     expect((await counterexampleOf({ ...options, replay })).steps).toEqual(steps);
   });
 
-  it.each(["fail", "crash"])("is reset by the fault `%s`", async (fault) => {
+  it.each(["fail", "crash"])("gets the errors of the fault `%s`", async (fault) => {
     const shop = () => void http.createServer((_, response) => sleep(5).then(() => response.end("ok"))).listen(80);
-    expect(await resultsOf({ shop, client }, { faults: { [fault]: 1 } })).toEqual(["ECONNRESET", "ok"]);
+    const afterCrash = ["ECONNREFUSED", "ECONNRESET", ...(name === "fetch" ? ["UND_ERR_SOCKET"] : [])];
+    const errors = fault === "crash" ? afterCrash : ["ECONNRESET"];
+    expect(await resultsOf({ shop, client }, { faults: { [fault]: 1 } })).toEqual([...errors, "ok"]);
   });
 
   it("waits for a start-up that outlasts the node's function", async () => {
@@ -85,7 +90,7 @@ describe("a server", () => {
 
   it.each([
     [false, "last", 5],
-    [true, "ECONNRESET", 0],
+    [true, "UND_ERR_SOCKET", 0],
   ])("closes when its requests have ended (forced: %s)", async (isForced, first, time) => {
     async function shop() {
       const server = http.createServer((_, response) => {
@@ -144,6 +149,21 @@ describe("the store `http`", () => {
     ]);
   });
 
+  it("gets only what the real `fetch` would send", async () => {
+    const send = (url, init) =>
+      fetch(url, init).then(
+        (response) => response.json(),
+        ({ name }) => name,
+      );
+    const url = "https://bank.invalid/";
+    const client = async () => [
+      await send(url, { method: "PUT", body: {} }),
+      await send(url, { body: "" }),
+      await send("/"),
+    ];
+    expect(await resultsOf({ client }, { stores })).toEqual([[[url, "[object Object]"], "TypeError", "TypeError"]]);
+  });
+
   it("gets those for a node that never listens, also in a saved failure", async () => {
     const options = { stores, nodes: { client, shop() {} }, always: ({ client }) => !client?.includes("shop") };
     const { replay } = await counterexampleOf(options);
@@ -169,8 +189,6 @@ describe("the store `http`", () => {
   });
 });
 
-const events = (_, response) => response.setHeader("content-type", "text/event-stream").write("data: 1\n\n");
-
 it.each([
   [
     "upgrades an HTTP connection to websocket",
@@ -181,7 +199,6 @@ it.each([
   ["starts an HTTP/2 server", { shop: () => http2.createServer().listen(0, "127.0.0.1") }],
   ["Raw TCP and TLS servers", { shop: () => net.createServer().listen(0, "127.0.0.1") }],
   ["listens on a Unix socket", { shop: () => serve("", "shop.sock") }],
-  ["streams server-sent events", { shop: () => http.createServer(events).listen(0) }],
 ])("refuses by name: %s", async (text, nodes) => {
   const outcome = await outcomeOf({ nodes: { shop, client, ...nodes } });
   expect(outcome).toMatchObject({ verdict: "error", message: expect.stringContaining(text) });

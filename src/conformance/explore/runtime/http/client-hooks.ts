@@ -1,27 +1,31 @@
 /** Turns each request of `node:http` and `node:https` into a call. Agents are bypassed, since instances may share them. */
-import type { ClientRequest, RequestOptions } from "node:http";
+import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
 import type { Socket } from "node:net";
 import { callerSite } from "../errors/source-lines.ts";
 import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
-import { httpMethodOf } from "./hosts.ts";
+import { closedFields, isConnectionClosed } from "./connection-errors.ts";
+import { type ResponseListener, startExchange } from "./exchange.ts";
 import { firstDynamicPort, MemorySocket } from "./memory-socket.ts";
 import {
   bodyField,
   bytesOf,
+  chunksOf,
   connectionHeaders,
+  formatHead,
   formatMessage,
   type Head,
   type HttpReply,
   hasNoBody,
   readBody,
   readHead,
-  replyOf,
+  readSize,
   withoutHeaders,
 } from "./messages.ts";
-import { suspendParser } from "./parsers.ts";
-import { wholeMessageAdvice } from "./serve-request.ts";
+import { releaseParser, suspendParser } from "./parsers.ts";
+
+const wholeRequestAdvice = "The search delivers each HTTP/1.1 request whole, as one message.";
 
 function urlOf({ protocol, host, path }: ClientRequest, port: number): string {
   // A request for a proxy has the whole URL as its path.
@@ -36,9 +40,47 @@ function unsupportedUse({ words: [method], headers }: Head): string | undefined 
   return headers.expect ? `sends \`Expect: ${headers.expect}\`` : undefined;
 }
 
-function formatReply(method: string, { status, statusText, headers, body }: HttpReply): Buffer {
-  const reason = statusText ?? process.getBuiltinModule("node:http").STATUS_CODES[status] ?? "";
-  return formatMessage(`HTTP/1.1 ${status} ${reason}`, headers, hasNoBody(method, status) ? undefined : bytesOf(body));
+const statusLine = ({ status, statusText }: HttpReply): string =>
+  `HTTP/1.1 ${status} ${statusText ?? process.getBuiltinModule("node:http").STATUS_CODES[status] ?? ""}`;
+
+/**
+ * Passes a response to Node's client. A parser cannot be kept between steps (see `parsers.ts`), so it reads only a response
+ * that comes in one chunk, or else the head. The chunks then go straight to the `IncomingMessage`. Each event runs in a tick,
+ * where what a listener throws is an uncaught exception.
+ */
+function responseListener(request: ClientRequest, socket: MemorySocket, resumeParser: () => void): ResponseListener {
+  const response = (): (IncomingMessage & { readonly _dumped: boolean }) | null => Reflect.get(request, "res");
+  const inTick =
+    <Given extends unknown[]>(run: (...given: Given) => void) =>
+    (...given: Given) =>
+      realNextTick(() => socket.destroyed || run(...given));
+  return {
+    head: inTick((reply, isWhole) => {
+      const body = hasNoBody(request.method, reply.status) ? undefined : bytesOf(reply.body);
+      if (isWhole) socket.endTimeouts();
+      request.shouldKeepAlive = false;
+      resumeParser();
+      if (!body || (isWhole && body.length <= readSize))
+        return void socket.emit("data", formatMessage(statusLine(reply), reply.headers, body));
+      const framing = "content-length" in reply.headers ? undefined : { "transfer-encoding": "chunked" };
+      socket.emit("data", formatHead(statusLine(reply), { ...reply.headers, ...framing }));
+      releaseParser(socket, request);
+    }),
+    data: inTick((bytes, isLast) => {
+      const message = response();
+      if (!message || message.complete) return;
+      if (isLast) socket.endTimeouts();
+      else socket.setTimeout(socket.timeout);
+      for (const chunk of chunksOf(bytes)) if (!message._dumped) message.push(chunk);
+      message.complete = isLast;
+      if (isLast) message.push(null);
+    }),
+    error: inTick((error) => {
+      if (!isConnectionClosed(error)) socket.destroy(error as Error);
+      // After the headers, only the response reports that the connection was closed.
+      else socket.destroy(response() ? undefined : Object.assign(error, closedFields.http));
+    }),
+  };
 }
 
 const addRequest: Substitute = ({ activity, self }, request: ClientRequest, options: RequestOptions) => {
@@ -53,27 +95,21 @@ const addRequest: Substitute = ({ activity, self }, request: ClientRequest, opti
   const site = activity.isReplay ? undefined : outsideActivity(callerSite);
   let resumeParser: () => void;
 
-  function receive(value: unknown): void {
-    if (socket.destroyed) return;
-    socket.endTimeouts();
-    request.shouldKeepAlive = false;
-    resumeParser();
-    socket.emit(
-      "data",
-      formatReply(method, node.network.hosts.isServer(target) ? (value as HttpReply) : replyOf(value)),
-    );
-  }
-
   function send(bytes: Buffer): boolean {
     const head = readHead(bytes);
     const unsupported = head && unsupportedUse(head);
-    if (unsupported) throw currentActivity()!.refuse("io", unsupported, wholeMessageAdvice, site);
+    if (unsupported) throw currentActivity()!.refuse("io", unsupported, wholeRequestAdvice, site);
     const body = head && readBody(head, true);
-    if (!body) return false;
+    if (!head || !body?.isComplete) return false;
     const headers = withoutHeaders(head.headers, connectionHeaders);
-    node.call(target, httpMethodOf(target), [url, { method, headers, ...bodyField(body) }], site).then(
-      (value) => realNextTick(receive, value),
-      (error) => socket.destroy(error),
+    const outgoing = { target, url, request: { method, headers, ...bodyField(body.bytes) }, site };
+    socket.once(
+      "close",
+      startExchange(
+        node,
+        outgoing,
+        responseListener(request, socket, () => resumeParser()),
+      ),
     );
     return true;
   }

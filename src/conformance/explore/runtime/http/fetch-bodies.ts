@@ -1,6 +1,6 @@
 /** Encodes and decodes bodies as `fetch` does, within the running step. */
 import { outsideActivity } from "../step/activity.ts";
-import { bytesOf, type HttpReply, isBytes } from "./messages.ts";
+import { bytesOf, type HeaderFields } from "./messages.ts";
 
 /** Node's own boundary is random. */
 const boundary = "----formdata-lockstep-7d1c59e04b";
@@ -9,15 +9,13 @@ const tagOf = (value: unknown): string => Object.prototype.toString.call(value).
 const isBlob = (value: unknown): value is Blob => /^(?:Blob|File)$/.test(tagOf(value));
 const isForm = (value: unknown): value is FormData => tagOf(value) === "FormData";
 
-/** Whether a body needs `readContent`. */
-export const isStreamed = (body: unknown): boolean =>
-  isBlob(body) || isForm(body) || Symbol.asyncIterator in Object(body);
+/** Whether a body is a blob, or a form, which may contain blobs. */
+export const hasBlobs = (body: unknown): boolean => isBlob(body) || isForm(body);
 
-export function contentTypeOf(body: unknown): string | undefined {
+/** The content type of a blob or a form. Undefined for other bodies. */
+export function blobTypeOf(body: unknown): string | undefined {
   if (isForm(body)) return `multipart/form-data; boundary=${boundary}`;
-  if (isBlob(body)) return body.type || undefined;
-  if (body instanceof URLSearchParams) return "application/x-www-form-urlencoded;charset=UTF-8";
-  return body === undefined || isBytes(body) || isStreamed(body) ? undefined : "text/plain;charset=UTF-8";
+  return isBlob(body) ? body.type : undefined;
 }
 
 function partsOf(form: FormData): readonly unknown[] {
@@ -46,9 +44,23 @@ const decoders = new Map<string, "unzipSync" | "brotliDecompressSync">([
   ["br", "brotliDecompressSync"],
 ]);
 
-export function decompressedBody({ headers, body }: HttpReply): Buffer {
+/**
+ * Returns a function from the next bytes of a compressed body to the next bytes of its content. Undefined if the body is
+ * not compressed. It decodes from the start each time, since a stream of `zlib` would take steps of its own.
+ */
+export function decompressorFor(headers: HeaderFields): ((bytes: Buffer) => Buffer) | undefined {
   const codings = String(headers["content-encoding"]).toLowerCase().split(/, */);
-  if (body === undefined || !codings.every((coding) => decoders.has(coding))) return bytesOf(body);
+  if (!codings.every((coding) => decoders.has(coding))) return undefined;
   const zlib = process.getBuiltinModule("node:zlib");
-  return codings.reduceRight<Buffer>((bytes, coding) => zlib[decoders.get(coding)!](bytes), bytesOf(body));
+  const { BROTLI_OPERATION_FLUSH, Z_SYNC_FLUSH } = zlib.constants;
+  const decode = (bytes: Buffer, coding: string): Buffer =>
+    zlib[decoders.get(coding)!](bytes, { finishFlush: coding === "br" ? BROTLI_OPERATION_FLUSH : Z_SYNC_FLUSH });
+  const received: Buffer[] = [];
+  let returned = 0;
+  return (bytes) => {
+    received.push(bytes);
+    const added = codings.reduceRight(decode, Buffer.concat(received)).subarray(returned);
+    returned += added.length;
+    return added;
+  };
 }

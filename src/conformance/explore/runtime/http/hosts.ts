@@ -13,6 +13,11 @@ export const httpMethod = "http:fetch";
 export const httpMethodOf = (target: string): string => (target === defaultTarget ? "fetch" : httpMethod);
 
 export class HttpHosts {
+  /**
+   * Whether a request is a call like any other, as the saved failures of formats 1 and 2 expect: its response arrives whole,
+   * every failure is `ECONNRESET`, a crashed server refuses nothing, and an abort reaches no server.
+   */
+  usesPlainCalls = false;
   readonly #roles = new Map<string, "assumed" | "server" | "other">();
 
   isServer(node: string): boolean {

@@ -20,6 +20,7 @@ export class MemorySocket extends Duplex {
   readonly remoteFamily = "IPv4";
   declare readonly localPort: number;
   timeout = 0;
+  wasReset = false;
   /** Receives all the bytes so far after each write. It returns true when it has a whole message. */
   #read: ((bytes: Buffer, hasEnded: boolean) => boolean) | undefined;
   #written = Buffer.alloc(0);
@@ -84,6 +85,7 @@ export class MemorySocket extends Duplex {
   }
 
   resetAndDestroy(): this {
+    this.wasReset = true;
     return this.destroy();
   }
 

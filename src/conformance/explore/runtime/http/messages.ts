@@ -11,6 +11,7 @@ export interface HttpRequest {
   readonly body?: unknown;
 }
 
+/** A response, or its first part. The later parts have only a `body`. */
 export interface HttpReply {
   readonly status: number;
   readonly statusText?: string;
@@ -42,6 +43,14 @@ export function bytesOf(body: unknown): Buffer {
 /** A body is text where that loses nothing, so that stores and traces can read it. */
 export const bodyField = (bytes: Buffer): { readonly body?: string | Buffer } =>
   bytes.length === 0 ? {} : { body: isUtf8(bytes) ? bytes.toString() : bytes };
+
+/** The most that Node reads from a socket at once. */
+export const readSize = 65_536;
+
+export const chunksOf = (bytes: Buffer): readonly Buffer[] =>
+  Array.from({ length: Math.ceil(bytes.length / readSize) }, (_, at) =>
+    bytes.subarray(at * readSize, (at + 1) * readSize),
+  );
 
 export const headerList = (headers: HeaderFields): [string, string][] =>
   Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value): [string, string] => [name, value]));
@@ -81,10 +90,14 @@ export function replyOf(value: unknown): HttpReply {
   return { status, statusText, headers, body: isText ? body : JSON.stringify(body) };
 }
 
+export function formatHead(firstLine: string, headers: HeaderFields): Buffer {
+  const lines = [firstLine, ...headerList(headers).map((field) => field.join(": ")), "", ""];
+  return Buffer.from(lines.join("\r\n"), "latin1");
+}
+
 export function formatMessage(firstLine: string, headers: HeaderFields, body: Buffer | undefined): Buffer {
   const all = { ...withoutHeaders(headers, connectionHeaders), ...(body && { "content-length": `${body.length}` }) };
-  const lines = [firstLine, ...headerList(all).map((field) => field.join(": ")), "", ""];
-  return Buffer.concat([Buffer.from(lines.join("\r\n"), "latin1"), ...(body ? [body] : [])]);
+  return Buffer.concat([formatHead(firstLine, all), ...(body ? [body] : [])]);
 }
 
 /** Reads what Node has written, and skips interim responses. Undefined while the head is incomplete. */
@@ -98,18 +111,20 @@ export function readHead(bytes: Buffer): Head | undefined {
   return { words: first!.split(" "), headers, rest };
 }
 
-/** Undefined while the body is incomplete. One without a declared length is complete if `hasEnded`. */
-export function readBody({ headers, rest }: Head, hasEnded: boolean): Buffer | undefined {
+/** The body so far. One without a declared length is complete if `hasEnded`. */
+export function readBody(
+  { headers, rest }: Head,
+  hasEnded: boolean,
+): { readonly bytes: Buffer; readonly isComplete: boolean } {
   if (!/chunked/i.test(String(headers["transfer-encoding"]))) {
     const length = Number(headers["content-length"] ?? (hasEnded ? rest.length : Infinity));
-    return rest.length >= length ? rest.subarray(0, length) : undefined;
+    return { bytes: rest.subarray(0, length), isComplete: rest.length >= length };
   }
   const chunks: Buffer[] = [];
   for (let at = 0; ; ) {
     const start = rest.indexOf("\r\n", at) + 2;
     const size = Number.parseInt(rest.toString("latin1", at, start), 16);
-    if (start < 2 || !(size >= 0)) return undefined;
-    if (size === 0) return Buffer.concat(chunks);
+    if (start < 2 || !(size > 0)) return { bytes: Buffer.concat(chunks), isComplete: size === 0 };
     chunks.push(rest.subarray(start, start + size));
     at = start + size + 2;
   }

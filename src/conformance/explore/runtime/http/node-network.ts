@@ -4,17 +4,16 @@ import { callingPackages, currentFrames } from "../errors/source-lines.ts";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
 import type { Network } from "../step/network.ts";
 import type { NodeOptions } from "../step/steps.ts";
+import { connectionRefused, portOf } from "./connection-errors.ts";
 import { defaultTarget, type HttpHosts } from "./hosts.ts";
 import type { MemorySocket } from "./memory-socket.ts";
-import { type HttpReply, type HttpRequest, networkError } from "./messages.ts";
-import { serveRequest } from "./serve-request.ts";
+import type { HttpRequest } from "./messages.ts";
+import { type ReplyPart, ServedRequest } from "./serve-request.ts";
 
 const targetAdvice =
   "Add a store named `http` whose method `fetch(url, { method, headers, body })` returns `{ status, headers, body }`. " +
   "To reach a node that listens, use its name as the host. To accept every request, add to the stores:\n\n" +
   "  http: { fetch: () => ({ status: 200, body: {} }) },";
-
-const portOf = ({ port, protocol }: URL): number => Number(port) || (protocol === "https:" ? 443 : 80);
 
 export class NodeNetwork implements Network {
   readonly hosts: HttpHosts;
@@ -24,6 +23,8 @@ export class NodeNetwork implements Network {
   /** Whether a call of the node has failed, which may be why it does not listen. */
   hasSeenFailure = false;
   readonly #options: NodeOptions;
+  /** The requests whose responses are incomplete, by the node's numbers for them. */
+  readonly #served = new Map<number, ServedRequest>();
 
   constructor(hosts: HttpHosts, options: NodeOptions) {
     this.hosts = hosts;
@@ -53,7 +54,12 @@ export class NodeNetwork implements Network {
     throw currentActivity()!.refuse("io", what, `No node serves ${url?.host ?? address}${origin}. ${targetAdvice}`);
   }
 
-  serve(address: string, request: HttpRequest): Promise<HttpReply> {
+  /** Resolves with the last part of the response. `sendPart` gets the earlier ones. */
+  serve(
+    id: number,
+    [address, request]: [string, HttpRequest],
+    sendPart: (part: ReplyPart) => void,
+  ): Promise<ReplyPart> {
     const { name } = this.#options;
     const url = new URL(address, "http://localhost");
     const takesAnyPort = url.port === "" || name === defaultTarget;
@@ -61,11 +67,28 @@ export class NodeNetwork implements Network {
     const server = this.servers.get(port!);
     if (!server) {
       if (!this.hasSeenFailure) this.hosts.verify([name]);
-      throw networkError(`connect ECONNREFUSED ${url.hostname}:${portOf(url)}`, "ECONNREFUSED");
+      throw connectionRefused(url);
     }
     // `URL` would normalize the path, which `node:http` sends as it is.
     const path = address.replace(/^\w+:\/\/[^/?]*\/?/, "/");
     const headers = { host: url.host, ...request.headers };
-    return serveRequest({ server, port: port!, connections: this.connections }, path, { ...request, headers });
+    const listener = { server, port: port!, connections: this.connections };
+    const served = new ServedRequest(
+      listener,
+      path,
+      { ...request, headers },
+      this.hosts.usesPlainCalls ? undefined : sendPart,
+    );
+    this.#served.set(id, served);
+    return served.reply.finally(() => this.#served.delete(id));
+  }
+
+  flush(): void {
+    for (const served of this.#served.values()) served.flush();
+  }
+
+  /** Has no effect on a request that the node `http` answers with its method `fetch`. */
+  disconnect(id: number): void {
+    this.#served.get(id)?.disconnect();
   }
 }

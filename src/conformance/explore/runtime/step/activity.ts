@@ -6,7 +6,7 @@ import type { NodeConnections } from "./connections.ts";
 import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import type { RandomStream } from "./random-stream.ts";
-import type { ThrowOrigin } from "./steps.ts";
+import type { PartListener, ThrowOrigin } from "./steps.ts";
 import type { VirtualTimers } from "./virtual-timers.ts";
 
 /** What only a node can do, and not a store or a check. */
@@ -17,7 +17,15 @@ export interface NodeServices {
   /** Undefined if no store is a server. */
   readonly connections: NodeConnections | undefined;
   readonly network: Network;
-  call(target: string, method: string, args: readonly unknown[], site?: CallSite): Promise<unknown>;
+  call(
+    target: string,
+    method: string,
+    args: readonly unknown[],
+    site?: CallSite,
+    onPart?: PartListener,
+  ): Promise<unknown>;
+  /** Stops waiting for the call that has this listener, if it is still open. Its promise never settles. */
+  cancel(onPart: PartListener): void;
   threw(origin: ThrowOrigin, error: unknown): void;
 }
 

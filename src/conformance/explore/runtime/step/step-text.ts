@@ -13,6 +13,7 @@ export function inputText(input: NodeInput, calls: readonly PendingCall[]): stri
   if (input.kind === "start") return "its start";
   if (input.kind === "disconnect") return "the end of a connection";
   if (input.kind === "timer") return "a timer";
+  if (input.kind === "hangUp") return "the end of a client's connection";
   if (input.kind === "request") return `a call of ${input.method}(${describeArguments(input.args, maxLength)})`;
   const call = calls.find((one) => one.call === input.call);
   if (input.kind === "callback") return `the callback of ${call ? callText(call) : "a call"}`;
@@ -25,6 +26,8 @@ export function effectText(effect: NodeEffect | undefined): string {
       return "does nothing more";
     case "call":
       return `calls ${callText(effect)}`;
+    case "cancel":
+      return "aborts a request";
     case "accept":
       return "accepts the call";
     case "reply":

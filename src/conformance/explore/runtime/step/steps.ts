@@ -7,7 +7,18 @@ import type { NodeProcess, ProcessOptions } from "./node-process.ts";
 export type NodeInput = (
   | { readonly kind: "start" }
   /** If `ok` is false, the call rejects with the value. */
-  | { readonly kind: "answer"; readonly call: number; readonly ok: boolean; readonly value: Encoded }
+  | {
+      readonly kind: "answer";
+      readonly call: number;
+      readonly ok: boolean;
+      readonly value: Encoded;
+      /** Set if the value is a part of an HTTP response, after which the call stays open. */
+      readonly isPartial?: boolean | undefined;
+      /** For a failure, the part of an HTTP response of which only the beginning has arrived. */
+      readonly truncated?: Encoded | undefined;
+    }
+  /** The client of an open HTTP request has closed its connection. */
+  | { readonly kind: "hangUp"; readonly request: number }
   /** An incoming call of a method of what the node's function returned. */
   | { readonly kind: "request"; readonly method: string; readonly args: Encoded }
   | { readonly kind: "timer"; readonly timer: number }
@@ -23,6 +34,9 @@ export type NodeInput = (
   readonly random?: readonly number[];
 };
 
+/** Receives each part of an answer but the last. If `isTruncated`, only its beginning has arrived, and the call then fails. */
+export type PartListener = (value: unknown, isTruncated: boolean) => void;
+
 export const immediate = "immediate";
 
 /** The number of a call that its caller does not await, because it has crashed or given up. The call may still arrive. */
@@ -36,6 +50,8 @@ export interface PendingCall {
   readonly site: CallSite;
   /** Set if it goes to a server (see `connections.ts`). An `abandoned` call ends its connection. */
   readonly connection?: string;
+  /** Set for an HTTP request, which has a connection of its own, unless `HttpHosts.usesPlainCalls`. */
+  readonly isHttp?: boolean;
 }
 
 /** Where an exception came from: the node's function, a timer or tick callback, or a promise without a handler. */
@@ -44,6 +60,8 @@ export type ThrowOrigin = "main" | "callback" | "rejection";
 /** Calls, timers and requests each get the smallest number that the node is not using for that kind. */
 export type NodeEffect =
   | ({ readonly kind: "call" } & PendingCall)
+  /** The node has aborted an HTTP request. */
+  | { readonly kind: "cancel"; readonly call: number }
   /** The first effect of a `request` input. */
   | { readonly kind: "accept"; readonly request: number }
   | {
@@ -52,6 +70,8 @@ export type NodeEffect =
       readonly ok: boolean;
       readonly value: Encoded;
       readonly error?: unknown;
+      /** Set if more of an HTTP response follows, so that the request stays open. */
+      readonly isPartial?: boolean;
     }
   /** Replaces a running timer with that number. A timer fires once; an interval sets itself again. */
   | {
@@ -89,6 +109,7 @@ export interface NodeState {
   readonly hasMethods: boolean;
   /** Whether an HTTP request can arrive: the node has listened, or has finished starting without doing so. */
   readonly takesHttp: boolean;
+  readonly hasListened: boolean;
   /** Whether a real process would go on: it serves calls, awaits one, or has a timer that was not `unref`ed. */
   readonly isAlive: boolean;
   /** The calls that have no answer yet. */

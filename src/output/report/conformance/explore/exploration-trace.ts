@@ -234,7 +234,7 @@ const endingText = (answer: TraceAnswer, call: TraceCall): string =>
   "error" in answer
     ? `throws ${answerText(answer, call)}`
     : answer.value
-      ? `returns ${answerText(answer, call)}`
+      ? `${answer.isPartial ? "streams" : "returns"} ${answerText(answer, call)}`
       : "resolves";
 
 const milliseconds = (ms: number): string => `${count(ms)} ms`;
@@ -249,12 +249,15 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
     case "start":
       return event.isRestart ? "restarts" : "starts";
     case "arrive":
+      if (event.isDisconnect) return `notices that ${event.call.from} has closed ${callName(event.call)}`;
       return `runs ${methodText(event.call)}${namesCallers ? ` for ${event.call.from}` : ""}${event.isAbandoned ? " (abandoned)" : ""}`;
     case "answer":
       return `${callName(event.call)} ${endingText(event.answer, event.call)}`;
     case "fail":
+      if (event.isTruncated) return `${callName(event.call)} fails within its response`;
       return `${callName(event.call)} fails ${event.hasArrived ? "after" : "before"} it arrives`;
     case "lose":
+      if (event.isDisconnect) return `never notices that ${event.call.from} has closed ${callName(event.call)}`;
       return `${callName(event.call)} from ${event.call.from} is lost`;
     case "timer":
       return `${timerText(event)} ${isPooled(event) ? "completes" : "fires"}`;
@@ -283,6 +286,8 @@ export function effectText(effect: TraceEffect, event: TraceEvent): string | und
         return `${requestText(call) ? callName(call) : methodText(call)} for ${call.from} ${endingText(answer, call)}`;
       return "error" in answer || answer.value !== undefined ? endingText(answer, call) : undefined;
     }
+    case "abort":
+      return `aborts ${callName(effect.call)}`;
     case "setTimer":
       return `${isPooled(effect) ? "starts" : "sets"} ${timerText(effect)}`;
     case "clearTimer":

@@ -5,6 +5,9 @@ const quoted = String.raw`"(?:[^"\\]|\\.)*"`;
 const fields = String.raw`(?:, headers: \{((?:${quoted}|[^"}])*)\}?)?(?:, body: (.*?))?(?: \}|(?<=…))$`;
 const requestPattern = new RegExp(String.raw`^\{ method: "([\w-]+)"${fields}`);
 const responsePattern = new RegExp(String.raw`^\{ status: (\d+)(?:, statusText: ${quoted})?${fields}`);
+const laterPartPattern = /^\{(?:\}| body: (.*?)(?: \}|(?<=…)))$/;
+/** The fields of such an error only repeat its message. */
+const systemErrorPattern = /^(Error: \w+ ECONN\w+(?: \S+)?) \{/;
 const headerPattern = new RegExp(String.raw`(?:${quoted}|\w+): (?:${quoted}|\[(?:${quoted}|, )*\])`, "g");
 
 /** Clients add these to every request. Middleware adds all kinds to responses, so there only a few are shown. */
@@ -46,8 +49,13 @@ export function requestParts(call: TraceCall): readonly string[] | undefined {
   return [match[1]!, url.replace(/^"(?:https?:\/\/)?|"$/g, ""), ...content];
 }
 
-/** The status, body and headers. Undefined for other answers. */
+/** The status, body and headers, the body of a later part of a response, or a system error. Undefined for other answers. */
 export function responseParts(call: TraceCall, answer: TraceAnswer): readonly string[] | undefined {
-  const match = isHttp(call) && "value" in answer && responsePattern.exec(answer.value ?? "");
+  const error = isHttp(call) && "error" in answer && systemErrorPattern.exec(answer.error);
+  if (error) return [error[1]!];
+  const value = (isHttp(call) && "value" in answer && answer.value) || "";
+  const later = call.to !== "http" && laterPartPattern.exec(value);
+  if (later) return [later[1] ?? "the end of the body"];
+  const match = responsePattern.exec(value);
   return match ? [match[1]!, ...contentParts(match, (header) => notableResponseHeader.test(header))] : undefined;
 }

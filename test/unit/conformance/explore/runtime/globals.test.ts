@@ -177,28 +177,28 @@ describe("fetch", () => {
 
   it("is virtual where a client has kept it", async () => {
     const client = { send: fetch.bind(globalThis) };
-    const main = async () => (await client.send("/a")).text();
+    const main = async () => (await client.send("http://localhost/a")).text();
     expect(await resultOf(main, { targets, reply: () => answer(0, "text") })).toBe("text");
   });
 
   it("fails as the real one does", async () => {
-    const main = () => fetch("/a").catch((error) => `${error}, ${error.cause}`);
+    const main = () => fetch("http://localhost/a").catch((error) => `${error}, ${error.cause}`);
     const reply = () => failure(0, new Error("reset"));
     expect(await resultOf(main, { targets, reply })).toBe("TypeError: fetch failed, Error: reset");
   });
 
   it("can be aborted while its call is open", () =>
     withTable(
-      () => fetch("/a", { signal: AbortSignal.timeout(5) }).catch(({ name }) => name),
+      () => fetch("http://localhost/a", { signal: AbortSignal.timeout(5) }).catch(({ name }) => name),
       async ({ table, take }) => {
         const { state } = await take((await take(table.initial(0), start)).state, { kind: "timer", timer: 0 });
-        expect([table.view(state).value, table.state(state).calls.length]).toEqual(["TimeoutError", 1]);
+        expect([table.view(state).value, table.state(state).calls.length]).toEqual(["TimeoutError", 0]);
       },
       { targets },
     ));
 
   it("is refused without that store", () =>
-    expect(runToEnd(() => fetch("/a").catch(() => {}))).rejects.toThrow("Add a store named `http`"));
+    expect(runToEnd(() => fetch("http://localhost/a").catch(() => {}))).rejects.toThrow("Add a store named `http`"));
 });
 
 describe("real I/O", () => {
