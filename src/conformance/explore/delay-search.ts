@@ -17,6 +17,7 @@ import { StateLimit } from "./state-limit.ts";
 import {
   type BaseOrder,
   baseOrders,
+  earlyRequests,
   enabledWork,
   pendingWork,
   updatedQueue,
@@ -169,7 +170,13 @@ export class DelaySearch implements Search {
   #branchOut(row: Row, { order, queue: before, delays, depth }: Branch): Branch | undefined {
     const { system } = this.#checked;
     const enabled = enabledWork(system);
-    const queue = updatedQueue(before, order, [...enabled.keys()], pendingWork(system, row));
+    const queue = updatedQueue(
+      before,
+      order,
+      [...enabled.keys()],
+      pendingWork(system, row),
+      earlyRequests(system, row),
+    );
     const branchOf = (move: NodeMove, delayed: WorkQueue): Branch => {
       const removed = [...delayed, workKeyOf(move)];
       return {

@@ -6,7 +6,7 @@ import { cached } from "../../base/source/index.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { PendingCall } from "./pending-calls.ts";
 import type { Row } from "./rows.ts";
-import { abandoned } from "./runtime/index.ts";
+import { abandoned, httpMethodOf } from "./runtime/index.ts";
 import type { System } from "./system.ts";
 
 /**
@@ -56,18 +56,33 @@ export function pendingWork(system: System, row: Row): ReadonlySet<string> {
   return pending;
 }
 
+/** The keys of the HTTP requests that wait for their server to listen. */
+export const earlyRequests = (system: System, row: Row): readonly string[] =>
+  system.nodes.flatMap((node) =>
+    system.valueOf(row, node).calls.flatMap((call) => {
+      const server = call.phase === "sent" ? system.nodeAt(call.target) : undefined;
+      const isHttp = server && call.request.method === httpMethodOf(server.name);
+      return isHttp && !system.valueOf(row, server).state.takesHttp ? callKey(node.index, call) : [];
+    }),
+  );
+
 /**
  * Adds the work that is enabled for the first time, and removes work that has gone. Work that is disabled for a while keeps
  * its place. For example, a delayed answer stays at the back while its node runs immediates and cannot take it.
+ *
+ * `early` requests join at the back, so that their server finishes starting first. At the front, each would run until it
+ * had to wait for the rest of the start, and a sequential order would interleave them.
  */
 export function updatedQueue(
   queue: WorkQueue,
   order: BaseOrder,
   enabled: readonly string[],
   pending: ReadonlySet<string>,
+  early: readonly string[],
 ): WorkQueue {
   const kept = queue.filter((key) => pending.has(key) || enabled.includes(key));
   const added = enabled.filter((key) => !queue.includes(key));
-  if (order === "backward") added.reverse();
-  return order === "turns" ? [...kept, ...added] : [...added, ...kept];
+  const waiting = early.filter((key) => !queue.includes(key) && !enabled.includes(key));
+  if (order === "backward") for (const keys of [added, waiting]) keys.reverse();
+  return order === "turns" ? [...kept, ...added] : [...added, ...kept, ...waiting];
 }

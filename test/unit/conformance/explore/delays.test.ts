@@ -1,4 +1,5 @@
 /** The delay-bounded search. `test/integration/conformance/explore/reference.suite.ts` compares it with the reference. */
+import { createServer } from "node:http";
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "./outcomes.ts";
@@ -25,6 +26,20 @@ describe("the schedules within a bound", () => {
     const two = ["aababb", "aabbab", "abaabb", "abbaab", "baabba", "babbaa", "bbaaba", "bbabaa"];
     expect(await ordersOf({ ...writers("ab", 3), delays: 1 })).toEqual(one);
     expect(await ordersOf({ ...writers("ab", 3), delays: 2 })).toEqual([...one, ...two].sort());
+  });
+
+  it("interrupt either request to a server that is still starting when it listens", async () => {
+    function app({ log }) {
+      const started = new Promise(setImmediate);
+      createServer(async (request, response) => {
+        await started;
+        await writer(3)({ log }, request.url.slice(1));
+        response.end();
+      }).listen(80);
+    }
+    const client = async (_, name) => void (await fetch(`http://app/${name}`));
+    const orders = await ordersOf({ stores: { log: new Log() }, nodes: { app, a: client, b: client }, delays: 1 });
+    expect(orders).toEqual(expect.arrayContaining(["aabbba", "abbbaa", "baaabb", "bbaaab"]));
   });
 
   it("hold a delayed answer back while its node runs immediates", async () => {
