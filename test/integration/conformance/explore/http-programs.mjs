@@ -4,7 +4,7 @@
  */
 import http from "node:http";
 
-const pieces = { small: "piece", large: "x".repeat(150_000) };
+const pieces = { small: "piece", large: "x".repeat(70_000) };
 
 /** `closes` gets an entry for each request, which says whether the handler had ended its response when that closed. */
 export const createServer = ({ handler, hasLength }, pause, closes) =>

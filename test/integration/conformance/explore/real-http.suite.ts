@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { sfc32 } from "../../../../src/base/random/index.ts";
 import type { Sample } from "../../../sample.ts";
-import { endsOf } from "../../../unit/conformance/explore/outcomes.ts";
+import { endsOf, Log } from "../../../unit/conformance/explore/outcomes.ts";
 import { createServer, runClient } from "./http-programs.mjs";
 
 /** What goes wrong: the server is killed or drops the connection, or the client aborts. */
@@ -45,9 +45,10 @@ async function exploredOutcomes(program: Program): Promise<string[]> {
       createServer(program, time.pause, closes).listen(80);
       return closes;
     },
-    client: ({ time }) => runClient(program, time.pause, "http://api/"),
+    // Only the server is killed in the real runs, so the outcomes after a crash of the client must not count.
+    client: async ({ time, starts }) => ((await starts.add(1)) > 1 ? "restarted" : runClient(program, time.pause, "http://api/")),
   };
-  const options = { stores: { time: { pause() {} } }, nodes, faults: { crash: Number(program.isKilled) } };
+  const options = { stores: { time: { pause() {} }, starts: new Log() }, nodes, faults: { crash: Number(program.isKilled) } };
   const ends = await endsOf(options, (world) => outcomeText(world.client, program.isKilled ? undefined : world.api));
   return ends.map((end) => JSON.parse(end));
 }
