@@ -242,6 +242,16 @@ export type LogSource = string | URL | {
 };
 /** By table, the rows in the order of the primary key. A table outside `public` is named `schema.table`. */
 export type PostgresData = Record<string, any[]>;
+/** Options of {@link postgres}. */
+export interface PostgresOptions extends ServerOptions {
+  /**
+   * Where a request that writes pauses, so that others can overlap with it: before it commits (`"commits"`, the default),
+   * also before each writing statement and after each row (`"rows"`), or nowhere (`"none"`), which misses common races.
+   */
+  readonly overlap?: "commits" | "rows" | "none";
+  /** The database's collation, such as `"en_US.UTF-8"` or the ICU locale `"de-DE"`. The default, C, sorts text by its bytes. */
+  readonly collation?: string;
+}
 /**
  * Creates a PostgreSQL database for `explore`, on a server that runs in a temporary folder until the process ends.
  *
@@ -255,7 +265,7 @@ export type PostgresData = Record<string, any[]>;
  *   atEnd: ({ db }) => db.bookings.length === 1,
  * });
  */
-export declare function postgres<Data = PostgresData>(options?: ServerOptions): Promise<ServerStore<Data>>;
+export declare function postgres<Data = PostgresData>(options?: PostgresOptions): Promise<ServerStore<Data>>;
 /** By key, the value. */
 export type RedisData = Record<string, any>;
 /** Like {@link postgres}, for Redis or Valkey. */
@@ -349,9 +359,13 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly crash?: number;
     /** A call rejects with `ECONNRESET`, before or after it takes effect. It may still arrive later. */
     readonly fail?: number;
-    /** Time moves to the next timer, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
+    /** Time moves to the next timer or expiry of a Redis key, or by one of `stalls`, although calls or answers are pending. Those may then outlast further timers. */
     readonly late?: number;
+    /** A `postgres` or `redis` store ends all connections, idle ones too, and refuses new ones for a while. Committed data stays. */
+    readonly outage?: number;
   };
+  /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
+  readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
@@ -1661,6 +1675,8 @@ interface OutcomeBase {
   readonly unusedServers?: readonly string[];
   /** Sentences that a pass depends on, such as the assumption of `mergeIdle`. */
   readonly assumptions: readonly string[];
+  /** The assumptions that a particular statement or line has caused, one of each kind. Absent if there are none. */
+  readonly omissions?: readonly Omission[];
   /** Sentences about what was probably not intended, such as a fault that could never happen. */
   readonly warnings: readonly string[];
   readonly statistics: ExploreStatistics;
@@ -1852,6 +1868,7 @@ interface ExploreBounds {
     readonly crash: number;
     readonly fail: number;
     readonly late: number;
+    readonly outage?: number;
   };
   /** The maximum number of delays in a schedule. Absent without `delays`. */
   readonly delays?: number;
@@ -1860,6 +1877,16 @@ interface ExploreBounds {
   readonly ordered: boolean;
   /** What `Date.now()` returns at the start, unless it is the default. */
   readonly now?: number;
+}
+/** Something that the code depends on, and that the search has left out. */
+interface Omission {
+  /** Such as `signal` or `sessionLock`. Later versions may add kinds. */
+  readonly kind: string;
+  /** The first statement, signal or node of that kind. */
+  readonly subject: string;
+  readonly source?: SourceLine;
+  /** What was left out, and what to do about it. It is also one of the `assumptions`. */
+  readonly message: string;
 }
 interface ExploreStatistics {
   /** The number of distinct states. Random runs and replays count every state that they pass. */
@@ -1903,6 +1930,8 @@ type TraceEvent = {
   readonly kind: "arrive";
   readonly call: TraceCall;
   readonly isAbandoned: boolean;
+  /** Set if this HTTP request has arrived earlier, and the server now notices that its client has gone. */
+  readonly isDisconnect?: boolean;
   readonly result?: StatementResult;
 }
 /** The caller receives the answer. */
@@ -1917,11 +1946,14 @@ type TraceEvent = {
   readonly call: TraceCall;
   readonly hasArrived: boolean;
   readonly error: string;
+  /** Set if the caller gets the beginning of an HTTP response before the error. */
+  readonly isTruncated?: boolean;
 }
-/** An abandoned call is lost before it arrives. */
+/** An abandoned call is lost before it arrives. If `isDisconnect`, only the end of its HTTP connection is lost. */
  | {
   readonly kind: "lose";
   readonly call: TraceCall;
+  readonly isDisconnect?: boolean;
 }
 /** `task` is `immediate`, or names a function that finishes in the thread pool. A timeout or an interval has none. */
  | {
@@ -1930,18 +1962,38 @@ type TraceEvent = {
   readonly task?: string;
   readonly source?: SourceLine;
 }
-/** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer. */
+/** Time passes. It is late if other steps were possible, and a stall if it does not end at a timer or an expiry. */
  | {
   readonly kind: "time";
   readonly ms: number;
   readonly isLate: boolean;
   readonly isStall: boolean;
+}
+/** A server ends all of its sessions, and begins to refuse connections. */
+ | {
+  readonly kind: "outage";
+}
+/**
+ * In a search with outages, a node learns what has become of a connection. `recovered` is the first one that is accepted
+ * after an outage, and `cut` is one that has ended with an answer still on its way. `number` counts from 1.
+ */
+ | {
+  readonly kind: "connection";
+  readonly store: string;
+  readonly number: number;
+  readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
+  readonly source?: SourceLine;
 } | {
   readonly kind: "crash";
 };
 /** What a node or store did in response to an event. */
 type TraceEffect = {
   readonly kind: "call";
+  readonly call: TraceCall;
+}
+/** It has closed the connection of an HTTP request before the end of the response. */
+ | {
+  readonly kind: "abort";
   readonly call: TraceCall;
 }
 /** It has answered a call. The caller receives the answer in a later step. */
@@ -2022,12 +2074,15 @@ interface StatementResult {
   /** Whether the statement waits after this step, and whether it has waited before it. */
   readonly isBlocked: boolean;
   readonly isResumed: boolean;
+  /** Set if it waits for no lock, but is overtaken by the steps that follow. `text` then says how far it has got. */
+  readonly isPaused?: boolean;
   /** The sessions that hold the locks for which it waits. */
   readonly waitsFor: readonly string[];
 }
-/** How a call ended. `value` is absent if it returned `undefined`. */
+/** How a call ended. `value` is absent if it returned `undefined`. If `isPartial`, more of an HTTP response follows. */
 type TraceAnswer = {
   readonly value?: string;
+  readonly isPartial?: boolean;
 } | {
   readonly error: string;
 };
