@@ -807,9 +807,9 @@ export interface LogEvent {
   /** The name of an action of the model. */
   readonly action: string;
   /** The action's arguments, by name. An omitted argument may have any value. */
-  readonly args?: Readonly<Record<string, unknown>>;
+  readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
-  readonly set?: Readonly<Record<string, unknown>>;
+  readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** For the action of a process, the process that performed it (default: any). */
   readonly node?: string;
   /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */

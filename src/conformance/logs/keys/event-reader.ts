@@ -55,7 +55,7 @@ export class EventReader {
     if (!isRecord(event)) throw invalid("the result of `read`", event, "an event, a list of events or undefined");
     for (const name in event)
       if (!fields.includes(name)) throw new MappingError(`an event has no field \`${name}\``, suggest(name, fields));
-    const { action, args, set } = event;
+    const { action } = event;
     if (typeof action !== "string")
       throw invalid("`action`", action, "the name of an action", "return undefined for a line that is not an event");
     const actions = cached(this.#actions, action, () => this.#actionsNamed(action));
@@ -63,12 +63,15 @@ export class EventReader {
     const parameters = cached(this.#parameters, action, () =>
       actions.flatMap((one) => one.parameters.map(({ local }) => local.name)),
     );
-    checkNames("args", args, parameters, `\`${action}\` has no parameter`);
-    checkNames("set", set, this.#variables, "the model has no variable");
-    const version = event.version == null ? undefined : versionOf(event.version);
-    const time = event.time == null && (version !== undefined || !("time" in event)) ? undefined : timeOf(event.time);
-    if ("version" in event && version === undefined && time === undefined)
-      throw invalid("`version`", event.version, "an integer", renamedHint);
+    // An undefined field would match anything, so a field that the service has renamed would silently weaken the check.
+    if (parameters.length > 0) requireDefined(event, "args");
+    if (actions.some(({ process }) => process)) requireDefined(event, "node");
+    requireDefined(event, "set");
+    requireDefined(event, "version");
+    const args = namedValues("args", event.args, parameters, `\`${action}\` has no parameter`);
+    const set = namedValues("set", event.set, this.#variables, "the model has no variable");
+    const version = event.version === undefined ? undefined : versionOf(event.version);
+    const time = "time" in event ? timeOf(event.time) : undefined;
     if (time !== undefined && version === undefined && this.#mapping.lag === undefined)
       throw new MappingError(
         "this event is ordered by its `time`, but the mapping has no `lag`",
@@ -110,21 +113,39 @@ function invalid(subject: string, value: unknown, expected: string, hint?: strin
   return new MappingError(`${subject} is ${shown.slice(0, 80)}; expected ${expected}`, hint);
 }
 
-/** An undefined value is an error: it would match anything, so a renamed field would silently weaken the check. */
-function checkNames(field: string, values: unknown, known: readonly string[], problem: string): void {
-  if (values === undefined) return;
-  if (!isRecord(values)) throw invalid(`\`${field}\``, values, "an object with a value for each name");
+function requireDefined(event: Readonly<Record<string, unknown>>, field: string): void {
+  if (field in event && event[field] == null)
+    throw invalid(`\`${field}\``, event[field], "a value", `${renamedHint}, or leave \`${field}\` out of this event`);
+}
+
+const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
+
+/** Validates `args` or `set`, which is an object or a Map, and returns it as JSON data. */
+function namedValues(field: string, given: unknown, known: readonly string[], problem: string): object | undefined {
+  if (given == null) return undefined;
+  const tag = tagOf(given);
+  if (tag !== "Object" && tag !== "Map") throw invalid(`\`${field}\``, given, "an object with a value for each name");
+  const values: Record<string, unknown> =
+    tag === "Map" ? Object.fromEntries(given as Map<string, unknown>) : { ...given };
   for (const name in values) {
     if (!known.includes(name)) throw new MappingError(`${problem} \`${name}\``, suggest(name, known));
     const value = values[name];
     if (value === undefined || typeof value === "function" || Number.isNaN(value))
       throw invalid(`\`${field}.${name}\``, value, "a value", renamedHint);
+    if (typeof value === "object") values[name] = JSON.parse(contentOf(value, withCollections));
   }
+  return values;
 }
 
-function contentOf(content: unknown): string {
+/** Writes a Set or a Map as the log format does. `JSON.stringify` alone writes `{}`. */
+function withCollections(_name: string, value: unknown): unknown {
+  if (tagOf(value) === "Set") return [...(value as Set<unknown>)];
+  return tagOf(value) === "Map" ? { "#map": [...(value as Map<unknown, unknown>)] } : value;
+}
+
+function contentOf(content: unknown, replacer?: typeof withCollections): string {
   try {
-    return JSON.stringify(content);
+    return JSON.stringify(content, replacer);
   } catch {
     throw new MappingError("the event is not plain JSON data", "convert a bigint with `Number` or `String`");
   }

@@ -23,9 +23,9 @@ export interface LogEvent {
   /** The name of an action of the model. */
   readonly action: string;
   /** The action's arguments, by name. An omitted argument may have any value. */
-  readonly args?: Readonly<Record<string, unknown>>;
+  readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
-  readonly set?: Readonly<Record<string, unknown>>;
+  readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** For the action of a process, the process that performed it (default: any). */
   readonly node?: string;
   /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
@@ -112,7 +112,13 @@ export function readMapping(
   const targetsOf = (record: object | undefined): readonly unknown[] =>
     Object.values(record ?? {}).flatMap((item: unknown) => (isIgnored(item) ? [] : item));
   check("action", actions, targetsOf(mapping.events));
-  check("action", actions, Object.keys(mapping.silent ?? {}));
+  const { silent = {} } = mapping;
+  if (typeof silent === "string" || (Array.isArray(silent) && silent.length > 0))
+    report(
+      "`silent` must be an object with a reason for each action",
+      `write \`silent: { ${[silent].flat()[0]}: "why it is not logged" }\``,
+    );
+  else check("action", actions, Object.keys(silent ?? {}));
   check("variable", new Set(model.variables.map(({ name }) => name)), targetsOf(mapping.variables));
   check("message", new Set(model.messages.map(({ name }) => name)), targetsOf(mapping.messages));
   check("process", new Set(model.processes.flatMap(({ members }) => members)), targetsOf(mapping.nodes));

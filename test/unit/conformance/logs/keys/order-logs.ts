@@ -7,7 +7,13 @@ export const orderModel = "test/fixtures/order-service/order.spec";
 export const eventsOf = (key: string, text: string): object[] =>
   text.split(" ").map((word) => {
     const [, action, cents, time, version] = /^(\w+)(?::(-?\d+))?(?:@(\d+))?(?:#(\d+))?$/.exec(word)!;
-    return { key, action, args: cents && { cents: Number(cents) }, time: time && Number(time), version };
+    return {
+      key,
+      action,
+      args: cents ? { cents: Number(cents) } : {},
+      ...(time && { time: Number(time) }),
+      ...(version && { version }),
+    };
   });
 
 export const linesOf = (keys: Record<string, string>): object[] =>

@@ -32,6 +32,15 @@ it("passes a text line whole, with its time and any JSON in it", async () => {
   });
 });
 
+it("reads the Maps and Sets of an event", async () => {
+  const text = `model M state seen: Set<0..3> = {} state counts: Map<0..1, 0..3> = { k: 0 for k in 0..1 }
+    action add(n in 0..3) { insert n into seen; counts[1] := n }`;
+  const set = { seen: new Set([2]), counts: new Map([0, 2].entries()) };
+  const mapping = { read: ({ n }) => ({ key: n, action: "add", args: new Map([["n", n]]), set }) };
+  const { failures } = await conform({ file: "m.spec", text }, { lines: [{ n: 1 }, { n: 2 }] }, { mapping });
+  expect(failures.flatMap(({ keys }) => keys)).toEqual(["1"]);
+});
+
 it("keeps 64-bit keys apart", async () => {
   const lines = [2, 3].map((last) => `{"key":900719925474099${last},"action":"ship"}`);
   const { failures } = await conform(orderModel, { lines }, { mapping: { read } });
@@ -53,6 +62,10 @@ it.each<[string, unknown]>([
   ["`key` is undefined", (line) => ({ action: "ship", key: line.orderId })],
   ["`time` is undefined", (line) => ({ action: "ship", time: line.ts })],
   ["`version` is undefined", (line) => ({ action: "ship", version: line.rev })],
+  ["`version` is undefined", (line) => ({ action: "ship", time: 1, version: line.rev })],
+  ["`args` is undefined", (line) => ({ action: "pay", args: line.params })],
+  ["`set` is undefined", (line) => ({ action: "ship", set: line.row })],
+  ["expected an object with a value", () => ({ action: "pay", args: new URLSearchParams("cents=5") })],
   ["has no `lag`", () => ({ action: "ship", time: 1 })],
   ["only some events have a `key`", () => [{ action: "ship" }, { action: "ship", key: 1 }]],
   ["returned a promise", async () => undefined],
