@@ -30,12 +30,12 @@ export function labelText({ self, action, parameters }: Label, show: Show): stri
  * Returns a line with the reason, and an indented line for each value that explains it. A map is left out if one of its
  * entries is listed: `rows` beside `rows[id]`.
  */
-export function refusalLines({ label, reason, values }: Refusal, show: Show): readonly string[] {
+export function refusalLines({ label, reason, values, failure }: Refusal, show: Show): readonly string[] {
   const relevant = values.filter(
     ({ text, type }) => type?.kind !== "map" || !values.some((one) => one.text.startsWith(`${text}[`)),
   );
   return [
-    `${labelText(label, show)} is not enabled: ${reason}`,
+    `${labelText(label, show)} ${failure?.kind === "assertion" ? "fails an assertion" : "is not enabled"}: ${reason}`,
     ...relevant.map(({ text, value }) => `  ${text.replace(/\s+/g, " ")} = ${show(value)}`),
   ];
 }

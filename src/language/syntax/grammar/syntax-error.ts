@@ -150,6 +150,8 @@ function guidanceFor(
     return { hint: "`:=` is for assignment statements; write `=` here", fix: replace(span, "=") };
   if (/^(?:[-+:]=)$/.test(image))
     return { hint: `\`${previous.image}\` was parsed as part of the previous statement; check that it is complete` };
+  if (expected === "`,`" && rules.at(-1) === "demand")
+    return { hint: 'an assertion needs a message: `assert x > 0, "x is positive"`' };
   if (image === ";") return { hint: "declarations are not separated by `;`", fix: replace(span, "") };
   if (rules.at(-2) === "matchStatement" && expected === "`{`" && (image === "=>" || image === "→" || image === ":")) {
     return { hint: "the arms of a `match` statement are blocks: `Some(v) { … }`" };
