@@ -11,6 +11,7 @@ import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import type { Stop } from "../search/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
 import { Forgeries } from "./code/forgeries.ts";
+import { GeneratedIds } from "./code/generated-ids.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
 import { readingDomainsOf } from "./code/node-readings.ts";
@@ -65,7 +66,7 @@ const defaultPartialStates = 100_000;
 export async function compareWithModel(request: ComparisonInput): Promise<ComparisonOutcome | Stop> {
   const guard = guardProtocol(request.protocol, { inspects: true });
   try {
-    const run = () => compare({ ...request, protocol: guard.protocol }, guard.hiddenState);
+    const run = () => compareWithIds({ ...request, protocol: guard.protocol }, guard.hiddenState);
     let outcome = await run();
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
@@ -76,15 +77,38 @@ export async function compareWithModel(request: ComparisonInput): Promise<Compar
   }
 }
 
+/** Repeats the comparison until it knows the ids that the code generates. */
+async function compareWithIds(
+  request: ComparisonInput,
+  hiddenState: HiddenState | undefined,
+): Promise<ComparisonOutcome | Stop> {
+  const ids = new GeneratedIds(request.model, request.protocol);
+  const first = await compare(request, hiddenState, ids);
+  let outcome = first;
+  while (!("limit" in outcome) && outcome.divergence && ids.learn()) outcome = await compare(request, hiddenState, ids);
+  if (ids.usesNames) return first;
+  if ("limit" in outcome || !outcome.explanation) return outcome;
+  const { explanation, replaySteps, divergenceContext, ...compared } = outcome;
+  if (ids.limit !== undefined) return { ...compared, undecidedStep: { ...explanation, title: ids.limit, notes: [] } };
+  return {
+    ...outcome,
+    explanation: {
+      ...explanation,
+      notes: [...explanation.notes, ...ids.legend.map((text) => ({ label: "id", text }))],
+    },
+  };
+}
+
 async function compare(
   { protocol, model, larger, replay, runner, legacy, engine, onCalls, mayModelReach }: ComparisonInput,
   hiddenState: HiddenState | undefined,
+  ids: GeneratedIds,
 ): Promise<ComparisonOutcome | Stop> {
   const { processes, within, maxStates } = protocol;
   const lean = withoutGhosts(model);
   const recorder = new ReadRecorder(lean);
   const isCaching = engine !== "interpreter";
-  const values = new Values(protocol.values, protocol.messages);
+  const values = new Values(protocol.values, protocol.messages, ids);
   const members = nodesOf(model, processes);
   const { maxMatchStates } = protocol;
   let largerSide: ModelSide | undefined;

@@ -1,7 +1,7 @@
 /**
  * Converts between model values and implementation values: numbers, strings, arrays and objects, as in a log. Sets are
  * arrays and `None` is `null`. A member of a symmetric type is its name, or the value that the user defines for the
- * n-th member.
+ * n-th member, or the n-th id that the code generates.
  */
 
 import {
@@ -17,6 +17,7 @@ import { extendedMembers, type NameResolver, readFields, throwTypeMismatch, toMo
 import type { Options } from "../../protocol/definition/index.ts";
 import { canonicalText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";
+import type { GeneratedIds } from "./generated-ids.ts";
 import { Payloads } from "./payloads.ts";
 
 export class Values {
@@ -25,19 +26,22 @@ export class Values {
   readonly variants = new Variants();
   readonly payloads = new Payloads(this.variants);
   readonly #given: Options["values"];
+  readonly #generated: GeneratedIds | undefined;
   readonly #resolver: NameResolver;
 
-  constructor(given: Options["values"] = {}, views: Projections = {}) {
+  constructor(given: Options["values"] = {}, views: Projections = {}, generated?: GeneratedIds) {
+    this.#generated = generated;
     this.views = views;
     this.#given = given;
     this.#resolver = {
       process: (name) => name,
       member: (type, data) => {
         const text = canonicalText(data, type.name);
-        const member = type.members.find(
-          (name, at) => canonicalText(this.#memberOf(type.name, name, at), name) === text,
-        );
-        return member ?? this.#furtherMember(type, text) ?? throwTypeMismatch(data, type.members.join(", "));
+        const member =
+          type.members.find((name, at) => canonicalText(this.#memberOf(type.name, name, at), name) === text) ??
+          this.#furtherMember(type, text);
+        if (member === undefined) generated?.addUnknown(type, data);
+        return member ?? throwTypeMismatch(data, type.members.join(", "));
       },
       absentIsNone: true,
     };
@@ -113,7 +117,7 @@ export class Values {
   }
 
   #memberOf(type: string, name: string, at: number): unknown {
-    return this.#given?.[type]?.(at + 1) ?? name;
+    return this.#given?.[type]?.(at + 1) ?? this.#generated?.at(type, at) ?? name;
   }
 }
 
