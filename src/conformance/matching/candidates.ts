@@ -23,6 +23,8 @@ export class Candidates {
   isUnsolved = false;
   /** Whether some solution contributed values that the observation does not suggest. */
   hasSamples = false;
+  /** Whether an observed choice has many values, so that later steps may need one that is not among the candidates. */
+  dependsOnLaterSteps = false;
   /** A range error for each solution that lies beyond a declared domain. */
   readonly failures: Failure[] = [];
   readonly #values = new Map<Local, Value[]>();
@@ -72,6 +74,7 @@ export class Candidates {
     if (!isObserved || !isLate || isSmall || needsMore) this.addSolution(solution);
     if (!isObserved) return;
     this.isPartial = isPartial;
+    this.dependsOnLaterSteps ||= !isSmall && !isLate;
     // A value that is too large for one step may be the sum of several that take the most that they can.
     const isTooFar = suggested.some(
       ([term, value]) => !constraints.copy().atMost(value, term) || !constraints.copy().atMost(term, value),
@@ -102,6 +105,14 @@ export class Candidates {
       if (witness) this.#addWitness(made, witness);
       if (witness && suggested.includes(first)) this.failures.push(...rangeErrorsOf(made, witness));
     }
+  }
+
+  /** Adds one value for each choice of a solution that includes later steps. */
+  addContinued({ made, constraints, isComplete }: Solution): void {
+    const witness = isComplete && (withinDomains(made, constraints)?.witness() ?? constraints.witness());
+    if (!witness) return;
+    this.#addWitness(made, witness);
+    this.failures.push(...rangeErrorsOf(made, witness));
   }
 
   #addWitness(made: readonly MadeChoice[], witness: Constraints): void {

@@ -12,8 +12,8 @@ import {
   type Step,
   type Value,
 } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import { summaryOf } from "./action-summary.ts";
-import { variablesOf } from "./reads.ts";
 
 /** A step that was tried. States that differ only in the choices on the way to them share an entry. */
 interface Entry {
@@ -25,6 +25,8 @@ interface Entry {
   readonly after: readonly Slot[];
   /** Whether a message may depend on such a choice. */
   readonly hasSent: boolean;
+  /** The ids of the actions that made or used such a choice, in ascending order. */
+  readonly actions: readonly number[];
   readonly next: Entry[];
   readonly run: number;
   isPassed: boolean;
@@ -43,14 +45,26 @@ export class ChoiceHistory {
   readonly #machine: Machine;
   readonly #current: { readonly run: number };
   readonly #entries = new WeakMap<State, Entry>();
+  /** For each action that has made or used an undetermined choice, the last run in which it did. */
+  readonly #lastRuns = new Map<Action, number>();
 
   constructor(machine: Machine, current: { readonly run: number }) {
     this.#current = current;
     this.#machine = machine;
   }
 
+  /** The actions that have made or used an undetermined choice in this run. */
+  get actions(): readonly Action[] {
+    return [...this.#lastRuns].flatMap(([action, run]) => (run === this.#current.run ? action : []));
+  }
+
   has(state: State): boolean {
     return this.#entries.has(state);
+  }
+
+  /** The history of a state, which it shares with the states that differ from it only in sampled values. */
+  of(state: State): Pick<Entry, "actions"> | undefined {
+    return this.#entries.get(state);
   }
 
   /** The slots of a state that depend on an undetermined choice. */
@@ -105,9 +119,10 @@ export class ChoiceHistory {
     if (known) return known;
     const { action, self } = tried.filter;
     const before = parent?.after ?? [];
-    const read = variablesOf([action.parameters, action.guard, action.body]);
-    const depends = isPartial || (parent?.hasSent ?? false) || before.some(({ variable }) => read.has(variable));
-    const { writes, sends } = summaryOf(action);
+    const { reads, writes, sends } = summaryOf(action);
+    const usesSample = isPartial || before.some(({ variable }) => reads.has(variable));
+    if (usesSample) this.#lastRuns.set(action, run);
+    const depends = usesSample || (parent?.hasSent ?? false);
     const written = [...(depends ? writes.keys() : [])].flatMap((variable) => {
       const owners = variable.process?.members ?? [undefined];
       return (owners.some((one) => one === self) ? [self] : owners).map((owner) => ({ variable, owner }));
@@ -125,6 +140,9 @@ export class ChoiceHistory {
         ...written.filter((one) => !includes([...before, ...targets], one)),
       ],
       hasSent: (previous?.hasSent ?? false) || (depends && sends.length > 0 && hidesMessages),
+      actions: [...new Set([...(parent?.actions ?? []), ...(usesSample ? [action.id] : [])])].sort(
+        (one, other) => one - other,
+      ),
       next: [],
       run,
       isPassed: false,

@@ -13,6 +13,7 @@ import {
 import { cardinality, type Message, type Variable } from "../../language/ir/index.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
+import { historyKey } from "./observed-choices.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany, unreceived } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Observe, Path, TargetValue } from "./problem.ts";
@@ -101,7 +102,7 @@ export class Expansion<Start extends Path> {
     const { machine, before, actions } = problem;
     // A forged message leaves an equal one in the network.
     const isForged = start.steps[0]?.label.forged === true;
-    let key = `${isForged} ${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
+    let key = `${historyKey(machine, state)}${isForged} ${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
     if (before.length > 1 || actions.isOpaque) return key + machine.key(state);
     this.#slots ??= this.#writtenSlots();
     for (const [variable, owner] of this.#slots) {

@@ -1,11 +1,12 @@
 /** Step matching: finds the model steps that explain one step of an implementation. */
 
 export { summaryOf } from "./action-summary.ts";
-export { integerTypesIn, largePicksOf } from "./choice-domains.ts";
+export { choicesOf, integerTypesIn, largePicksOf } from "./choice-domains.ts";
 export { type NodeAction, NodeActions, nodeAction } from "./node-actions.ts";
 export {
   ChoiceHints,
   type Doubt,
+  historyKey,
   type ObservingMachine,
   type OpenModel,
   withObservedChoices,

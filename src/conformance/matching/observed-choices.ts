@@ -25,6 +25,7 @@ import { Candidates, rangeErrorsOf, withinDomains } from "./candidates.ts";
 import { choicesOf, isLarge, isSolvable, maxUnsolved, sizeOf } from "./choice-domains.ts";
 import { ChoiceHistory } from "./choice-history.ts";
 import { type InitialAction, initialActionOf } from "./initial-choices.ts";
+import { continuationsOf } from "./later-steps.ts";
 import { observedIds } from "./observed-ids.ts";
 
 /** What earlier searches of the same run have found out about the choices that were not observed. */
@@ -35,6 +36,8 @@ export class ChoiceHints {
   enumerates = false;
   /** Whether intermediate steps are solved even if their domains are small, which is slower than enumerating them. */
   solvesAll = false;
+  /** Set before a rejection, so that a run that conforms does not pay for it. See `historyKey`. */
+  separatesHistories = false;
 
   /** The number of runs before this one. Several runs may share a machine and its initial states. */
   run = 0;
@@ -44,6 +47,7 @@ export class ChoiceHints {
     this.run += 1;
     this.values.clear();
     this.enumerates = false;
+    this.separatesHistories = false;
   }
 }
 
@@ -86,6 +90,11 @@ export class ObservedChoices {
   /** A caller may also take an altered copy of an action, to explain a rejection. That is not recorded. */
   readonly #actions: ReadonlySet<Action>;
   readonly #binders = new WeakMap<Action, readonly Binder[]>();
+  /**
+   * The actions whose unobserved steps, as in a gap, need no solver. Their domains are small, so it would propose every
+   * value, and it has already shown that they can go beyond them.
+   */
+  readonly #enumerable = new WeakSet<Action>();
   readonly #observer: Observer | undefined;
   #cachedSolver: ChoiceSolver | undefined;
 
@@ -146,9 +155,14 @@ export class ObservedChoices {
       isIntermediate && !hints?.solvesAll
         ? !missing.some(isLarge) && !this.#isOutgrown(step, missing)
         : plain && !isOutside;
-    const { attempt, isPartial } = isEnumerated
-      ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: false }
-      : this.#takeSolved(step, missing);
+    const isUnobserved = !step.observation && !filter.parameters;
+    const isKnownPartial = isUnobserved && this.#enumerable.has(filter.action);
+    const { attempt, isPartial } =
+      isEnumerated || isKnownPartial
+        ? { attempt: plain ?? this.#machine.take(state, filter), isPartial: isKnownPartial }
+        : this.#takeSolved(step, missing);
+    if (isUnobserved && isPartial && missing.every((one) => sizeOf(one) <= maxUndetermined))
+      this.#enumerable.add(filter.action);
     if (hints && this.#actions.has(filter.action)) this.#history.record(step, attempt.steps, isPartial);
     return attempt;
   }
@@ -174,7 +188,12 @@ export class ObservedChoices {
         const [failure] = rangeErrorsOf(made, witness);
         if (isNew || failure) return { kind: "retry", span: undecided.span, failure };
       }
-    if (!undecided) return undefined;
+    if (!undecided) {
+      const [, other] = this.#history.actions;
+      if (!other || this.#hints.separatesHistories) return undefined;
+      this.#hints.separatesHistories = true;
+      return { kind: "retry", span: other.span };
+    }
     if (this.#hints.enumerates) return { kind: "unknown", reason: unsolvedText(this.#bindersOf(undecided)[0]) };
     this.#hints.enumerates = true;
     return { kind: "retry", span: undecided.span };
@@ -195,6 +214,15 @@ export class ObservedChoices {
   /** The slots of a state for which only a sample of the possible values was tried. */
   sampledIn(state: State): readonly Slot[] {
     return this.#history.sampledIn(state);
+  }
+
+  /** See `ChoiceHistory.of`. Undefined if nothing in the state was sampled. */
+  historyOf(state: State): ReturnType<ChoiceHistory["of"]> {
+    return this.#history.of(state);
+  }
+
+  historyKey(state: State): string {
+    return this.#hints.separatesHistories ? `${this.#history.of(state)?.actions}/` : "";
   }
 
   get #solver(): ChoiceSolver {
@@ -262,6 +290,8 @@ export class ObservedChoices {
         if (isIntermediate) candidates.addIntermediate(solution, step.observation?.isLate ?? false);
         else candidates.addSolution(solution);
       }
+      for (const steps of candidates.dependsOnLaterSteps ? continuationsOf(step, this.#machine.model.actions) : [])
+        for (const solution of this.#solver.solutions(steps)) candidates.addContinued(solution);
       return true;
     });
     candidates.isUnsolved ||= !isSolved;
@@ -338,6 +368,14 @@ export class ObservedChoices {
 /** A machine whose `take` is that of `choices`. */
 export interface ObservingMachine extends Machine {
   readonly choices: ObservedChoices;
+}
+
+/**
+ * A prefix for `Machine.key` that keeps equal states apart if different actions computed their sampled values. After
+ * `n := 2 * c` and `n := c`, the sample `n = 0` stands for different values, and `reconsider` must see both.
+ */
+export function historyKey(machine: Machine, state: State): string {
+  return (machine as Partial<ObservingMachine>).choices?.historyKey(state) ?? "";
 }
 
 export function withObservedChoices(machine: Machine, observer?: Observer): ObservingMachine {
