@@ -9,6 +9,14 @@ import {
   type State,
 } from "../../../checker/interpreter/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
+import { isRule } from "./range-rules.ts";
+
+/** The integer that does not fit, or NaN. */
+const excessiveValue = ({ message }: Failure): number =>
+  Number(/(-?\d+)(?:, outside| is outside| is not a key)/.exec(message)?.[1]);
+
+const exceededEnd = (failure: Failure): "low" | "high" =>
+  failure.exceeded?.kind === "int" && excessiveValue(failure) < failure.exceeded.low ? "low" : "high";
 
 export class OutOfBounds extends Error {
   override readonly name = "OutOfBounds";
@@ -29,19 +37,15 @@ export class OutOfBounds extends Error {
     return this.failure.exceeded;
   }
 
-  /** The integer that does not fit, or NaN. */
-  get #value(): number {
-    return Number(/(-?\d+)(?:, outside| is outside| is not a key)/.exec(this.message)?.[1]);
-  }
-
   /** The magnitude of the integer that a logged event needs. */
   get needed(): number | undefined {
-    return this.isLogged && Number.isFinite(this.#value) ? Math.abs(this.#value) : undefined;
+    const value = excessiveValue(this.failure);
+    return this.isLogged && Number.isFinite(value) ? Math.abs(value) : undefined;
   }
 
   /** The end of the range that was exceeded. */
   get end(): "low" | "high" {
-    return this.type?.kind === "int" && this.#value < this.type.low ? "low" : "high";
+    return exceededEnd(this.failure);
   }
 
   /** The end of the range, or the capacity, that was exceeded. */
@@ -71,9 +75,13 @@ export function checkBoundsOfProperty(failure: Failure, genuineErrors: ReadonlyS
     throw new OutOfBounds(failure);
 }
 
+/** Whether a value has passed an end of its range that is a rule, as a balance of type `0..Max` does at -1. */
+export const breaksRule = (failure: Failure): boolean =>
+  failure.exceeded?.kind === "int" && isRule(failure.exceeded, exceededEnd(failure));
+
 export function isBoundsError(failure: Failure, genuineErrors: ReadonlySet<string>): boolean {
   const { rule, message, exceeded } = failure;
-  if (genuineErrors.has(message) || isEvaluatorLimit(failure)) return false;
+  if (genuineErrors.has(message) || isEvaluatorLimit(failure) || breaksRule(failure)) return false;
   return rule === "range" || rule === "capacity" || exceeded !== undefined;
 }
 

@@ -4,6 +4,7 @@ import { ChoiceHints } from "../../matching/index.ts";
 import type { FittedParameters } from "./bounds.ts";
 import { withoutBounds } from "./lean-model.ts";
 import type { OutOfBounds } from "./out-of-bounds.ts";
+import { isRule, recordBoundedEnds } from "./range-rules.ts";
 import { withOpenChoices } from "./widened-choices.ts";
 import { isSizedBy, limitText, withWidenedTypes } from "./widened-types.ts";
 
@@ -71,8 +72,11 @@ export class RaisedBounds {
   applyTo(raised: Model): Model {
     const { widened } = this;
     const model = withOpenChoices(withoutBounds(raised), new Set([...this.names, ...this.#limiting]), this.hints);
+    recordBoundedEnds(model);
     if (widened.length === 0) return model;
-    return withWidenedTypes(model, (type) => (widened.includes(limitText(type)) ? Infinity : 0));
+    return withWidenedTypes(model, (type, end = "high") =>
+      widened.includes(limitText(type)) && !isRule(type, end) ? Infinity : 0,
+    );
   }
 
   /**
