@@ -2,7 +2,7 @@
 import { equal, type State } from "../../../checker/interpreter/index.ts";
 import type { Action, Property } from "../../../language/ir/index.ts";
 import type { FittedMachine } from "../../logs/index.ts";
-import { readsBeyondVariables, type TargetValue, variablesOf } from "../../matching/index.ts";
+import { historyKey, readsBeyondVariables, type TargetValue, variablesOf } from "../../matching/index.ts";
 import type { Pausable } from "../../search/index.ts";
 import { hasValues } from "./projections.ts";
 import { type Rule, severalSteps } from "./rules.ts";
@@ -13,8 +13,10 @@ export interface Change {
   readonly starts: readonly State[];
   /** The values that `as` shows after the change. */
   readonly targets: readonly TargetValue[];
-  /** The targets whose variables were also shown before the change. Only these make a step visible. */
+  /** The targets whose variables make a step visible: all of them, or none in the search for the past of a seeded key. */
   readonly tracked: readonly TargetValue[];
+  /** Whether `as` did not show some of the targets before the change, so that the starts may differ in them. */
+  readonly showsMore?: boolean;
   /** A further condition on the last state. */
   readonly isEnd?: (state: State) => boolean;
 }
@@ -27,7 +29,7 @@ export interface PathNode {
   readonly origin: { readonly state: State; readonly text: string };
   /** The position in the rule. */
   readonly position: number;
-  /** The first step invariant that the path violates. */
+  /** The first property that the path violates. */
   readonly violated: Property | undefined;
   /** The steps that lead here. The first one is on a shortest path, unless this is a start. */
   readonly edges: { readonly from: PathNode; readonly action: Action; readonly isVisible: boolean }[];
@@ -61,16 +63,14 @@ export class ChangeSearch {
 
   constructor(fitted: FittedMachine, change: Change, rule: Rule) {
     const { machine } = fitted;
-    const { starts, tracked, targets } = change;
+    const { starts, tracked, showsMore = false } = change;
     this.#fitted = fitted;
     this.#change = change;
     this.rule = rule;
     const changesSeveralParts = (state: State) =>
       tracked.some(({ variable, owner, value }) => differingParts(state.get(variable, owner), value).length > 1);
     this.#hasUnknownValues =
-      rule.values === "any" ||
-      tracked.length < targets.length ||
-      (rule.values === "mixed" && starts.some(changesSeveralParts));
+      rule.values === "any" || showsMore || (rule.values === "mixed" && starts.some(changesSeveralParts));
     for (const state of starts) {
       const text = tracked.map(({ variable, owner }) => machine.show(state.get(variable, owner))).join();
       const origin = { state, text };
@@ -104,7 +104,7 @@ export class ChangeSearch {
   }
 
   #add(node: PathNode): void {
-    const key = `${node.position} ${node.violated !== undefined} ${node.origin.text} ${node.key}`;
+    const key = `${node.position} ${node.violated !== undefined} ${node.origin.text} ${historyKey(this.#fitted.machine, node.state)}${node.key}`;
     const known = this.#nodes.get(key);
     if (known) known.edges.push(...node.edges);
     else {
@@ -124,12 +124,24 @@ export class ChangeSearch {
       const positions = this.rule.next(from.position, action, isVisible);
       if (positions.length === 0 || (isVisible && !this.#allowsValues(state, origin.state))) continue;
       const key = fitted.machine.key(state);
-      const violated = from.violated ?? (key === from.key ? undefined : violatedProperty(fitted, state, from.state));
+      const violated = from.violated ?? (key === from.key ? undefined : this.#violatedByStep(from, state));
       for (const position of positions) {
         const edges = [{ from, action, isVisible }];
         this.#add({ state, key, origin, position, violated, edges, depth: from.depth + 1 });
       }
     }
+  }
+
+  /**
+   * Invariants must hold after hidden steps too. Only a state between the visible steps of one change is exempt, since
+   * the code performs those at once.
+   */
+  #violatedByStep({ state: old, origin }: PathNode, state: State): Property | undefined {
+    const { tracked } = this.#change;
+    const isShown =
+      hasValues(state, tracked) ||
+      tracked.every(({ variable, owner }) => equal(state.get(variable, owner), origin.state.get(variable, owner)));
+    return violatedProperty(this.#fitted, state, old) ?? (isShown ? violatedProperty(this.#fitted, state) : undefined);
   }
 
   #stepsOf({ state, origin }: PathNode, action: Action) {

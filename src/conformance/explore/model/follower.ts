@@ -51,6 +51,7 @@ export class ModelFollower {
   readonly #coverage = new ModelCoverage();
   #tables: Tables;
   #findsAll = false;
+  #hasChanged = false;
   /** After a `SlowModelSearch`, the tables must be kept, or the next attempt would repeat it. */
   #hasPaused = false;
   #millisecondsLeft = Number.POSITIVE_INFINITY;
@@ -78,7 +79,7 @@ export class ModelFollower {
     if (this.#coverage.hasSteps) return undefined;
     return {
       cause: "projectionNeverChanges",
-      reason: `the values that \`as\` returns never changed, so ${this.#fitted.machine.model.name} took no step`,
+      reason: `${this.#hasChanged ? "`as` changed only in which keys or variables it shows" : "the values that `as` returns never changed"}, so ${this.#fitted.machine.model.name} took no step`,
       advice: "make sure that `as` reads what the code writes, and that the nodes get as far as writing it",
     };
   }
@@ -149,6 +150,7 @@ export class ModelFollower {
     for (const key of new Set([...observation.instances.keys(), ...instances.keys()])) {
       const [before, projection] = [instances.get(key), observation.instances.get(key)];
       if (before?.projection === projection) continue;
+      this.#hasChanged ||= !isFirst;
       const after = yield* this.#followKey(key, isFirst ? "start" : before, projection);
       if (after === "ended") instances.delete(key);
       else if ("states" in after) instances.set(key, after);

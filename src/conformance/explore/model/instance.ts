@@ -7,7 +7,7 @@
  */
 import type { State } from "../../../checker/interpreter/index.ts";
 import { type FittedMachine, ModelLimit } from "../../logs/index.ts";
-import type { TargetValue } from "../../matching/index.ts";
+import { historyKey, type TargetValue } from "../../matching/index.ts";
 import { Interner, type Pausable } from "../../search/index.ts";
 import { type Change, ChangeSearch, violatedProperty } from "./change-search.ts";
 import type { ModelCoverage } from "./coverage.ts";
@@ -85,10 +85,11 @@ export class InstanceFollower {
     const wasShown = ({ variable, owner }: TargetValue) =>
       !before?.projection || before.values.some((one) => one.variable === variable && one.owner === owner);
     const starts = before?.states ?? this.#fitted.initialStates(targets);
-    const change = { starts, targets, tracked: targets.filter(wasShown) };
+    const change = { starts, targets, tracked: targets, showsMore: !targets.every(wasShown) };
     const isForbidden =
       before?.projection !== undefined &&
-      !this.#isWhole(change.tracked) &&
+      !change.showsMore &&
+      !this.#isWhole(targets) &&
       isRuledOut(this.#fitted, starts[0]!, change, this.#rules);
     // A short search still finds the states from which the rejection is explained.
     const searches = yield* this.#search(change, this.#rules, isForbidden ? maxStatesInFirstPass : maxStatesPerChange);
@@ -132,7 +133,7 @@ export class InstanceFollower {
     const fitted = this.#fitted;
     const { values, text } = projection;
     // A later visit to the same values may have other hidden values, so a search for all states never ends a path.
-    const change = { starts, targets: values, tracked: [], isEnd: () => !this.#findsAll };
+    const change = { starts, targets: values, tracked: [], showsMore: true, isEnd: () => !this.#findsAll };
     const limits = { maxStates: maxStatesPerChange, findsAll: this.#findsAll };
     const search = yield* new ChangeSearch(fitted, change, anySteps).run(limits);
     const states = search.states.filter((state) => hasValues(state, values) && !violatedProperty(fitted, state));
@@ -189,7 +190,8 @@ export class InstanceFollower {
     values: readonly TargetValue[],
     projection: Projection | undefined,
   ): Instance {
-    const byKey = new Map(states.map((state) => [this.#fitted.machine.key(state), state]));
+    const { machine } = this.#fitted;
+    const byKey = new Map(states.map((state) => [historyKey(machine, state) + machine.key(state), state]));
     const text = `${projection?.id} ${isPartial} ${[...byKey.keys()].sort().join("\n")}`;
     return this.#instances.intern(text, (id) => ({ id, states: [...byKey.values()], isPartial, values, projection }));
   }

@@ -111,6 +111,11 @@ function* nearestAction(
     changed.some(({ variable }) => summaryOf(action).writes.has(variable)),
   );
   if (changed.length === 0) return undefined;
+  for (const one of changed) {
+    const { type, span } = one.variable;
+    const failure = machine.rangeError(type, one.value, variableName(one), span);
+    if (failure) return { lines: [failure.message], span };
+  }
   if (writers.length === 0) return { lines: [`No action changes ${changed.map(variableName).join(" or ")}.`] };
   let best: (Reason & { readonly rank: number }) | undefined;
   for (const action of writers) {

@@ -83,10 +83,13 @@ function firstRejected(given: Case, projections: readonly State[]): number {
   const allows = (from: State, to: State) =>
     !stepInvariant || same(from, to) || !(has(from, stepInvariant[0]) && has(to, stepInvariant[1]));
   type Filter = (from: State, to: State, action: number) => boolean;
+  /** The projections before and after the current change. Invariants hold in every state that has one of them. */
+  let ends: readonly State[] = [];
+  const mayVisit = (state: State) => isValid(state) || !ends.some((end) => same(end, view(state)));
   const step = (states: readonly State[], filter: Filter) =>
     states.flatMap((from) =>
       stepsFrom(given, from).flatMap(({ action, target }) =>
-        allows(from, target) && filter(from, target, action) ? [target] : [],
+        allows(from, target) && mayVisit(target) && filter(from, target, action) ? [target] : [],
       ),
     );
   const closure = (states: readonly State[], filter: Filter) => {
@@ -99,6 +102,7 @@ function firstRejected(given: Case, projections: readonly State[]): number {
   return projections.findIndex((after, at) => {
     if (at === 0) return states.length === 0;
     const before = projections[at - 1];
+    ends = [before, after];
     const fits = (state: State) => same(view(state), after) && isValid(state);
     const single = withHidden(step(withHidden(states), () => true));
     const declared = sequences.flatMap((sequence) =>

@@ -114,6 +114,13 @@ describe("a change", () => {
     await fails(text, statuses("Draft Submitted Sent"));
   });
 
+  it("may not skip values while `as` omits a variable", async () => {
+    const [pending, omitted] = [row("Pending"), { total: 4999 }];
+    await passes(order, [absent, pending, omitted, row("Paid")]);
+    await passes(order, [{ status: "Absent" }, { status: "Pending" }, row("Paid")]);
+    await fails(order, [absent, { total: 0 }, row("Paid")]);
+  });
+
   it("must happen at least once", async () => {
     expect((await outcomeOf(showing(payout, statuses("Draft Draft")))).cause).toBe("projectionNeverChanges");
   });
@@ -134,6 +141,12 @@ describe("properties", () => {
       message: expect.stringContaining(`the ${property.split(":")[0]} of Count`),
       source: { line: 2 },
     });
+  });
+
+  it("an invariant holds after a hidden step, but need not between the steps of one change", async () => {
+    const text = `${flags} invariant Together: paid = shipped`;
+    await passes(text, bothFlags);
+    expect((await fails(text, [{ shipped: false }, { shipped: true }])).kind).toBe("invariant");
   });
 
   it("a step invariant applies to a whole change, unless its steps are declared", async () => {
@@ -237,6 +250,32 @@ describe("real values", () => {
       `model Tries param Max = 2 state n: 0..Max = 0 action retry ${word} n < Max { n += 1 }`;
     await passes(text("bound"), counts(0, 1, 2, 3));
     await fails(text("when"), counts(0, 1, 2, 3));
+  });
+
+  const amounts = "model Amounts param Max = 3 state n: 0..Max = 0 action add(c in 1..Max) { n += c }";
+
+  it("may not be negative in `0..Max`", async () => {
+    const { message } = await fails(`${amounts} action take(c in 1..Max) { n -= c }`, counts(0, 5, -4));
+    expect(message).toMatch(/-4.*outside 0\.\./);
+  });
+
+  it("may follow from a later step of a sequence", async () => {
+    const text = `${amounts} state isDone: Bool = False action triple when not isDone { n := 3 * n; isDone := True }`;
+    const shown = (n: number) => [
+      { n: 0, isDone: false },
+      { n, isDone: true },
+    ];
+    const options = { sequences: [["add", "triple"]], strict: true };
+    await passes(text, shown(3 * 4999), options);
+    await fails(text, shown(3 * 4999 + 1), options);
+  });
+
+  it("may come from either of two actions whose samples are equal", async () => {
+    const text = `model Quotes param Max = 3 state n: 0..Max = 0 state quote: 0..Max = 0
+      action capped(c in 0..Max) when n = 0 { quote := min(c, 1000); n := 1 }
+      action free(c in 0..Max) when n = 0 { quote := c; n := 1 }
+      action accept when n = 1 { n := quote + 2 }`;
+    await passes(text, counts(0, 1, 4999));
   });
 
   it("may be UUIDs, which a rejection shows", async () => {
