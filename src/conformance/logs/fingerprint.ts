@@ -3,8 +3,11 @@
  * negligible.
  */
 export function fingerprint(text: string): string {
-  return `${hash(text, 0x9e3779b9).toString(36)}${hash(text, 0x7f4a7c15).toString(36)}`;
+  return `${hash(text, seeds[0]).toString(36)}${hash(text, seeds[1]).toString(36)}`;
 }
+
+/** The seeds of the two halves of a fingerprint. */
+export const seeds = [0x9e3779b9, 0x7f4a7c15] as const;
 
 /** A 53-bit hash, computed in two 32-bit halves with MurmurHash3-style mixing. */
 export function hash(text: string, seed: number): number {

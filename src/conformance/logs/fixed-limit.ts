@@ -3,6 +3,8 @@
 import { declaredSizeOf, type Expr, type Model, type Type } from "../../language/ir/index.ts";
 import type { Doubt, ObservingMachine } from "../matching/index.ts";
 import { outgrownLimit, rebuiltKeyType, valuesIn } from "./model/enumerated-limits.ts";
+import { breaksRule } from "./model/out-of-bounds.ts";
+import { isRule } from "./model/range-rules.ts";
 import { withWidenedChoices } from "./model/widened-choices.ts";
 import { withWidenedTypes } from "./model/widened-types.ts";
 import type { LogSearch } from "./prepare-search.ts";
@@ -24,8 +26,9 @@ export function fixedLimitOf(
     const before = outgrownLimit(machine, valuesIn(machine, from.state), model.actions);
     if (before) return before;
     for (const { refusals, mismatches } of blocked) {
-      const exceeded = refusals.find(({ failure }) => ["int", "symmetric"].includes(failure?.exceeded?.kind ?? ""))
-        ?.failure?.exceeded;
+      const exceeded = refusals.find(
+        ({ failure }) => ["int", "symmetric"].includes(failure?.exceeded?.kind ?? "") && !breaksRule(failure!),
+      )?.failure?.exceeded;
       if (exceeded && declaredSizeOf(exceeded)) return exceeded;
       const { steps = [], differences = [] } = mismatches[0] ?? {};
       const agreeing = valuesIn(
@@ -41,13 +44,16 @@ export function fixedLimitOf(
   }
   const stuck = [...result.stuck, ...prefixes.flatMap(({ from, onward }) => [from, ...onward])];
   const observed = (machine as ObservingMachine).choices;
-  const doubt = observed.reconsider(stuck.map(({ state }) => state));
+  const doubt = observed.reconsider([...stuck.map(({ state }) => state), ...result.sampled]);
   if (doubt || !searchWith) return doubt;
   const choices = new Set<Expr>();
   withWidenedChoices(model, model, (domain) => choices.add(domain).has(domain), bounding);
   const getsFurther = (domains: readonly Expr[]) => {
     const wider = searchWith(
-      withWidenedTypes(withWidenedChoices(model, model, (domain) => domains.includes(domain), bounding)),
+      withWidenedTypes(
+        withWidenedChoices(model, model, (domain) => domains.includes(domain), bounding),
+        (type, end = "high") => (isRule(type, end) ? 0 : Infinity),
+      ),
     ).result;
     return wider.verdict === "accepted" || (wider.furthest?.explained ?? 0) > (result.furthest?.explained ?? 0);
   };

@@ -105,6 +105,11 @@ export class Matcher {
     return this.#parser.member(node);
   }
 
+  /** Resolves the names of an event's actions and variables. */
+  parse(item: Extract<Item, { readonly kind: "event" }>): ReturnType<EventParser["parse"]> {
+    return this.#parser.parse(item);
+  }
+
   /** Whether a node logs every change of every variable that its steps depend on. */
   logsAllVariables(node: string): boolean {
     return this.#parser.logsAllVariables(node);

@@ -14,7 +14,6 @@ import {
   type Step,
 } from "../../checker/interpreter/index.ts";
 import { type Action, declaredSizeOf } from "../../language/ir/index.ts";
-import type { Row } from "../matching/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
@@ -23,12 +22,13 @@ import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/
 import type { Matcher, Matches } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import type { Guessing } from "./model/guesses.ts";
-import { checkBounds } from "./model/out-of-bounds.ts";
+import { breaksRule, checkBounds } from "./model/out-of-bounds.ts";
 import { limitText } from "./model/widened-types.ts";
 import { ObservedResets } from "./observed-resets.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
+import { stateKeys } from "./state-keys.ts";
 
 /** Extra assumptions about a log. All but `guessing` serve the search for changes that would make a rejected log pass. */
 export interface Assumptions {
@@ -77,6 +77,7 @@ export const eventName = (node: string, i: number): string => `${node} ${i}`;
 export class Moves {
   readonly context: SearchContext;
   readonly machine: Machine;
+  readonly stateKey: (state: State) => string;
   readonly #nodes: readonly string[];
   readonly #nodeOf: ReadonlyMap<string, string>;
   /** Descriptions of the limits that cut off part of the search. */
@@ -98,6 +99,7 @@ export class Moves {
       (action) => (actions.includes(action) || faults.has(action.kind)) && messagesOf(action).size > 0,
     );
     this.machine = context.matcher.machine;
+    this.stateKey = stateKeys(this.machine);
     this.#defersLosses = faults.has("loss") && canDeferLosses(this.machine.model, context.header, actions);
     this.#resets = new ObservedResets(this.machine, context.matcher.views);
     this.#nodes = context.header.nodes;
@@ -219,8 +221,7 @@ export class Moves {
       () => this.context.matcher.match(item, state, received, explained, ignoredVariables),
       (problem) => ({ explanations: [], mismatches: [], refusals: [], problem }),
     );
-    checkBounds(matches.refusals, this.context.genuineErrors);
-    this.#recordEvaluatorLimits(matches.refusals);
+    this.checkLimits(matches.refusals);
     if (reset.length === 0) return matches;
     const explanations = matches.explanations.map((one) => ({ ...one, steps: [...reset, ...one.steps] }));
     return { ...matches, explanations };
@@ -248,7 +249,7 @@ export class Moves {
 
   #distinct<T extends { readonly target: State }>(explanations: readonly T[]): readonly T[] {
     if (explanations.length < 2) return explanations;
-    const known = new Map(explanations.map((one) => [this.machine.key(one.target), one]));
+    const known = new Map(explanations.map((one) => [this.stateKey(one.target), one]));
     return [...known.values()];
   }
 
@@ -420,24 +421,24 @@ export class Moves {
     return budget !== undefined && searchNode.faults.get(kind, 0) >= budget;
   }
 
-  /** Returns the steps of an action that the log omits. Parameters that are not given range over their domains. */
-  take(
-    { state }: Pick<SearchNode, "state">,
-    action: Action,
-    self: string | undefined,
-    parameters?: Row,
-  ): readonly Step[] {
+  /** Returns the steps of an action that the log omits. */
+  take({ state }: Pick<SearchNode, "state">, action: Action, self: string | undefined): readonly Step[] {
     const attempt = this.#withinLimit(
-      () =>
-        this.machine.take(state, { action, parameters, ...(self === undefined || !action.process ? {} : { self }) }),
+      () => this.machine.take(state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
       () => ({ steps: [], refusals: [], cut: 0 }),
     );
     checkBounds(attempt.refusals, this.context.genuineErrors, false);
     for (const { failure } of attempt.refusals)
-      if (failure?.exceeded && declaredSizeOf(failure.exceeded))
+      if (failure?.exceeded && declaredSizeOf(failure.exceeded) && !breaksRule(failure))
         this.limits.add(`steps that the log omits were tried only within ${limitText(failure.exceeded)}`);
     this.#recordEvaluatorLimits(attempt.refusals);
     return attempt.steps;
+  }
+
+  /** Throws `OutOfBounds` if a logged step needs a larger model, and records the limits of the evaluator. */
+  checkLimits(refusals: Matches["refusals"]): void {
+    checkBounds(refusals, this.context.genuineErrors);
+    this.#recordEvaluatorLimits(refusals);
   }
 
   #recordEvaluatorLimits(refusals: Matches["refusals"]): void {

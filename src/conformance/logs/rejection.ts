@@ -5,7 +5,7 @@
 
 import type { Span } from "../../base/source/index.ts";
 import type { Refusal } from "../../checker/interpreter/index.ts";
-import type { Item } from "./log/items.ts";
+import { type Item, isTimedBefore } from "./log/items.ts";
 import type { Matches, Mismatch } from "./matcher.ts";
 import type { Moves } from "./moves.ts";
 import type { LogSearch } from "./prepare-search.ts";
@@ -49,11 +49,12 @@ export interface Rejection {
 const maxShown = 4;
 const maxOnward = 30;
 
-export function explainRejection({ moves, local, result }: LogSearch): Rejection {
+export function explainRejection({ moves, local, result, values }: LogSearch): Rejection {
+  const ids = new Set(moves.machine.model.messages.length > 0 || local ? [] : values.loggedNames().values());
   const groups = new Map<string, Prefix[]>();
   for (const searchNode of result.stuck) {
     const group = groups.get(searchNode.positions.join()) ?? [];
-    group.push(prefix(moves, local, searchNode));
+    group.push(prefix(moves, local, searchNode, ids));
     groups.set(searchNode.positions.join(), group);
   }
   const prefixes = [...groups.values()].flatMap((group) => group.sort(byReason).slice(0, 1));
@@ -79,7 +80,7 @@ const distanceOf = ({ mismatches }: BlockedEvent): number =>
  * Extends a stuck search node by all events that can still be matched without the blocked ones, and explains those that
  * are blocked.
  */
-function prefix(moves: Moves, local: boolean, stuck: SearchNode): Prefix {
+function prefix(moves: Moves, local: boolean, stuck: SearchNode, ids: ReadonlySet<string>): Prefix {
   const { header } = moves.context;
   const refused = new Set<number>();
   let searchNode = stuck;
@@ -105,7 +106,7 @@ function prefix(moves: Moves, local: boolean, stuck: SearchNode): Prefix {
   for (const [node, name] of header.nodes.entries()) {
     const item = moves.next(searchNode, node);
     if (!item) continue;
-    const by = moves.blockingNode(searchNode, node, item);
+    const by = moves.blockingNode(searchNode, node, item) ?? nodeWithEarlierEvent(moves, searchNode, item, ids);
     if (by !== undefined) held.push({ node: name, by });
     else blocked.push(explainBlocked(moves, searchNode, name, item));
   }
@@ -116,12 +117,42 @@ function prefix(moves: Moves, local: boolean, stuck: SearchNode): Prefix {
   return { from: stuck, onward, explained: searchNode.explained, reached, blocked: sorted, held };
 }
 
-export function explainBlocked(moves: Moves, searchNode: SearchNode, node: string, item: Item): BlockedEvent {
+/**
+ * Returns a node that has an earlier line about one of the item's ids behind its own blocked event. The item, such as
+ * the payment of an order whose creation is still waiting, then fails only as a consequence. `ids` are in JSON.
+ */
+function nodeWithEarlierEvent(
+  moves: Moves,
+  { positions }: SearchNode,
+  item: Item,
+  ids: ReadonlySet<string>,
+): string | undefined {
+  const { header, items } = moves.context;
+  const argumentsOf = (one: Item) =>
+    Object.values((one.kind === "event" && one.event.args) || {}).map((value) => JSON.stringify(value));
+  const own = argumentsOf(item).filter((value) => ids.has(value));
+  if (own.length === 0 || item.kind !== "event" || item.time === undefined) return undefined;
+  return header.nodes.find((name, node) => {
+    for (let position = positions[node]! + 1; name !== item.event.node; position++) {
+      const other = items.at(node, position);
+      if (!other || other.line >= item.line || isTimedBefore(item, other)) break;
+      if (argumentsOf(other).some((value) => own.includes(value))) return true;
+    }
+    return false;
+  });
+}
+
+export function explainBlocked(
+  moves: Pick<Moves, "match" | "machine">,
+  searchNode: SearchNode,
+  node: string,
+  item: Item,
+): BlockedEvent {
   if (item.kind === "gap")
     return { node, item, refusals: [], mismatches: [], problem: "no sequence of model steps can fill this gap" };
   const { refusals, mismatches, problem, nearest: others } = moves.match(searchNode, item, true);
   const name = item.kind === "event" ? item.event.action : item.fault.fault;
-  const { model } = moves.context.matcher.machine;
+  const { model } = moves.machine;
   const action =
     refusals[0]?.label.action ??
     mismatches[0]?.steps[0]?.label.action ??

@@ -11,12 +11,17 @@
  * node and switches to another ordering heuristic, with a budget that grows each round. All heuristics cover the same
  * search space, so the first to finish decides.
  */
+import type { State } from "../../checker/interpreter/index.ts";
+import type { ObservingMachine } from "../matching/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import type { Moves, Preference } from "./moves.ts";
 import { movesTo, type SearchNode } from "./search-node.ts";
 
 /** The successor function: `Moves` for the nodes of a log, and `KeyMoves` for the events of one key. */
-export type SearchSpace = Pick<Moves, "machine" | "limits" | "isAtEnd" | "ready" | "explain" | "hasSilent" | "silent">;
+export type SearchSpace = Pick<
+  Moves,
+  "machine" | "limits" | "isAtEnd" | "ready" | "explain" | "hasSilent" | "silent" | "stateKey"
+>;
 
 interface SearchSettings {
   /** The maximum number of search nodes to visit. */
@@ -48,6 +53,8 @@ export interface SearchResult {
    * equal positions adjacent.
    */
   readonly stuck: readonly SearchNode[];
+  /** For each history of sampled choices that ended in a dead end, one of its states. */
+  readonly sampled: readonly State[];
   /** The search node with the most events matched. */
   readonly furthest: SearchNode | undefined;
   /** The final search node, if the log is accepted. */
@@ -57,6 +64,8 @@ export interface SearchResult {
 }
 
 const maxStuck = 5;
+/** The number of histories that are kept for `SearchResult.sampled`. The oldest are dropped. */
+const maxSampled = 1000;
 /** The number of dead ends to keep per log position, from which the best explanation is chosen. */
 const maxPerPosition = 16;
 
@@ -92,6 +101,7 @@ export class Search {
   #places = 0;
   #choices = 0;
   #stuck: SearchNode[] = [];
+  readonly #sampled = new Map<object, State>();
   #unfinished: string | undefined;
   #furthest: SearchNode | undefined;
   #last: SearchNode | undefined;
@@ -186,7 +196,7 @@ export class Search {
     }
     this.#roots = [searchNode];
     // The last alternative often rejoins a path that has failed. Forgetting those paths would take quadratic time.
-    if (this.#settings.isSinglePass) return;
+    if (this.#settings.isSinglePass || searchNode.explained < this.#furthest!.explained) return;
     if (this.#visited.size > 0) this.#visited.clear();
     this.#hasBacktracked = false;
   }
@@ -210,6 +220,7 @@ export class Search {
       places,
       choices,
       stuck,
+      sampled: [...this.#sampled.values()],
       furthest,
       ...(last ? { last } : {}),
       ...(unfinished ? { unfinished } : {}),
@@ -247,7 +258,7 @@ export class Search {
   #seen(searchNode: SearchNode): boolean {
     const { state, positions, within, silent, faults, sends, resets } = searchNode;
     const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
-    const hash = fingerprint(text + this.#moves.machine.key(state));
+    const hash = fingerprint(text + this.#moves.stateKey(state));
     if (this.#visited.has(hash)) return true;
     this.#visited.add(hash);
     return false;
@@ -260,6 +271,9 @@ export class Search {
 
   /** Records a dead end, unless another is further along in every node's log. */
   #recordDeadEnd(searchNode: SearchNode): void {
+    const history = (this.#moves.machine as ObservingMachine).choices.historyOf(searchNode.state);
+    if (history && this.#sampled.set(history, searchNode.state).size > maxSampled)
+      this.#sampled.delete(this.#sampled.keys().next().value!);
     const covers = (one: SearchNode, other: SearchNode) =>
       one.positions.every((position, node) => position >= (other.positions[node] ?? 0));
     const alike = (one: SearchNode, other: SearchNode) => covers(one, other) && covers(other, one);

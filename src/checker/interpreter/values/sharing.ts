@@ -106,3 +106,22 @@ export function allEntriesPass<Key, Item>(
   };
   return visit(rootOf(keyed));
 }
+
+/** Returns a function that sums a number for each entry of a map or set, modulo 2⁵². It remembers the sum of each node. */
+export function entrySummer<Key, Item>(
+  numberOf: (key: Key, item: Item) => number,
+): (keyed: Keyed<Key, Item>) => number {
+  const modulus = 2 ** 52;
+  const sums = new WeakMap<HashNode, number>();
+  const visit = (node: HashNode | undefined): number => {
+    if (!node) return 0;
+    let sum = sums.get(node);
+    if (sum !== undefined) return sum;
+    sum = 0;
+    for (const child of node.nodes ?? []) sum = (sum + visit(child)) % modulus;
+    for (const [key, item] of entriesOf(node)) sum = (sum + (numberOf(key as Key, item as Item) % modulus)) % modulus;
+    sums.set(node, sum);
+    return sum;
+  };
+  return (keyed) => visit(rootOf(keyed));
+}

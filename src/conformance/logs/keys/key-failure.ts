@@ -4,7 +4,6 @@ import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 import { fixedLimitOf } from "../fixed-limit.ts";
-import { sizedTypesIn } from "../model/enumerated-limits.ts";
 import type { LogSearch } from "../prepare-search.ts";
 import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
@@ -39,8 +38,8 @@ export function failureOf(search: KeySearch): KeyFailure {
   const from = result.stuck[0]!;
   const event = order.events[order.next(from.within, allowance.slack)[0]!]!;
   const candidates = model.itemsOf(event.content).map((item) => {
-    const blocked = explainBlocked(model.moves, from, item.event.node, item);
-    const [explanation] = model.moves.match(from, item, false).explanations;
+    const blocked = explainBlocked(model, from, item.event.node, item);
+    const [explanation] = model.match(from, item, false).explanations;
     const violation = explanation && model.violationAlong(from.state, explanation.steps);
     return { blocked, violation, cause: causeOf(item, blocked, violation) };
   });
@@ -69,13 +68,6 @@ function causeOf({ event }: EventItem, blocked: BlockedEvent, violation: Violati
   return rejected(`is not enabled: ${formula ? reason : reason.replace(/-?\b\d+\b/g, "…")}`, span);
 }
 
-/** Whether a number in the state may be the reason, so that another guess for a lost line might have avoided it. */
-export function dependsOnNumbers({ blocked: { refusals, mismatches }, violation }: KeyFailure): boolean {
-  const read = variablesOf([violation?.property.formula, refusals.map(({ formula }) => formula)]);
-  const isNumeric = [...read].some(({ type }) => type.kind === "int" || sizedTypesIn(type).length > 0);
-  return isNumeric || mismatches.length > 0 || refusals.some(({ formula }) => !formula);
-}
-
 /** Whether the event is impossible by itself, as `create(cents: 0)` is if the guard requires `cents > 0`. */
 export const failsInAnyState = ({ blocked: { problem, refusals }, violation }: KeyFailure): boolean =>
   problem !== undefined ||
@@ -97,7 +89,7 @@ export function limitBehind({ search, from, blocked }: KeyFailure): string | und
   const { model, order, allowance } = search;
   const { fitted, settings, genuineErrors } = model;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
-  const isDetermined = order.events.every(({ content }) => model.isDetermined(content));
+  const isDetermined = allowance.hasUnknownStart || order.events.every(({ content }) => model.isDetermined(content));
   const searchWith = (whole: Model) =>
     asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
   const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, isDetermined ? undefined : searchWith);

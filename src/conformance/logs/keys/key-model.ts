@@ -11,6 +11,7 @@ import { Ledger } from "../../input/index.ts";
 import { eachStatement } from "../../matching/index.ts";
 import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
+import type { Matches } from "../matcher.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
 import { actionNamesOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
@@ -19,6 +20,7 @@ import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
 import type { ValueReader } from "../values.ts";
 import type { EventContent } from "./event-reader.ts";
+import { PartialStates } from "./partial-states.ts";
 
 export type KeySettings = Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint">;
 export type EventItem = Extract<Item, { readonly kind: "event" }>;
@@ -68,6 +70,7 @@ export class KeyModel {
   readonly moves: Moves;
   readonly values: ValueReader;
   readonly starts: readonly SearchNode[];
+  readonly partial: PartialStates;
   readonly #items = new Map<string, readonly EventItem[]>();
   readonly #searchable: ReturnType<typeof asSearchable>;
 
@@ -79,6 +82,11 @@ export class KeyModel {
     const search = prepareSearch(request, emptySurvey(), { ...fitted, lean: fitted.whole }, genuineErrors, {});
     ({ machine: this.machine, moves: this.moves, values: this.values } = search.partial());
     this.#searchable = asSearchable(this.machine);
+    this.partial = new PartialStates(
+      this.moves,
+      this.values,
+      search.starts.map(({ state }) => state),
+    );
     this.starts = search.starts
       .filter(({ state }) => !this.#violationIn(state))
       .map((start) => ({ ...start, positions: [0], within: [0] }));
@@ -94,6 +102,12 @@ export class KeyModel {
       const nodes = node === undefined ? this.#performersOf(action) : [node];
       return nodes.map((node) => ({ kind: "event", line: 0, event: { node, i: 1, action, args, set } }));
     });
+  }
+
+  /** Matches an event in an ordinary state, or in one with unknown variables. */
+  match(from: SearchNode, item: EventItem, explained: boolean): Matches {
+    const { partial, moves } = this;
+    return partial.has(from.state) ? partial.match(from.state, item, explained) : moves.match(from, item, explained);
   }
 
   /** Whether the model has no choice in matching an event: it logs every argument, and its actions pick nothing. */
@@ -113,7 +127,8 @@ export class KeyModel {
 
   /** Returns the first violation along some steps from `start`. */
   violationAlong(start: State, steps: readonly Step[]): Violation | undefined {
-    let before = start;
+    // With unknown variables, silent steps are not among the steps, so the state before the first one is not known.
+    let before = this.moves.hasSilent && this.partial.has(start) ? undefined : start;
     for (const { target } of steps) {
       const violation = this.#violationIn(target, before);
       if (violation) return violation;
@@ -140,7 +155,8 @@ export class KeyModel {
     const { machine } = this;
     for (const property of machine.model.properties) {
       const isStep = property.kind === "step invariant";
-      if (isStep && !before) continue;
+      if (!this.partial.knows(state, property.formula)) continue;
+      if (isStep && !(before && this.partial.knows(before, property.formula))) continue;
       const result = machine.property(property, state, isStep ? before : undefined);
       if ("value" in result && result.value) continue;
       if ("failure" in result) checkBoundsOfProperty(result.failure, this.genuineErrors);

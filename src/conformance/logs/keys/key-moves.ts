@@ -6,12 +6,12 @@
 
 import { isEvaluatorLimit, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { type ObservingMachine, variablesOf } from "../../matching/index.ts";
+import { nodeActionKinds } from "../event-parser.ts";
 import type { SearchSpace } from "../search.ts";
 import type { Move, SearchNode } from "../search-node.ts";
 import { type EventOrder, withTaken } from "./event-order.ts";
 import type { KeyModel } from "./key-model.ts";
 import type { KeyEvent } from "./keyed-log.ts";
-import { lostSteps } from "./lost-steps.ts";
 
 /** What one search of a key may assume. */
 export interface Allowance {
@@ -25,6 +25,8 @@ export interface Allowance {
   readonly hasUnlimitedSilence?: boolean;
   /** Whether to take every possible copy as an event of its own. */
   readonly hasNoCopies?: boolean;
+  /** Whether the key began before the log, so that it starts with unknown variables (see `PartialStates`). */
+  readonly hasUnknownStart?: boolean;
 }
 
 /** A move that takes an event has that event. It has no steps if the event was passed over as a copy. */
@@ -35,7 +37,6 @@ export interface KeyMove extends Move {
 const onlyNode: readonly number[] = [0];
 /** The entries of `SearchNode.faults` that count lost lines: all of them, and those since the last event. */
 const [lostInTotal, lostInRow] = ["lost", "lost in a row"];
-const eventsForGuesses = 4;
 const maxSilentStates = 200;
 
 export class KeyMoves implements SearchSpace {
@@ -63,6 +64,11 @@ export class KeyMoves implements SearchSpace {
     return explained === this.#order.events.length;
   }
 
+  stateKey(state: State): string {
+    const { partial, moves } = this.#model;
+    return (partial.has(state) ? partial.unknownKey(state) : "") + moves.stateKey(state);
+  }
+
   ready(): readonly number[] {
     return onlyNode;
   }
@@ -77,7 +83,7 @@ export class KeyMoves implements SearchSpace {
         found.push(afterEvent(from, index, { kind: "event", node: 0, event, steps: [] }, from.state));
       }
       for (const item of model.itemsOf(event.content)) {
-        const { explanations, limit } = model.moves.match(from, item, false);
+        const { explanations, limit } = model.match(from, item, false);
         if (limit !== undefined) this.limits.add(limit);
         this.#steps += explanations.length || 1;
         for (const { steps, target } of explanations)
@@ -90,10 +96,14 @@ export class KeyMoves implements SearchSpace {
 
   silent(from: SearchNode): readonly SearchNode[] {
     if (!this.#mayContinue()) return [];
-    const silent = this.#allowance.hasUnlimitedSilence ? this.#silentClosure(from) : this.#model.moves.silent(from);
-    const found = [...silent, ...this.#afterLostLine(from)];
+    const found = [...this.#afterSilentSteps(from), ...this.#afterLostLine(from)];
     this.#steps += found.length;
     return found.filter((after) => this.#isValid(after));
+  }
+
+  #afterSilentSteps(from: SearchNode): readonly SearchNode[] {
+    if (this.#allowance.hasUnknownStart) return [];
+    return this.#allowance.hasUnlimitedSilence ? this.#silentClosure(from) : this.#model.moves.silent(from);
   }
 
   #isValid({ before, via }: SearchNode): boolean {
@@ -114,14 +124,14 @@ export class KeyMoves implements SearchSpace {
   /** Returns every state that silent steps reach from the state after an event, once. */
   #silentClosure(from: SearchNode): readonly SearchNode[] {
     if (from.via?.kind === "silent") return [];
-    const reached = new Map([[this.machine.key(from.state), from]]);
+    const reached = new Map([[this.stateKey(from.state), from]]);
     for (const one of reached.values()) {
       if (reached.size > maxSilentStates) {
         this.limits.add(`silent steps reach more than ${maxSilentStates} states`);
         return [];
       }
       for (const after of this.#model.moves.silent(one)) {
-        const key = this.machine.key(after.state);
+        const key = this.stateKey(after.state);
         if (!reached.has(key) && this.#isValid(after)) reached.set(key, { ...after, silent: 0, faults: from.faults });
       }
     }
@@ -134,16 +144,21 @@ export class KeyMoves implements SearchSpace {
     const [total, inRow] = [from.faults.get(lostInTotal, 0), from.faults.get(lostInRow, 0)];
     if (!lost || total >= lost.total || inRow >= lost.before(index)) return [];
     const faults = from.faults.set(lostInTotal, total + 1).set(lostInRow, inRow + 1);
-    return lostSteps(this.#model, from.state, this.#order.events.slice(index, index + eventsForGuesses)).map(
-      (step) => ({
+    const { partial, moves } = this.#model;
+    return this.machine.model.actions
+      .filter(({ kind }) => nodeActionKinds.has(kind))
+      .flatMap((action) =>
+        partial.has(from.state) ? partial.unloggedSteps(from.state, action) : moves.take(from, action, undefined),
+      )
+      .filter(({ target }) => target !== from.state)
+      .map((step) => ({
         ...from,
         state: step.target,
         faults,
         depth: from.depth + 1,
         via: { kind: "gap", node: 0, steps: [step] },
         before: from,
-      }),
-    );
+      }));
   }
 
   /** Whether the search may try more steps. If not, the limit is recorded, so that the key cannot be rejected. */

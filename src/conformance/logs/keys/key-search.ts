@@ -39,7 +39,7 @@ export class KeySearch {
       commit: (path) => {
         for (const searchNode of path) this.#follow(searchNode);
       },
-    }).run(model.starts);
+    }).run(allowance.hasUnknownStart ? [{ ...model.starts[0]!, state: model.partial.start }] : model.starts);
     this.doubt = moves.doubt;
   }
 

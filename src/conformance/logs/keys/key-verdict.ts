@@ -3,9 +3,8 @@
  * mapping allows, and only then with lines that the log may lack.
  */
 
-import type { State } from "../../../checker/interpreter/index.ts";
 import { asSorted, type EventOrder } from "./event-order.ts";
-import { dependsOnNumbers, failsInAnyState, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
+import { failsInAnyState, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
 import type { KeyModel } from "./key-model.ts";
 import type { Allowance } from "./key-moves.ts";
 import { KeySearch, smallestLag } from "./key-search.ts";
@@ -36,6 +35,12 @@ export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog):
     return { kind: "undecided", reason: "versions contradict times; raise `lag`, or give every event a `version`" };
   const search = decisive(new KeySearch(model, order, { slack: slackOf(model, order), maxSteps }));
   if (search.isAccepted) return { kind: "conforms", search };
+  if (!mayHaveBegunEarlier(search, log)) return verdictOfUnaccepted(search, log);
+  const resumed = search.repeat({ hasUnknownStart: true });
+  return resumed.isAccepted ? { kind: "began earlier" } : verdictOfUnaccepted(resumed, log);
+}
+
+function verdictOfUnaccepted(search: KeySearch, log: KeyedLog): KeyVerdict {
   if (search.result.verdict === "unknown") return undecided(search);
   const failure = failureOf(search);
   const limit = limitBehind(failure);
@@ -58,12 +63,36 @@ function decisive(search: KeySearch): KeySearch {
   return unlimited.result.verdict === "rejected" ? unlimited : search;
 }
 
-/** Repeats a rejected search with one missing line, then two, up to `most`. Returns the first that is not rejected. */
-function fillGaps(rejected: KeySearch, most: number, before: NonNullable<Allowance["lost"]>["before"]): KeySearch {
-  let search = rejected;
-  for (let total = 1; total <= most && search.result.verdict === "rejected"; total++)
-    search = decisive(rejected.repeat({ lost: { total, before } }));
-  return search;
+/**
+ * Repeats a rejected search with one missing line, then two, up to `most`. Returns the first that is not rejected, or
+ * else the last, with the limit that makes its rejection uncertain. The arguments of a missing line are solved from the
+ * later events like any omitted argument, so `limitBehind` may restart the key with the values that it finds.
+ */
+function fillGaps(
+  rejected: KeySearch,
+  most: number,
+  before: NonNullable<Allowance["lost"]>["before"],
+): { readonly filled: KeySearch; readonly limit: string | undefined } {
+  let filled = rejected;
+  let limit: string | undefined;
+  for (let total = 1; total <= most && filled.result.verdict === "rejected"; total++) {
+    filled = decisive(rejected.repeat({ lost: { total, before } }));
+    if (filled.result.verdict === "rejected") limit = limitBehind(failureOf(filled));
+  }
+  return { filled, limit };
+}
+
+/** Whether a key first appears within the mapping's `window`. Without times, every key may be near the start. */
+function appearsEarly({ model, order }: KeySearch, log: KeyedLog): boolean {
+  const { window } = model.settings.mapping;
+  return window !== undefined && (order.events[0]!.time ?? -Infinity) <= log.firstTime + window;
+}
+
+/** A key is new if its first event marks a beginning, or has the version with which another key begins. */
+function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
+  if (!appearsEarly(search, log) || showsBeginning(search)) return false;
+  const hasLowestVersion = search.order.by === "version" && search.order.events[0]!.version === log.lowestVersion;
+  return !(hasLowestVersion && [...log.lowestContents].some((content) => marksBeginning(search.model, content)));
 }
 
 /**
@@ -79,49 +108,40 @@ function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefi
   const timeAt = (index: number) => events[index]?.time ?? Number.NaN;
   const roomBefore = (index: number) =>
     order.by === "version" ? order.missingBefore(index, log.lowestVersion) : Infinity;
-  // Without times, every key may be near the start.
-  const isEarly = !(timeAt(0) > log.firstTime + window);
-  if (isEarly && (!showsBeginning(search) || order.missingBefore(0, log.lowestVersion) > 0))
-    return { kind: "began earlier" };
-  const atStart = (index: number) =>
-    (index === 0 ? isEarly : timeAt(index - 1) - lag <= log.firstTime) ? roomBefore(index) : 0;
-  if (isEarly && fillGaps(search, maxGuessedLines, atStart).isAccepted) return { kind: "began earlier" };
+  const isEarly = appearsEarly(search, log);
+  const atStart = (index: number) => (timeAt(index - 1) - lag <= log.firstTime ? roomBefore(index) : 0);
+  if (isEarly && fillGaps(search, maxGuessedLines, atStart).filled.isAccepted) return { kind: "began earlier" };
   const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
   const isLate = events.some((_, index) => atEnd(index) > 0);
-  return isLate && fillGaps(search, maxGuessedLines, atEnd).isAccepted ? { kind: "cut off" } : undefined;
+  return isLate && fillGaps(search, maxGuessedLines, atEnd).filled.isAccepted ? { kind: "cut off" } : undefined;
 }
 
-/**
- * Whether one of a key's first events marks its beginning: it is possible in an initial state, and cannot be
- * repeated at once. `create` is such an event. `deposit` is not, even if a new account allows it.
- */
-function showsBeginning({ model, order, allowance }: KeySearch): boolean {
-  const items = order.next([0], allowance.slack).flatMap((index) => model.itemsOf(order.events[index]!.content));
-  return items.some((item) =>
-    model.starts.some((start) => {
-      const stepsFrom = (state: State) => model.moves.match({ ...start, state }, item, false).explanations;
-      return stepsFrom(start.state).some(({ target }) => stepsFrom(target).length === 0);
-    }),
-  );
-}
+const marksBeginning = (model: KeyModel, content: string): boolean =>
+  model.itemsOf(content).every((item) => model.partial.marksBeginning(item));
+
+/** Whether one of the events that may be a key's first is possible only in an initial state. */
+const showsBeginning = ({ model, order, allowance }: KeySearch): boolean =>
+  order.next([0], allowance.slack).some((index) => marksBeginning(model, order.events[index]!.content));
 
 /** Versions show where lines are missing. Without them, a declared loss or a damaged line may be anywhere. */
 function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {
-  const { order, model } = failure.search;
+  const { order, model, allowance } = failure.search;
   const { mapping, limits } = model.settings;
-  const missingBefore = (index: number) => order.missingBefore(index, log.lowestVersion);
+  const needsNoEarlierLine = allowance.hasUnknownStart || showsBeginning(failure.search);
+  const missingBefore = (index: number) =>
+    index === 0 && needsNoEarlierLine ? 0 : order.missingBefore(index, log.lowestVersion);
   const missing = order.events.reduce((sum, _, index) => sum + missingBefore(index), 0);
-  const filled =
+  const { filled, limit } =
     order.by === "version"
       ? fillGaps(failure.search, Math.min(missing, limits.gap), missingBefore)
       : fillGaps(failure.search, Math.min(Math.max(mapping.lost ?? 0, log.damaged), maxGuessedLines), () => Infinity);
   if (filled.isAccepted) return { kind: "needs lost lines", lines: filled.lost.length, failure };
   if (filled.result.verdict === "unknown") return undecided(filled);
+  if (limit !== undefined) return { kind: "undecided", reason: limit };
   const isAfterGap = order.events.some((_, index) => index <= failure.from.explained && missingBefore(index) > 0);
   if (!isAfterGap) return { kind: "fails", failure };
-  const later = failureOf(filled);
-  if (missing <= limits.gap && !dependsOnNumbers(later)) return { kind: "fails", failure: later };
-  return { kind: "undecided", reason: "versions are missing, and no guess for them explains the later events" };
+  if (missing <= limits.gap) return { kind: "fails", failure: failureOf(filled) };
+  return { kind: "undecided", reason: `more than ${limits.gap} versions are missing; raise --gap` };
 }
 
 /** Changes to the mapping with which a failing key would not fail. Each has been tested. */
@@ -143,7 +163,7 @@ export function remediesOf(failure: KeyFailure): KeyRemedies {
   model.values.members.clear();
   const unordered = order.by === "time" ? search.repeat({ slack: Infinity, maxSteps }) : undefined;
   if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
-  if (!showsBeginning(search)) return { window: true };
+  if (!showsBeginning(search) && search.repeat({ hasUnknownStart: true, maxSteps }).isAccepted) return { window: true };
   if (order.by === "version") return {};
   const filled = search.repeat({ lost: { total: 1, before: () => 1 }, maxSteps });
   return filled.isAccepted ? { lost: filled.lost[0] } : {};

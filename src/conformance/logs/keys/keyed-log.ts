@@ -36,6 +36,7 @@ export interface DamagedLine {
 }
 
 const maxCopiedEvents = 8;
+const maxLowestContents = 20;
 const maxMessages = 1000;
 const maxSharedContents = 200_000;
 
@@ -58,6 +59,8 @@ export class KeyedLog {
   firstTime = Infinity;
   lastTime = -Infinity;
   lowestVersion = Infinity;
+  /** The contents of some events that have the lowest version. */
+  readonly lowestContents = new Set<string>();
   readonly #mapping: Mapping;
   readonly #reader: EventReader;
   readonly #contents = new Map<string, string>();
@@ -156,7 +159,10 @@ export class KeyedLog {
     this.events += 1;
     this.firstTime = Math.min(this.firstTime, event.time ?? Infinity);
     this.lastTime = Math.max(this.lastTime, event.time ?? -Infinity);
-    this.lowestVersion = Math.min(this.lowestVersion, event.version ?? Infinity);
+    if (event.version === undefined || event.version > this.lowestVersion) return;
+    if (event.version < this.lowestVersion) this.lowestContents.clear();
+    this.lowestVersion = event.version;
+    if (this.lowestContents.size < maxLowestContents) this.lowestContents.add(event.content);
   }
 
   #shared(content: string): string {

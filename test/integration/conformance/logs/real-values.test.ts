@@ -79,6 +79,12 @@ describe("conform", () => {
     ],
     ["several limited amounts", "action go(c in 1..1000) { n += c }", [unnamed(4500)], unnamed(4499)],
     ["an initial amount in a range", `durable total: Amount in 1..Max | ${refunds}`, [epoch, close], epoch + 1],
+    [
+      "an amount that a later action of the event changes",
+      "durable k: 0..2 = 0 | action go(c in Amount) when k = 0 { n := c; k := 1 } | action triple when k = 1 { n := 3 * n; k := 2 }",
+      [{ action: null, set: { k: 2, n: 3 * 4999 } }],
+      unnamed(5),
+    ],
     ["a die", "action go { pick d in 1..6; n += d }", [6, 12], 19],
   ])("fits %s, and rejects a wrong event after them", async (_, body, events, wrong) => {
     const [good, bad] = [await conform(modelOf(body), events), await conform(modelOf(body), [...events, wrong])];
@@ -100,6 +106,17 @@ describe("conform", () => {
     const { code, text } = await conform(model, [open, { action: "on Pay", set: { n: 9998 } }]);
     expect(code, text).toBe(0);
     expect((await conform(model, [open, { action: "on Pay", set: { n: 9999 } }])).code).toBe(12);
+  });
+
+  it("rejects a wrong event among the many orders of events on a large table", async () => {
+    const text = `model Real param Count = 3 type Id = symmetric o[1..Count]
+      state rows: Map<Id, 0..2> = { id: 0 for id in Id }
+      process Pod as p[1..2] { action put(id in Id, n in 1..2) { rows[id] := n } action get(id in Id, n in 0..2) when rows[id] = n {} }`;
+    const event = (node: string, action: string, id: number, n: number) => ({ node, action, args: { id, n } });
+    const puts = upTo(40).flatMap((id) => [event("p1", "put", id, 1), event("p2", "put", id === 1 ? 1 : -id, 2)]);
+    const check = (n: number) =>
+      runConform(text, logOf("Real", ["p1", "p2"], [...puts, event("p2", "get", 1, n)], {}).replace('["lines"]', "[]"));
+    expect([(await check(0)).code, (await check(1)).code, (await check(2)).code]).toEqual([12, 0, 0]);
   });
 
   it("draws any number of fresh ids", async () => {
@@ -172,6 +189,27 @@ describe("compare", () => {
     };
     return lockstep({ model, processes: { Node } });
   };
+
+  it.each(["fresh(Id)", "Id where i notin used"])("learns the ids that the code picks from %s", async (domain) => {
+    const model = path.join(folder, `${models++}.spec`);
+    const body = `volatile used: Set<Id> = {} | volatile open: Option<Id> = None
+      action create when open = None { pick i in ${domain}; insert i into used; open := Some(i) }
+      action close(i in Id) when open = Some(i) { open := None }`;
+    writeFileSync(model, modelOf(body).replace("durable n: Amount = 0", ""));
+    const check = (period: number) => {
+      const Node: Process = {
+        recover: () => ({ used: [], open: null }),
+        step({ used, open }, input) {
+          const id = `0b0e7c1a-5d55-4a0e-9a10-6f1f4c1d000${used.length % period}`;
+          if (input.type === "create" && open === null) return { state: { used: [...used, id], open: id } };
+          return input.type === "close" && input.i === open ? { state: { used, open: null } } : undefined;
+        },
+      };
+      return lockstep({ model, processes: { Node } });
+    };
+    expect((await check(9)).cutBy).toHaveLength(1);
+    await expect(check(2)).rejects.toThrow(/✗.*o1 is "0b0e7c1a/s);
+  });
 
   it.each([
     "action go { pick t in Amount where t > n and t mod 2 = 1; n := t }",

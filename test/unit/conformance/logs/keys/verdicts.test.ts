@@ -7,6 +7,14 @@ import { checkOrders, eventsOf, linesOf, orderModel, outcomes, read } from "./or
 const checkModel = (text: string, lines: object[], mapping: Mapping = {}) =>
   conform({ file: "m.spec", text: `model M\n${text}` }, { lines }, { mapping: { read, ...mapping } });
 
+const account = `param Max = 3
+  state balance: 0..Max = 0
+  action deposit(cents in 1..Max) { balance += cents }`;
+const withdraw = "action withdraw(cents in 1..Max) { balance -= cents }";
+/** The events of a key, each with the balance after it. */
+const withBalances = (key: string, text: string, ...balances: number[]) =>
+  eventsOf(key, text).map((event, at) => ({ ...event, set: at in balances ? { balance: balances[at] } : {} }));
+
 describe("the order of events", () => {
   it("may differ from their times by exactly the lag", async () => {
     const keys = { a: "create:5@0 ship@200 pay:5@300", b: "create:5@0 ship@200 pay:5@301" };
@@ -125,6 +133,55 @@ describe("an excerpt", () => {
     expect(outcomes(result)).toEqual({ a: "began earlier", b: "rejected" });
   });
 
+  it("checks a key that began earlier against what its own events show", async () => {
+    const early = { good: "pay:5#2 ship#3 refund:5#4", twice: "ship#3 ship#4", paid: "pay:5#2 cancel#3" };
+    expect(outcomes(await checkOrders(early, { window: 0 }))).toEqual({
+      good: "began earlier",
+      twice: "rejected",
+      paid: "rejected",
+    });
+    const lines = [
+      withBalances("good", "deposit:5 withdraw:900", 1000, 100),
+      withBalances("wrong", "deposit:5 withdraw:900", 1000, 101),
+      withBalances("overdrawn", "deposit:5 withdraw:1001", 1000),
+      withBalances("rich", "deposit:5 deposit:9000", 1000),
+    ].flat();
+    const result = await checkModel(`${account} ${withdraw} invariant Low: balance < 5000`, lines, { window: 0 });
+    expect(outcomes(result)).toEqual({
+      good: "began earlier",
+      wrong: "rejected",
+      overdrawn: "rejected",
+      rich: "invariant",
+    });
+  });
+
+  it("does not excuse a key that shows its beginning, or has the version of one", async () => {
+    const keys = { good: "create:5#0", created: "create:5#1 ship#2", first: "ship#0" };
+    expect(outcomes(await checkOrders(keys, { window: 0 }))).toEqual({ created: "rejected", first: "rejected" });
+  });
+
+  it.each([{}, { silent: { expire: "a timer" } }])("fails no part of a correct run: %j", async (mapping) => {
+    const model = `param Max = 3
+      state isHeld: Bool = False
+      state token: 0..Max = 0
+      state used: Set<0..Max> = {}
+      action acquire when not isHeld { isHeld := True; let next = token + 1; token := next }
+      action write(cents in 0..Max) { require isHeld and cents = token; insert cents into used }
+      action release when isHeld and token in used { isHeld := False; if token > 2 { used := {} } }
+      action expire when isHeld { isHeld := False }
+      invariant Issued: forall one in used: one <= token
+      step invariant Rises: token >= old(token)`;
+    const run = [1, 2, 3, 4].flatMap((token) => [
+      { action: "acquire", set: token === 3 ? { token } : {} },
+      { action: "write", args: { cents: token } },
+      ...(token % 2 === 0 ? [{ action: "release" }] : mapping.silent ? [] : [{ action: "expire" }]),
+    ]);
+    const lines = run.flatMap((_, key) => run.slice(key).map((event) => ({ ...event, key })));
+    const stale = [...run.slice(3), ...eventsOf("", "acquire write:4")].map((event) => ({ ...event, key: "stale" }));
+    const { failures, undecided } = await checkModel(model, [...lines, ...stale], { ...mapping, window: 0 });
+    expect([failures.flatMap(({ keys }) => keys), undecided]).toEqual([["stale"], []]);
+  });
+
   it("is undecided if no key can be checked", async () => {
     expect((await checkOrders({ a: "ship#3" }, { window: Infinity })).verdict).toBe("unknown");
   });
@@ -135,6 +192,11 @@ describe("a lost line", () => {
     const keys = { a: "create:4999 ship", b: "pay:1250 ship", c: "create:7 pay:7 cancel" };
     expect(outcomes(await checkOrders(keys, { lost: 2 }))).toEqual({ a: "lost lines", b: "lost lines", c: "rejected" });
     expect((await checkOrders(keys, { lost: 1 })).keys?.failing).toBe(3);
+  });
+
+  it.each(["deposit:100 deposit:70", "deposit:100#1 deposit:70#3"])("may have any amount in %s", async (text) => {
+    const lines = [...withBalances("more", text, 100, 50_000), ...withBalances("less", text, 100, 90)];
+    expect(outcomes(await checkModel(account, lines, { lost: 1 }))).toEqual({ more: "lost lines", less: "rejected" });
   });
 
   it("is located by versions, and the events after it are checked", async () => {
@@ -183,6 +245,14 @@ describe("the model of a key", () => {
     expect(outcomes(result)).toEqual({ a: "invariant", b: "invariant", c: "assertion" });
     expect(result.verdict).toBe("violated");
     expect(result.report).toContain("calls = 2 (was 1)");
+  });
+
+  it("keeps the lower end of `0..Max`, unless a `bound` makes it a size", async () => {
+    const lines = linesOf({ a: "deposit:500 withdraw:500", b: "deposit:500 withdraw:501" });
+    expect(outcomes(await checkModel(`${account} ${withdraw}`, lines))).toEqual({ b: "rejected" });
+    expect(
+      outcomes(await checkModel(`${account} ${withdraw.replace("{", "bound cents <= balance {")}`, lines)),
+    ).toEqual({});
   });
 
   it("is compared with logged variables", async () => {
