@@ -72,7 +72,7 @@ export class RaisedBounds {
   applyTo(raised: Model): Model {
     const { widened } = this;
     const model = withOpenChoices(withoutBounds(raised), new Set([...this.names, ...this.#limiting]), this.hints);
-    recordBoundedEnds(model);
+    recordBoundedEnds({ ...model, actions: raised.actions });
     if (widened.length === 0) return model;
     return withWidenedTypes(model, (type, end = "high") =>
       widened.includes(limitText(type)) && !isRule(type, end) ? Infinity : 0,
