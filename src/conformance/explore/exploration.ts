@@ -193,10 +193,26 @@ class Exploration {
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
     );
-    const verdict = await this.#searchFrom(first!, runner);
-    return this.#checkSharedState(
-      second && !this.#isReproduced(verdict) ? await this.#searchFrom(second, runner) : verdict,
-    );
+    let verdict = await this.#searchFrom(first!, runner);
+    if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
+    if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
+    return this.#checkSharedState(verdict);
+  }
+
+  /**
+   * A failure that was saved when `now()` had no microseconds may need a new row to satisfy `run_at <= new Date()`.
+   * If the replay has made such a comparison, this tries that clock, and returns the failure if it occurs again.
+   */
+  async #replayWithCoarseClocks(runner: Runner): Promise<Verdict | undefined> {
+    const servers = [...this.#code.servers.values()].filter(({ omissions }) => omissions.has("clientTime"));
+    if (servers.length === 0) return undefined;
+    const [start, attempt] = [this.#start, this.#attempt];
+    for (const server of servers) server.hasCoarseClock = true;
+    // The times that `setup` has stored keep their microseconds, and must be in the past.
+    const verdict = await this.#searchFrom({ ...start, now: this.#plan.startTime + 1 }, runner);
+    if (this.#isReproduced(verdict)) return verdict;
+    [this.#start, this.#attempt] = [start, attempt];
+    return undefined;
   }
 
   async #searchFrom(wanted: StartTime, runner: Runner): Promise<Verdict> {

@@ -71,6 +71,8 @@ export interface ServerRequest {
   /** Selects random values. */
   readonly seed: number;
   readonly tracked?: readonly Counter[];
+  /** Whether transactions see the virtual time itself, without microseconds. Only a replay asks for that. */
+  readonly hasCoarseClock?: boolean;
 }
 
 /** A changed row or key. `before` is absent if it was added, and `after` if it was removed. */

@@ -3,6 +3,7 @@
  * goes back. Each request gets a tick above every one that is in use. A tick stays in use for good only if it may have
  * been stored or returned, so a poll that only compares `now()` with a column leaves the state as it was.
  */
+import type { ServerRequest } from "../core/server.ts";
 import type { Inputs, ServerEvent } from "./instrumentation.ts";
 import { decodeAll, type Message } from "./messages.ts";
 import type { Schema } from "./schema.ts";
@@ -32,8 +33,6 @@ export interface Progress {
   readonly answer: readonly Message[];
 }
 
-const microsecondsOf = ({ now, tick }: Reading): bigint => BigInt(Math.floor(now)) * 1000n + BigInt(tick);
-
 export class Clock {
   /** The highest tick that may have been stored or returned, and the virtual time at which that happened. */
   shown: Reading;
@@ -48,7 +47,7 @@ export class Clock {
    * Returns what `clock_timestamp()`, `statement_timestamp()` and `now()` show to a request that starts or resumes.
    * Unless `isTracked`, no time has been shown yet, so the order in which open transactions began does not matter.
    */
-  advance(session: number, now: number, isResumed: boolean, isTracked: boolean): Inputs {
+  advance({ session, now, hasCoarseClock }: ServerRequest, isResumed: boolean, isTracked: boolean): Inputs {
     const own = this.#open.get(session);
     const inUse = isTracked ? Array.from(this.#open.values(), ({ latest }) => latest) : [own?.latest ?? 0];
     const next = Math.max(this.shown.tick, ...inUse) + 1;
@@ -56,6 +55,8 @@ export class Clock {
     const present = { now, tick: next % 1000 === 0 ? next + 1 : next };
     const [transaction, statement] = [own?.transaction ?? present, isResumed ? own!.statement : present];
     this.#open.set(session, { transaction, statement, latest: own?.latest ?? present.tick });
+    const microsecondsOf = (reading: Reading): bigint =>
+      BigInt(Math.floor(reading.now)) * 1000n + BigInt(hasCoarseClock ? 0 : reading.tick);
     return {
       clock: Math.floor(now),
       tick: present.tick,

@@ -25,11 +25,11 @@ export class Counters {
 
   /** Gives the server the values for a request that is about to start or resume. */
   prepare(session: Session, request: ServerRequest): Promise<void> {
-    const { session: id, now, seed } = request;
+    const { session: id, seed } = request;
     this.#request = request;
     return this.#copy.setInputs({
       seed,
-      ...this.#clock.advance(id, now, session.running !== undefined, this.#tracks("clock")),
+      ...this.#clock.advance(request, session.running !== undefined, this.#tracks("clock")),
       ...this.#ids.advance(id, keepsSnapshot(session)),
     });
   }

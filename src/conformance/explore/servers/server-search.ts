@@ -35,6 +35,8 @@ export class ServerSearch {
   readonly omissions = new Map<ServerOmission, string>();
   /** The counters that a request has shown. A search that adds one starts again. */
   tracked: NonNullable<ServerRequest["tracked"]> = [];
+  /** See `ServerRequest`. It may change only together with the start time. */
+  hasCoarseClock = false;
   /** A start time at which a client's clock would be behind the times that `setup` has stored. */
   earlyStart: number | undefined;
   /** What the clock shows at the virtual time 0. */
@@ -92,7 +94,13 @@ export class ServerSearch {
     if (known) return known;
     if (this.#problems.has(key)) throw this.#problems.get(key);
     const asked = attempt(() =>
-      this.#ask(({ thread, port }) => thread.callSync("step", port, state.id, { ...request, tracked: this.tracked })),
+      this.#ask(({ thread, port }) =>
+        thread.callSync("step", port, state.id, {
+          ...request,
+          tracked: this.tracked,
+          hasCoarseClock: this.hasCoarseClock,
+        }),
+      ),
     );
     if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
     const step = asked.value;

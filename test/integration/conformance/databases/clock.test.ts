@@ -73,6 +73,19 @@ describe("now()", () => {
     const node = ({ script }) => script([post, { text: "select at <= $1 from post", values: [new Date()] }]);
     const options = systemOf(db, [node], { atEnd: ({ a }) => !a[0] });
     expect((await explore(options)).omissions.map(({ kind }) => kind)).toEqual(["clientTime"]);
+    // A release whose clock had whole milliseconds saved this failure.
+    const replay = {
+      format: "lockstep/explore/2",
+      steps: [
+        "start a",
+        "arrive a > db.send #1",
+        "answer a > db.send #1",
+        "arrive a > db.send #2",
+        "answer a > db.send #2",
+        "arrive a > db.close #1",
+      ],
+    };
+    expect((await counterexampleOf({ ...options, replay })).violation.kind).toBe("atEnd");
   });
 
   it("leaves the state as it was in a poll that writes nothing", async () => {
