@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { redisConcurrencyTests } from "./redis-concurrency.suite.ts";
+
+redisConcurrencyTests(standardSample);
