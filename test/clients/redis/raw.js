@@ -7,7 +7,7 @@ export async function script(port, lines) {
   const replies = [];
   let [input, wake] = ["", undefined];
   const socket = connect(port, "127.0.0.1").setEncoding("latin1");
-  socket.on("error", () => wake?.());
+  socket.on("error", () => wake?.()).on("close", () => wake?.());
   socket.on("data", (bytes) => {
     input += bytes;
     for (let value = valueAt(input); value; value = valueAt(input)) {

@@ -36,7 +36,7 @@ describe("outage", () => {
   it("is suggested for a session lock, and for no other lock", async () => {
     expect((await outcomeOf(leaders)).assumptions[0]).toMatch(/`select pg_try_advisory_lock\(1\)`.*outage: 1/);
     expect(kindsOf(await outcomeOf(systemOf(db, [leader], { faults })))).toEqual([]);
-    expect(kindsOf(await outcomeOf(systemOf(db, [["select pg_advisory_xact_lock(1)"]])))).toEqual([]);
+    expect(kindsOf(await outcomeOf(systemOf(db, [["begin", "select pg_advisory_xact_lock(1)"]])))).toEqual([]);
   });
 
   it("reaches the idle pool of a node that has returned", async () => {
@@ -116,6 +116,41 @@ describe("late", () => {
 
   it.each([{ faults: {} }, { until: 4999 }])("reaches no expiry with %j", async (options) => {
     expect(await outcomeOf({ ...locks, ...options })).toMatchObject({ verdict: "holds" });
+  });
+
+  // The expected values were recorded with a release in which `late` reached only timers.
+  it("keeps the seeds and the saved failures of earlier releases", async () => {
+    const scripts = [
+      ["SET k 0 PX 50", "INCR k", "INCR k", "INCR k"],
+      ["INCR k", 100],
+    ];
+    const system = redisSystemOf(cache, scripts, { faults: { late: 1 } });
+    for (const [at, position] of [13, 8, 13, 6, 13, 9, 13, 13, 13, 5, 13, 6, 13, 7, 4, 9].entries()) {
+      const { steps } = (await counterexampleOf({ ...system, seeds: [at + 1], atEnd: ({ a }) => !a })).replay;
+      expect(steps.indexOf("advance to the next timer"), `seed ${at + 1}`).toBe(position);
+    }
+    const replay = {
+      format: "lockstep/explore/2",
+      steps: [
+        "start a",
+        "arrive a > cache.send #1",
+        "answer a > cache.send #1",
+        "arrive a > cache.send #2",
+        "answer a > cache.send #2",
+        "arrive a > cache.send #3",
+        "answer a > cache.send #3",
+        "start b",
+        "arrive b > cache.send #1",
+        "answer b > cache.send #1",
+        "advance to the next timer",
+        "arrive a > cache.send #4",
+        "answer a > cache.send #4",
+        "arrive a > cache.close #1",
+        "timer b",
+        "arrive b > cache.close #1",
+      ],
+    };
+    expect((await counterexampleOf({ ...system, replay, atEnd: ({ a }) => a[3] !== ":1\r\n" })).replay).toEqual(replay);
   });
 
   it("stops at each expiry before a timer, for one fault", async () => {

@@ -52,10 +52,13 @@ const shapes = [
 /** Its reference takes as long as all the others together. */
 const largeShape = { sizes: [2, 1, 1] };
 
+const outageShape = { sizes: [1, 1], faults: { outage: 1 } };
+
 function caseOf(seed: number) {
   const next = sfc32([seed, 1, 2], 12);
   const pick = (items) => items[next() % items.length];
-  const { sizes, faults, hasSavepoint } = seed % 25 === 0 ? largeShape : shapes[seed % shapes.length];
+  const usualShape = seed % 9 === 8 ? outageShape : shapes[seed % shapes.length];
+  const { sizes, faults, hasSavepoint } = seed % 25 === 0 ? largeShape : usualShape;
   // A small pool makes conflicts and symmetric states likely.
   const pool = Array.from({ length: 4 }, () => pick(statementsOn(pick([1, 2]))));
   const scripts = sizes.map((size, at) => {
@@ -79,14 +82,14 @@ export function mergingTests(sample: Sample): void {
   beforeAll(async () => {
     [merged, exact] = [await startPostgres(setup), await startPostgres(setup, { exact: true })];
   });
-  it.each(sample.seeds(sample.isExtended ? 252 : 7))(
+  it.each(sample.seeds(sample.isExtended ? 252 : 8))(
     "case %i has the same outcomes with and without merging",
     async (seed) => {
       const { scripts, faults } = caseOf(seed);
       const nodes = scripts.map(
         (given) =>
           ({ script }) =>
-            script(...given),
+            script(...given).catch((error) => (error.code === "ECONNREFUSED" ? "refused" : Promise.reject(error))),
       );
       const expected = await outcomesOf(exact, nodes, { faults });
       expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);

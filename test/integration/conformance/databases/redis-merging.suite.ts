@@ -46,8 +46,9 @@ function caseOf(seed: number) {
     [[1, 2], { fail: 1 }],
     [[1, 1], { crash: 1 }],
     [[1, 2], { late: 1 }],
+    [[1, 1], { outage: 1 }],
   ]);
-  // The fault `late` needs a timer.
+  // The fault `late` should also meet a timer.
   const pause = faults.late ? [50] : [];
   const action = () =>
     pick(actions)
