@@ -26,7 +26,7 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   severalRows: (owner, subject) =>
     `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
   oldSnapshot: (owner, subject) =>
-    `in ${owner}, ${subject} never ran between another statement's reads and its first write; \`postgres({ overlap: "rows" })\` pauses there`,
+    `in ${owner}, nothing committed between the snapshot and the first write of ${subject} or of a concurrent statement; \`postgres({ overlap: "rows" })\` pauses there`,
   severalReads: (owner, subject) =>
     `in ${owner}, commits between the reads within ${subject} and its functions were not explored; if those reads must agree, use one statement, a lock or REPEATABLE READ`,
   queryLocks: (owner, subject) =>

@@ -87,9 +87,9 @@ export interface DataChange {
  *
  *     sessionLock   the request takes a lock that ends with its session
  *     severalRows   it overlaps with another writer, and one of them writes several rows without a pause
- *     oldSnapshot   it could run between another statement's snapshot and its write, after a commit in that gap
+ *     oldSnapshot   it, or a concurrent statement, could miss a commit between its snapshot and its first write
  *     severalReads  it reads in several statements, between which another transaction could commit
- *     queryLocks    it is a query that locks several rows, or that holds its locks only while it runs
+ *     queryLocks    it is a query that locks several rows, tests a lock after its snapshot, or holds its locks only while it runs
  *     tie           it sorts rows that agree in the sorted columns
  *     collation     it sorts text whose order in the C collation is not that of a language
  *     statistics    it reads a statistics view

@@ -74,6 +74,11 @@ export class MissedOverlaps {
     const hasSeveralSnapshots = session.isolation !== "repeatable read" && session.isolation !== "serializable";
     if (others.length > 0 && hasSeveralSnapshots && readsRepeatedly(`${code};${triggerCode}`))
       missed.push("severalReads");
+    // A request that tests a lock does not wait for it, so the holder never commits between its snapshot and that test.
+    // READ COMMITTED would then read a locked row again, which leaves only advisory locks.
+    const lockTest = hasSeveralSnapshots ? /try_advisory_xact/ : /try_advisory_xact|skip locked|nowait/;
+    if (others.length > 0 && lockTest.test(code) && reading.test(code) && !(triesToWrite && this.#overlap === "rows"))
+      missed.push(triesToWrite ? "oldSnapshot" : "queryLocks");
     // A query takes its locks at once. Outside a transaction, it also releases them before any other request runs.
     if (locks && !triesToWrite && returnedRows > (session.isInTransaction ? 1 : 0)) missed.push("queryLocks");
     if (!session.isInTransaction && this.#writers.delete(session))

@@ -133,6 +133,7 @@ describe("a verdict", () => {
   it.each([
     [["severalRows"], [[upsert(1, 2)], [upsert(2, 1)]]],
     [["oldSnapshot"], [[copy], overtake]],
+    [["oldSnapshot"], Array(2).fill([`${signUp} and pg_try_advisory_xact_lock(1)`])],
     [["severalReads"], [["select total()"], [deposit(1)]]],
     [["queryLocks"], [["select from account where id = 1 for update"], [deposit(1)]]],
     [[], [[upsert(1, 2), "select total()"], ["select * from rich"]]],
