@@ -77,23 +77,55 @@ function caseOf(seed: number) {
   return { scripts, faults };
 }
 
+/** Requests outside a transaction, which pause. Some have two statements, or go on after a COMMIT. */
+const autocommitShapes = [
+  { sizes: [2, 2] },
+  { sizes: [1, 1], faults: { crash: 1 } },
+  { sizes: [2, 1], faults: { fail: 1 } },
+  { sizes: [1, 1], overlap: "rows" },
+];
+
+function autocommitCaseOf(seed: number) {
+  const next = sfc32([seed, 3, 4], 12);
+  const pick = (items) => items[next() % items.length];
+  const { sizes, faults, overlap } =
+    seed % 25 === 0 ? { sizes: [1, 1, 1] } : autocommitShapes[seed % autocommitShapes.length];
+  const writes = () => statementsOn(pick([1, 2])).filter((sql) => !sql.startsWith("select"));
+  const pool = [pick(writes()), pick(writes()), pick(statementsOn(pick([1, 2])))];
+  const request = () => {
+    const [first, second] = [pick(pool), pick(pool)];
+    const isSingle = overlap || sizes.length > 2 || faults?.crash;
+    return isSingle ? first : pick([first, first, `${first}; ${second}`, `begin; ${first}; commit; ${second}`]);
+  };
+  const scripts = sizes.map((size) => [
+    Array.from({ length: size }, request),
+    { options: `-c default_transaction_isolation=${pick(levels).replace(" ", "\\ ")}` },
+  ]);
+  return { scripts, faults, overlap };
+}
+
 export function mergingTests(sample: Sample): void {
-  let [merged, exact] = [];
+  const stores = {};
   beforeAll(async () => {
-    [merged, exact] = [await startPostgres(setup), await startPostgres(setup, { exact: true })];
+    for (const overlap of ["commits", "rows"])
+      stores[overlap] = [await startPostgres(setup, { overlap }), await startPostgres(setup, { overlap, exact: true })];
   });
-  it.each(sample.seeds(sample.isExtended ? 252 : 8))(
-    "case %i has the same outcomes with and without merging",
-    async (seed) => {
-      const { scripts, faults } = caseOf(seed);
-      const nodes = scripts.map(
-        (given) =>
-          ({ script }) =>
-            script(...given).catch((error) => (error.code === "ECONNREFUSED" ? "refused" : Promise.reject(error))),
-      );
-      const expected = await outcomesOf(exact, nodes, { faults });
-      expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
-      expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
-    },
+  async function compare({ scripts, faults, overlap = "commits" }) {
+    const [merged, exact] = stores[overlap];
+    const nodes = scripts.map(
+      (given) =>
+        ({ script }) =>
+          script(...given).catch((error) => (error.code === "ECONNREFUSED" ? "refused" : Promise.reject(error))),
+    );
+    const expected = await outcomesOf(exact, nodes, { faults });
+    expect(await outcomesOf(merged, nodes, { faults }), JSON.stringify(scripts)).toEqual(expected);
+    expect(await outcomesOf(merged, nodes, { faults, delays: 1_000_000 }), "unlimited delays").toEqual(expected);
+  }
+  it.each(sample.seeds(sample.isExtended ? 252 : 8))("case %i has the same outcomes with and without merging", (seed) =>
+    compare(caseOf(seed)),
+  );
+  it.each(sample.seeds(sample.isExtended ? 100 : 4))(
+    "autocommit case %$ has the same outcomes with and without merging",
+    (seed) => compare(autocommitCaseOf(seed)),
   );
 }
