@@ -1,5 +1,7 @@
-/** The extended sample of the test that merging PostgreSQL's states keeps all outcomes. */
+/** The extended samples of the tests that a search of PostgreSQL loses no outcome. */
 import { mergingTests } from "../../integration/conformance/databases/merging.suite.ts";
+import { concurrencyTests } from "../../integration/conformance/databases/postgres-concurrency.suite.ts";
 import { extendedSample } from "../../sample.ts";
 
 mergingTests(extendedSample);
+concurrencyTests(extendedSample);
