@@ -46,9 +46,14 @@ async function exploredOutcomes(program: Program): Promise<string[]> {
       return closes;
     },
     // Only the server is killed in the real runs, so the outcomes after a crash of the client must not count.
-    client: async ({ time, starts }) => ((await starts.add(1)) > 1 ? "restarted" : runClient(program, time.pause, "http://api/")),
+    client: async ({ time, starts }) =>
+      (await starts.add(1)) > 1 ? "restarted" : runClient(program, time.pause, "http://api/"),
   };
-  const options = { stores: { time: { pause() {} }, starts: new Log() }, nodes, faults: { crash: Number(program.isKilled) } };
+  const options = {
+    stores: { time: { pause() {} }, starts: new Log() },
+    nodes,
+    faults: { crash: Number(program.isKilled) },
+  };
   const ends = await endsOf(options, (world) => outcomeText(world.client, program.isKilled ? undefined : world.api));
   return ends.map((end) => JSON.parse(end));
 }
