@@ -46,6 +46,15 @@ export const { uptime } = process;
 /** When each of the other sockets connected. One that is older than the guard has no entry. */
 const connectTimes = new WeakMap<Socket, number>();
 
+/** When each socket last received data, if it has since the guard was installed. */
+const readTimes = new WeakMap<Socket, number>();
+
+export const isOlderThan = (socket: Socket, time: number): boolean => (connectTimes.get(socket) ?? 0) < time;
+
+/** Whether a connection was established before `time`, and has received nothing since. */
+export const isSilentSince = (socket: Socket, time: number): boolean =>
+  socket.bytesRead > 0 && (readTimes.get(socket) ?? 0) < time;
+
 export function guardConnections(findSetup: FindSetup): void {
   wrap(Socket.prototype, "connect", function connect(socket: Socket, given, original) {
     const setup = findSetup();
@@ -80,18 +89,18 @@ function isDatabaseRequest(chunk: unknown): boolean {
  * Guards the connections that were opened outside `setup`, such as those of a pool that a module created on import.
  *
  * A client may queue a request, and send it later from its own async context: pg does so while another query is running.
- * `findUnfinished` returns a `setup` that may have queued a request on a connection of the given age. As long as there
+ * `findUnfinished` returns a `setup` that may have queued a request on the given connection. As long as there
  * is one, a database request is refused whichever code sends it, unless it goes to a port that `isPrivate` accepts: a
  * concurrent test may be filling its own store.
  */
 export function guardWrites(
   findSetup: FindSetup,
-  findUnfinished: (connectTime: number) => GuardedSetup | undefined,
+  findUnfinished: (socket: Socket) => GuardedSetup | undefined,
   isPrivate: (port: number) => boolean,
 ): void {
   const write: Around = (socket: Socket & { server?: object }, [data], original) => {
     const owner = findSetup();
-    const setup = owner ?? findUnfinished(connectTimes.get(socket) ?? 0);
+    const setup = owner ?? findUnfinished(socket);
     if (!setup || socket.server || checkedSockets.has(socket)) return original();
     const chunks: unknown[] = Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data];
     const check = () => {
@@ -107,6 +116,10 @@ export function guardWrites(
     return socket.connecting ? socket.once("connect", check) : check();
   };
   for (const key of ["_write", "_writev"]) wrap(Socket.prototype, key, write);
+  wrap(Socket.prototype, "push", (socket: Socket, _, original) => {
+    readTimes.set(socket, uptime());
+    return original();
+  });
 }
 
 /** What every function of `child_process` passes to the layer below it. */

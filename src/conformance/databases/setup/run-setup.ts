@@ -7,7 +7,15 @@ import { join } from "node:path";
 import { promiseHooks } from "node:v8";
 import { ServerError, type ServerKind } from "../core/server.ts";
 import { setupVariables, textAt } from "./environment.ts";
-import { type GuardedSetup, guardChildren, guardConnections, guardWrites, uptime } from "./guard.ts";
+import {
+  type GuardedSetup,
+  guardChildren,
+  guardConnections,
+  guardWrites,
+  isOlderThan,
+  isSilentSince,
+  uptime,
+} from "./guard.ts";
 import { type Refusal, refusalsFile, type SetupPolicy } from "./policy.ts";
 import { writeWrappers } from "./wrappers.ts";
 
@@ -19,11 +27,14 @@ export interface SetupOptions extends Pick<SetupPolicy, "kind" | "url" | "allowe
   readonly env: NodeJS.ProcessEnv;
 }
 
+/** Whether a request of a `setup` that has ended may still be waiting for a connection. Called before each write. */
+type MayHaveQueued = (socket: Socket) => boolean;
+
 /** Follows the work that a `setup` has started. Undefined until the guard is installed. */
 let context: AsyncLocalStorage<GuardedSetup> | undefined;
 let running: GuardedSetup | undefined;
-/** The `setup` functions that have ended while a promise of theirs is still pending, with the time at which they ended. */
-const unfinished = new Map<GuardedSetup, number>();
+/** The `setup` functions that have ended while a promise of theirs is still pending. */
+const unfinished = new Map<GuardedSetup, MayHaveQueued>();
 
 function installGuard(): AsyncLocalStorage<GuardedSetup> {
   const storage = new AsyncLocalStorage<GuardedSetup>();
@@ -31,7 +42,7 @@ function installGuard(): AsyncLocalStorage<GuardedSetup> {
   guardConnections(findSetup);
   guardWrites(
     findSetup,
-    (connectTime) => running ?? [...unfinished].find(([, endTime]) => connectTime < endTime)?.[0],
+    (socket) => running ?? [...unfinished].find(([, mayHaveQueued]) => mayHaveQueued(socket))?.[0],
     (port) => openStores.has(port),
   );
   guardChildren(findSetup);
@@ -41,15 +52,24 @@ function installGuard(): AsyncLocalStorage<GuardedSetup> {
 /**
  * Tracks the promises that `setup` creates. The caller calls the result when `setup` has ended, which keeps it in
  * `unfinished` until they have all settled. For example, `() => { pool.query(sql) }` leaves the query's promise.
+ *
+ * Drivers also leave promises that never settle, such as one for each open connection of pg. So if `setup` has opened
+ * `sockets` of its own, an earlier connection is released if it was idle: its next write does not follow an answer.
  */
-function trackPromises(setup: GuardedSetup): () => void {
+function trackPromises(setup: GuardedSetup, sockets: readonly Socket[]): () => void {
+  const startTime = uptime();
   const pending = new Set<Promise<unknown>>();
   const stopInit = promiseHooks.onInit((promise) => context!.getStore() === setup && pending.add(promise));
   const stopSettled = promiseHooks.onSettled((promise) => pending.delete(promise) && finish());
   const finish = () => pending.size === 0 && unfinished.delete(setup) && stopSettled();
   return () => {
     stopInit();
-    unfinished.set(setup, uptime());
+    const endTime = uptime();
+    const idle = new WeakSet<Socket>();
+    unfinished.set(setup, (socket) => {
+      if (sockets.length > 0 && isSilentSince(socket, startTime)) idle.add(socket);
+      return isOlderThan(socket, endTime) && !idle.has(socket);
+    });
     finish();
   };
 }
@@ -109,7 +129,7 @@ export async function runSetup(setup: (url: string) => unknown, { env, ...option
       onConnect: (socket) => void (running === guarded && sockets.push(socket)),
     };
     running = guarded;
-    restores.push(trackPromises(guarded));
+    restores.push(trackPromises(guarded, sockets));
     context!.run(guarded, async () => setup(policy.url)).then(end, fail);
   });
   running = undefined;

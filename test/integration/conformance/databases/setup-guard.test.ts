@@ -109,6 +109,32 @@ it("leaves an earlier connection usable after a `setup` that has awaited its wor
   expect((await client.query("table customer")).rowCount).toBe(1);
 });
 
+/** Uses the private server and leaves the connection open, for which pg keeps a pending promise. */
+async function migrateAndStayConnected(url) {
+  const client = new pg.Client(url).on("error", () => {});
+  await client.connect();
+  await client.query("create table migrated ()");
+}
+
+it("leaves an idle earlier connection usable although a driver's promise is pending", async () => {
+  const { client, release } = await earlierClient("idle");
+  release();
+  await startPostgres(migrateAndStayConnected);
+  expect((await client.query("table customer")).rowCount).toBe(1);
+  expect((await client.query("select 1")).rowCount).toBe(1);
+});
+
+it("stops a queued request of a `setup` that has also used the private server", async () => {
+  const warnings = watchWarnings();
+  const { client, port, release } = await earlierClient("busy");
+  await startPostgres((url) => {
+    client.query("drop table customer").catch(() => {});
+    return migrateAndStayConnected(url);
+  });
+  release();
+  await expect.poll(warnings, { timeout: 60_000 }).toContain(`uses an open connection to 127.0.0.1:${port},`);
+});
+
 it("stops a request that is still queued on an earlier connection when `setup` returns", async () => {
   const warnings = watchWarnings();
   const { client, port, release } = await earlierClient("busy");
