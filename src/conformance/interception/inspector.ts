@@ -113,6 +113,18 @@ export class Inspector {
     return id && scriptUrls.get(id);
   }
 
+  /** The text of the script that defines a function, after any compilation. */
+  scriptOf(fn: AnyFunction): string | undefined {
+    const scriptId = this.locationOf(fn)?.scriptId;
+    if (scriptId === undefined) return undefined;
+    if (!this.#isDebugging) this.#post("Debugger.enable", {});
+    try {
+      return this.#post<Debugger.GetScriptSourceReturnType>("Debugger.getScriptSource", { scriptId }).scriptSource;
+    } finally {
+      if (!this.#isDebugging) this.#post("Debugger.disable", {});
+    }
+  }
+
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {
     const { privateProperties = [] } = this.#propertiesOf(instance);
     return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.#valueOf(value)] as const] : []));

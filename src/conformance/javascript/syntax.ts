@@ -179,7 +179,7 @@ function isVariable({ node, parent: { node: parent } }: Path): boolean {
 }
 
 /** The function's own name, or that of the variable or property that it is assigned to. */
-function functionName({ node, parent: { node: parent } }: Path): string | undefined {
+export function functionName({ node, parent: { node: parent } }: Path): string | undefined {
   if ("id" in node && node.id) return nameOf(node.id);
   if ("key" in node) return keyOf(node) ?? nameOf(node.key);
   if ("key" in parent) return keyOf(parent) ?? nameOf(parent.key);

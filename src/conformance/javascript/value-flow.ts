@@ -51,9 +51,11 @@ export class ValueFlow {
     return [...aliases.values()];
   }
 
-  /** Whether some code uses what a function returns. `seen` has the expressions that are already being followed. */
-  isResultUsed(fn: Path, seen = new Set<Node>()): boolean {
-    const isFirst = seen.size === 0;
+  /**
+   * Whether some code uses what a function returns. With `countsReturn`, an explicit `return next()` is a use even if its
+   * caller is unknown. `seen` has the expressions that are already being followed.
+   */
+  isResultUsed(fn: Path, countsReturn: boolean, seen = new Set<Node>()): boolean {
     if (seen.size === seen.add(fn.node).size) return false;
     const owner = this.#ownerOf(fn);
     if (this.parse(owner)!.root === fn.node && this.#code.isResultRead(owner)) return true;
@@ -61,9 +63,8 @@ export class ValueFlow {
       const isIndirect = isObjectOfMember(alias) && /^(?:call|apply)$/.test(keyOf(alias.parent.node) ?? "");
       const callee = isIndirect ? alias.parent : alias;
       const call = callee.parent;
-      // An explicit `return next()` counts even if the caller is unknown.
       if (argumentsOf(callee))
-        return (isFirst && call.parent.node.type === "ReturnStatement") || this.#isUsed(call, seen);
+        return (countsReturn && call.parent.node.type === "ReturnStatement") || this.#isUsed(call, seen);
       const method = "callee" in call.node ? (keyOf(call.node.callee) ?? "") : "";
       return testingMethods.test(method) || (collectingMethods.test(method) && this.#isUsed(call, seen));
     });
@@ -76,7 +77,8 @@ export class ValueFlow {
     if (!path) return false;
     const { parent } = path;
     const { node } = parent;
-    if (isFunction(node) || node.type === "ReturnStatement") return this.isResultUsed(enclosingFunction(path), seen);
+    if (isFunction(node) || node.type === "ReturnStatement")
+      return this.isResultUsed(enclosingFunction(path), false, seen);
     if (node.type === "VariableDeclarator" && node.id.type === "Identifier")
       return this.#usesOfTarget(node.id, path).some((use) => this.#isUsed(use, seen));
     const isCombined = "callee" in node && isMember(node.callee) && nameOf(node.callee.object) === "Promise";

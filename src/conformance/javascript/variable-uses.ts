@@ -53,7 +53,10 @@ export function usesIn(fn: object, select: Selector, flow: ValueFlow = flowWithi
       const use = writeOf(path.parent.node, isTarget);
       const mayReturn = use === "increment" || isAppend(path.parent.node);
       const result = use && destinationOf(path.parent)?.parent;
-      if (use && (!result || (mayReturn && isFunction(result.node) && !flow.isResultUsed(result)))) return use;
+      // A returned counter is usually an id, whereas a fake such as `(mail) => sent.push(mail)` returns by accident.
+      const isDropped =
+        !result || (mayReturn && isFunction(result.node) && !flow.isResultUsed(result, use === "increment"));
+      if (use && isDropped) return use;
       if (!flowsOnlyInto(path)) return flow.aliasesOf(start).some(readsAll) ? "readAll" : "read";
     }
   });
@@ -82,18 +85,39 @@ export function actsOnOldState(method: object, methodOf: (key: string) => object
     const parsed = parseFunction(sourceOf(fn));
     if (!parsed) return true;
     for (const { member } of receiversIn(parsed)) methods.add((member && methodOf(member)) || method);
-    hasEffect ||= hasOuterEffect(parsed, methodOf);
+    hasEffect ||= hasOuterEffect(parsed, methodOf, fn === method ? endOfPreamble(parsed) : 0);
   }
   const isRead = (key: string): boolean =>
     [...methods].some((fn) => usesIn(fn, propertyNamed(key)).some((use) => use.startsWith("read")));
   return hasEffect && [...methods].flatMap(changedFieldsIn).some(isRead);
 }
 
-/** Whether a method throws, changes an argument, or calls anything but built-in functions and its object's methods. */
-function hasOuterEffect({ syntax, root, outer }: ParsedFunction, methodOf: (key: string) => unknown): boolean {
+/**
+ * The offset of the first statement of a method that may read its object. What comes before, such as formatting a message
+ * and `this.lines.push(message)`, cannot depend on the old state.
+ */
+function endOfPreamble(parsed: ParsedFunction): number {
+  const isOnlyAppended = ({ parent: field }: Path): boolean =>
+    isObjectOfMember(field) && keyOf(field.parent.node) === "push" && !destinationOf(field.parent.parent);
+  const { root } = parsed;
+  const first = Math.min(...receiversIn(parsed).flatMap((one) => (isOnlyAppended(one) ? [] : one.node.start!)));
+  const statements = isFunction(root) && root.body.type === "BlockStatement" ? root.body.body : [];
+  return statements.findLast(({ start }) => start! <= first)?.start ?? 0;
+}
+
+/**
+ * Whether a method, from the offset `from` on, throws, changes an argument, or calls anything but built-in functions and
+ * its object's methods.
+ */
+function hasOuterEffect(
+  { syntax, root, outer }: ParsedFunction,
+  methodOf: (key: string) => unknown,
+  from: number,
+): boolean {
   const parameters = isFunction(root) ? root.params.flatMap(targetsIn).map(nameOf) : [];
   const baseOf = (node: Node): Node => (isMember(node) ? baseOf(node.object) : node);
   return syntax.paths.some(({ node }) => {
+    if (node.start! < from) return false;
     if (isMember(node) && syntax.assigned.has(node)) return parameters.includes(nameOf(baseOf(node)));
     if (!("callee" in node)) return node.type === "ThrowStatement";
     const [base, key = ""] = [baseOf(node.callee), keyOf(node.callee)];

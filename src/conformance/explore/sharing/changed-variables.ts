@@ -17,8 +17,11 @@ import {
   factsOf,
   globalObjectNames,
   isNative,
+  mayBeReadInBackground,
   mentions,
+  parseFile,
   propertyNamed,
+  type Syntax,
   type Use,
   usesIn,
   ValueFlow,
@@ -36,13 +39,14 @@ export class ChangedVariables {
   readonly read = new Set<string>();
   /** Like `written`, with the variables in which no use is visible. */
   readonly changed = new Set<string>();
-  /** The collections of the user's to which a function has been added. */
+  /** The collections of the user's to which a function has been added that background work may call. */
   readonly callbackLists = new Set<string>();
   /** The packages whose own state has changed. */
   readonly packages = new Set<string>();
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   readonly #files = new Map<unknown, string>();
+  readonly #scripts = new Map<unknown, Syntax | undefined>();
   /** What the roots reach. */
   readonly #reached: Set<unknown>;
   readonly #functions: readonly AnyFunction[];
@@ -126,12 +130,13 @@ export class ChangedVariables {
         if (inside !== platform && !isCounter) this.packages.add(inside);
         return;
       }
-      for (const { variable, isUnnamed } of variables.filter((one) => !ofPackages.includes(one))) {
+      for (const { holder, variable, isUnnamed } of variables.filter((one) => !ofPackages.includes(one))) {
         isFound = true;
         this.changed.add(variable!);
         const uses = isUnnamed ? ["readAll"] : this.#usesOfVariable(variable!);
         if (uses.length > 0) this.written.add(variable!);
-        if (addsFunction && inside === undefined) this.callbackLists.add(variable!);
+        if (addsFunction && inside === undefined && this.#mayBeDrained(object, holder as AnyFunction, variable!))
+          this.callbackLists.add(variable!);
         if (uses.includes("write") && [...seen].some((one) => this.#hasActingMethod(one))) this.read.add(variable!);
         if (uses.includes("readAll") || (!isCounter && uses.includes("read"))) this.read.add(variable!);
       }
@@ -144,6 +149,15 @@ export class ChangedVariables {
     if (isFound || !(this.#reached.has(object) || ownersOf(references).length > 0)) return;
     this.changed.add(name);
     if (!isCounter) for (const set of [this.written, this.read]) set.add(name);
+  }
+
+  /** Whether background work may read a collection. That is assumed unless it is the value of `variable` in `user`. */
+  #mayBeDrained(collection: unknown, user: AnyFunction, variable: string): boolean {
+    if (this.#reachable.variables.get(user)?.find(({ name }) => name === variable)?.value !== collection) return true;
+    const syntax = cached(this.#scripts, this.#inspector.locationOf(user)?.scriptId, () =>
+      parseFile(this.#inspector.scriptOf(user) ?? "", "script.js"),
+    );
+    return !syntax || mayBeReadInBackground(syntax, variable);
   }
 
   /** Whether an object has a method of the user's that is named like a write, such as `add`, but does more. */

@@ -13,7 +13,7 @@ export interface SharedVariables {
   readonly read: readonly string[];
   /** Like `written`, with the variables in which no use is visible, such as an export behind `module[key]`. */
   readonly changed: readonly string[];
-  /** The collections to which a function has been added. */
+  /** The collections to which a function has been added that background work may call. */
   readonly callbackLists: readonly string[];
   /** The variables that lead to state in which no change can be seen. */
   readonly opaque: readonly string[];

@@ -28,6 +28,16 @@ class Quota {
   }
 }
 
+const format = (text: string) => `[app] ${text}`;
+
+class RecentLines {
+  lines = [];
+  info(text: string) {
+    this.lines.push(format(text));
+    if (this.lines.length > 100) this.lines.shift();
+  }
+}
+
 class Metrics {
   counts = new Map();
   inc(name: string) {
@@ -176,12 +186,14 @@ it.each([
         log.add((await state).add(1).size),
   ],
   [
-    "a list of callbacks",
-    (state = []) =>
-      ({ log }) => {
+    "a list of callbacks that background work drains",
+    (state = []) => {
+      void new Promise(() => {}).then(() => state.pop()());
+      return ({ log }) => {
         state.push(() => log.add(2));
         return log.add(1);
-      },
+      };
+    },
   ],
   [
     "a set behind `promisify`",
@@ -258,6 +270,25 @@ it.each([
       },
   ],
   [
+    "a fake whose result is returned and then dropped",
+    (sent = [], send = async (mail) => sent.push(mail)) =>
+      async ({ log }) => {
+        function notify() {
+          return send("done");
+        }
+        await notify();
+        await log.add(1);
+      },
+  ],
+  [
+    "a logger that calls a helper before it reads its lines",
+    (logger = new RecentLines()) =>
+      ({ log }) => {
+        logger.info("started");
+        return log.add(1);
+      },
+  ],
+  [
     "a class of metrics",
     (metrics = new Metrics()) =>
       ({ log }) => {
@@ -294,6 +325,15 @@ it.each([
     (ids = [1, 2].values()) =>
       () =>
         ids.next(),
+  ],
+  [
+    "share and change `cleanups`",
+    (cleanups = []) => {
+      onTestFinished(async () => {
+        while (cleanups.length > 0) await cleanups.pop()();
+      });
+      return () => void cleanups.push(() => {});
+    },
   ],
   ["`beforeExit`", () => () => process.once("beforeExit", () => {})],
   ["`PerformanceObserver`", () => () => new PerformanceObserver(() => {}).observe({ entryTypes: ["gc"] })],
