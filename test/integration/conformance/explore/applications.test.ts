@@ -66,6 +66,13 @@ it.each([
   expect(await endsOf(options, ({ http }) => http.urls)).toEqual([expect.stringContaining(route)]);
 });
 
+it.each(["multipleResolves", "rejectionHandled"])("leaves no listener for %s on the real process", async (event) => {
+  const before = process.listenerCount(event);
+  const app = ({ db }) => db.add(process.on(event, () => {}) === process);
+  await explore({ stores: { db: new Set() }, nodes: { app } });
+  expect(process.listenerCount(event)).toBe(before);
+});
+
 it("refuses a mailer with its address, and with the line that replaces it", async () => {
   const options = await counting("mail");
   const { message } = await outcomeOf(options);

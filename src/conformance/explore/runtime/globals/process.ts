@@ -12,6 +12,10 @@ export type SignalListeners = Map<
   { readonly who: string; readonly signal: string; readonly site: CallSite }
 >;
 
+/** The real process emits these, so a node's listener would run outside the node and outlive the search. */
+const realEvents =
+  /^(?:exit|beforeExit|uncaughtException\w*|unhandledRejection|rejectionHandled|multipleResolves|warning)$/;
+
 export function hookProcess(
   patches: Patches,
   { process }: Realm,
@@ -28,7 +32,7 @@ export function hookProcess(
     patches.hook(process, key, ({ activity, self, original }, event: unknown) => {
       const name = String(event);
       if (name === "beforeExit") assumptions.add("listeners for `beforeExit` do not run");
-      if (/^(?:exit|beforeExit|uncaughtException\w*|unhandledRejection|warning)$/.test(name)) return self;
+      if (realEvents.test(name)) return self;
       if (!/^SIG[A-Z\d]+$/.test(name)) return original();
       const site = activity.isReplay ? undefined : outsideActivity(callerSite);
       if (site && !listeners.has(site.file)) listeners.set(site.file, { who: activity.who, signal: name, site });
