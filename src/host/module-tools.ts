@@ -1,47 +1,10 @@
 /** Lends jiti's resolver and TypeScript compiler to the loader that gives each node of `explore` its own modules. */
 import { pathToFileURL } from "node:url";
-import type { MemberExpression, Program } from "@babel/types";
 import { createJiti } from "jiti";
 import { cached } from "../base/source/index.ts";
 import type { ModuleTools } from "../conformance/explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
-import { type BabelPath, type BabelPlugin, TypeScriptCompiler } from "./typescript/index.ts";
-
-/** Whether a file exports its values only with `export =` or through `module.exports`, as configuration files often do. */
-function exportsAsCommonJs(program: BabelPath<Program>): boolean {
-  let assigns = program.node.body.some(({ type }) => type === "TSExportAssignment");
-  program.traverse({
-    MemberExpression({ node: { object, property } }: BabelPath<MemberExpression>) {
-      const name = object.type === "Identifier" ? object.name : "";
-      const isExports = name === "exports" || (name === "module" && Object(property).name === "exports");
-      assigns ||= isExports && program.scope.hasGlobal(name);
-    },
-  });
-  return (
-    assigns && !program.node.body.some((one) => one.type.startsWith("Export") && Object(one).exportKind !== "type")
-  );
-}
-
-/**
- * jiti always compiles to CommonJS. This plugin hides the module syntax from it: names are printed as they are. A file
- * with CommonJS exports does become CommonJS.
- */
-const keepModuleSyntax: BabelPlugin = () => ({
-  pre({ path }) {
-    path.node.extra = { ...path.node.extra, isCommonJs: exportsAsCommonJs(path) };
-    path.traverse({
-      Import: (found: BabelPath) => void found.replaceWith({ type: "Identifier", name: "import" }),
-      MetaProperty(found: BabelPath<{ readonly meta: { readonly name: string } }>) {
-        if (found.node.meta.name === "import") found.replaceWith({ type: "Identifier", name: "import.meta" });
-      },
-    });
-  },
-  visitor: {
-    Program({ node }: BabelPath<Program>) {
-      if (!node.extra?.isCommonJs) node.sourceType = "script";
-    },
-  },
-});
+import { keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";
 
 /** The `paths` of the importing file's `tsconfig.json` apply, and then those of the one above `baseFile`. */
 export async function moduleTools(baseFile: string): Promise<ModuleTools> {

@@ -5,13 +5,10 @@
 import type { Jiti, TransformOptions } from "jiti";
 import { cached } from "../../base/source/index.ts";
 import { type Node, parseFile } from "../../conformance/javascript/index.ts";
-import type { BabelPlugin } from "./babel.ts";
 import { lowerClasses, standardAdvice } from "./class-lowering.ts";
 import { originalLines } from "./original-lines.ts";
 import { outputOf, rootsFor, runCompiler } from "./project-compiler.ts";
 import { type ProjectConfig, ProjectConfigs } from "./project-config.ts";
-
-export type { BabelPath, BabelPlugin } from "./babel.ts";
 
 /** Syntax that has no meaning without a compiler, apart from decorators. */
 const isCompiledSyntax = (node: Node): boolean =>
@@ -85,3 +82,4 @@ export class TypeScriptCompiler {
     ]);
   }
 }
+export { keepModuleSyntax } from "./keep-module-syntax.ts";
