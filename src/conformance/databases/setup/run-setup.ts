@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { inspect } from "node:util";
 import { promiseHooks } from "node:v8";
 import { ServerError, type ServerKind } from "../core/server.ts";
 import { setupVariables, textAt } from "./environment.ts";
@@ -33,7 +34,7 @@ type MayHaveQueued = (socket: Socket) => boolean;
 /** Follows the work that a `setup` has started. Undefined until the guard is installed. */
 let context: AsyncLocalStorage<GuardedSetup> | undefined;
 let running: GuardedSetup | undefined;
-/** The `setup` functions that have ended while a promise of theirs is still pending. */
+/** The `setup` functions that ended while a promise of theirs was still pending. */
 const unfinished = new Map<GuardedSetup, MayHaveQueued>();
 
 function installGuard(): AsyncLocalStorage<GuardedSetup> {
@@ -49,9 +50,11 @@ function installGuard(): AsyncLocalStorage<GuardedSetup> {
   return storage;
 }
 
+const isPending = (promise: Promise<unknown>): boolean => /^[^{]*\{\s*<pending>/.test(inspect(promise, { depth: 0 }));
+
 /**
- * Tracks the promises that `setup` creates. The caller calls the result when `setup` has ended, which keeps it in
- * `unfinished` until they have all settled. For example, `() => { pool.query(sql) }` leaves the query's promise.
+ * Tracks the promises that `setup` creates. The caller calls the result when `setup` has ended. Earlier connections
+ * then stay guarded until all have settled. For example, `() => { pool.query(sql) }` leaves the query's promise.
  *
  * Drivers also leave promises that never settle, such as one for each open connection of pg. So if `setup` has opened
  * `sockets` of its own, an earlier connection is released if it was idle: its next write does not follow an answer.
@@ -59,18 +62,20 @@ function installGuard(): AsyncLocalStorage<GuardedSetup> {
 function trackPromises(setup: GuardedSetup, sockets: readonly Socket[]): () => void {
   const startTime = uptime();
   const pending = new Set<Promise<unknown>>();
-  const stopInit = promiseHooks.onInit((promise) => context!.getStore() === setup && pending.add(promise));
-  const stopSettled = promiseHooks.onSettled((promise) => pending.delete(promise) && finish());
-  const finish = () => pending.size === 0 && unfinished.delete(setup) && stopSettled();
+  // The hooks slow down every promise of the process, so they end with `setup`.
+  const stopHooks = promiseHooks.createHook({
+    init: (promise) => context!.getStore() === setup && pending.add(promise),
+    settled: (promise) => pending.delete(promise),
+  });
   return () => {
-    stopInit();
+    stopHooks();
+    if (pending.size === 0) return;
     const endTime = uptime();
     const idle = new WeakSet<Socket>();
     unfinished.set(setup, (socket) => {
       if (sockets.length > 0 && isSilentSince(socket, startTime)) idle.add(socket);
-      return isOlderThan(socket, endTime) && !idle.has(socket);
+      return isOlderThan(socket, endTime) && !idle.has(socket) && [...pending].some(isPending);
     });
-    finish();
   };
 }
 
