@@ -50,7 +50,7 @@ const filesBelow = (entry: string): readonly string[] =>
 async function install(project: string): Promise<void> {
   const draft = mkdtempSync(`${project}-`);
   const npm = (cwd: string, ...words: readonly string[]) =>
-    promisify(execFile)("npm", [...words, "--silent"], { cwd, timeout: 120_000 });
+    promisify(execFile)("npm", [...words, "--silent"], { cwd, timeout: 280_000 });
   await npm(root, "pack", "--pack-destination", draft);
   const packed = readdirSync(draft).find((name) => name.endsWith(".tgz")) ?? "";
   writeFileSync(path.join(draft, "package.json"), JSON.stringify({ name: "elsewhere", private: true }));
