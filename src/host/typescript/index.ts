@@ -5,10 +5,13 @@
 import type { Jiti, TransformOptions } from "jiti";
 import { cached } from "../../base/source/index.ts";
 import { type Node, parseFile } from "../../conformance/javascript/index.ts";
+import type { BabelPlugin } from "./babel.ts";
 import { lowerClasses, standardAdvice } from "./class-lowering.ts";
 import { originalLines } from "./original-lines.ts";
 import { outputOf, rootsFor, runCompiler } from "./project-compiler.ts";
 import { type ProjectConfig, ProjectConfigs } from "./project-config.ts";
+
+export { keepModuleSyntax } from "./keep-module-syntax.ts";
 
 /** Syntax that has no meaning without a compiler, apart from decorators. */
 const isCompiledSyntax = (node: Node): boolean =>
@@ -82,4 +85,3 @@ export class TypeScriptCompiler {
     ]);
   }
 }
-export { keepModuleSyntax } from "./keep-module-syntax.ts";
