@@ -29,6 +29,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `in ${owner}, nothing committed between the snapshot and the first write of ${subject} or of a concurrent statement; \`postgres({ overlap: "rows" })\` pauses there`,
   severalReads: (owner, subject) =>
     `in ${owner}, commits between the reads within ${subject} and its functions were not explored; if those reads must agree, use one statement, a lock or REPEATABLE READ`,
+  repeatedConflict: (owner, subject) =>
+    `in ${owner}, ${subject} can get error 40001 sooner and more often than was explored, while a SERIALIZABLE commit is in progress; retry the transaction several times, with a wait`,
   queryLocks: (owner, subject) =>
     `in ${owner}, no request ran while ${subject} was taking its locks; check that it runs in a transaction, and locks rows in a fixed order`,
   sessionLock: (owner, subject, { faults }) =>

@@ -89,6 +89,7 @@ export interface DataChange {
  *     severalRows   it overlaps with another writer, and one of them writes several rows without a pause
  *     oldSnapshot   it, or a concurrent statement, could miss a commit between its snapshot and its first write
  *     severalReads  it reads in several statements, between which another transaction could commit
+ *     repeatedConflict  it fails the check of SERIALIZABLE, which one slow commit can cause many times
  *     queryLocks    it is a query that locks several rows, tests a lock after its snapshot, or holds its locks only while it runs
  *     tie           it sorts rows that agree in the sorted columns
  *     collation     it sorts text whose order in the C collation is not that of a language
@@ -101,6 +102,7 @@ export type ServerOmission =
   | "oldSnapshot"
   | "severalReads"
   | "queryLocks"
+  | "repeatedConflict"
   | "tie"
   | "collation"
   | "statistics"

@@ -4,6 +4,7 @@
  */
 import type { Overlap, ServerOmission } from "../core/server.ts";
 import type { ServerEvent } from "./instrumentation.ts";
+import { decodeAll, type Message } from "./messages.ts";
 import type { Schema } from "./schema.ts";
 import type { Session } from "./session.ts";
 
@@ -21,7 +22,7 @@ export interface RequestProgress {
   readonly sql: string;
   readonly schema: Schema;
   readonly events: readonly ServerEvent[];
-  readonly returnedRows: number;
+  readonly output: readonly Message[];
 }
 
 const locking = /\bfor (?:update|share|no key|key share)\b|advisory_xact_lock/;
@@ -44,16 +45,13 @@ export class MissedOverlaps {
   }
 
   /** Call it after each step of a request. `open` are all sessions. */
-  after(
-    session: Session,
-    open: Iterable<Session>,
-    { sql, schema, events, returnedRows }: RequestProgress,
-  ): ServerOmission[] {
+  after(session: Session, open: Iterable<Session>, { sql, schema, events, output }: RequestProgress): ServerOmission[] {
     const code = schema.codeReachedBy(sql).named;
     const triggers = events.flatMap((event) => (event[0] === "table" && schema.tables.get(event[1])?.triggers) || []);
     const triggerCode = schema.codeReachedBy([...new Set(triggers)].join()).named;
     const others = [...open].flatMap((other) => (other !== session && this.#writers.get(other)) || []);
     const writtenRows = events.filter(([kind]) => kind === "row").length;
+    const returnedRows = output.filter(({ type }) => type === "D").length;
     const triesToWrite = events.some(([kind]) => kind === "table");
     const locks = locking.test(code);
     const missed: ServerOmission[] = [];
@@ -79,6 +77,9 @@ export class MissedOverlaps {
     const lockTest = hasSeveralSnapshots ? /try_advisory_xact/ : /try_advisory_xact|skip locked|nowait/;
     if (others.length > 0 && lockTest.test(code) && reading.test(code) && !(triesToWrite && this.#overlap === "rows"))
       missed.push(triesToWrite ? "oldSnapshot" : "queryLocks");
+    // A real commit takes time after its serialization check. Until it is visible, each retry of the loser fails again.
+    if (decodeAll("E", output).some(({ message }) => message.includes("read/write dependencies")))
+      missed.push("repeatedConflict");
     // A query takes its locks at once. Outside a transaction, it also releases them before any other request runs.
     if (locks && !triesToWrite && returnedRows > (session.isInTransaction ? 1 : 0)) missed.push("queryLocks");
     if (!session.isInTransaction && this.#writers.delete(session))

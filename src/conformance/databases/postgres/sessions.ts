@@ -84,12 +84,11 @@ export class Sessions {
     else if (kind !== "close") {
       const { sql } = session.sqlIn(messagesIn(request.bytes));
       output = await this.#run(session, request, expected);
-      const returnedRows = output.filter(({ type }) => type === "D").length;
       missed = this.#missed.after(session, this.open.values(), {
         sql,
         schema: this.copy.schema,
         events: this.effects.events,
-        returnedRows,
+        output,
       });
     }
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);

@@ -156,7 +156,9 @@ export function concurrencyTests(sample: Sample): void {
       const { found, names } = await search(db, program);
       const missed = outcomes.filter((outcome) => !found.has(outcome));
       if (missed.length > 0 && names("severalRows", "oldSnapshot")) return unexplained(stores.rows, program, missed);
-      return names("severalReads", "queryLocks") ? [] : missed;
+      return names("severalReads", "queryLocks")
+        ? []
+        : missed.filter((outcome) => !(names("repeatedConflict") && outcome.includes("40001")));
     }
 
     it.each(sample.seeds(sample.isExtended ? 280 : 8))(
