@@ -29,6 +29,7 @@ export async function moduleTools(baseFile: string): Promise<ModuleTools> {
       const config = compiler.configs.of(file);
       return {
         key: JSON.stringify(config ?? null),
+        isCommonJs: file.endsWith(".cts") || (Boolean(config?.isCommonJs) && !file.endsWith(".mts")),
         requiresImports: Boolean(config?.isCommonJs && (config.options.emitDecoratorMetadata || config.lacksInterop)),
         lacksInterop: config?.lacksInterop ?? false,
       };

@@ -2,7 +2,7 @@
  * A source file as a function that evaluates it. The function is compiled once, and called for each copy of the module.
  *
  * An ES module becomes a generator. Its first step declares the variables, and hands out two functions that access them
- * by number. Its second step runs the code. All that precedes the code is on the first line:
+ * by number. Each further step runs one stage of the code. All that precedes the code is on the first line:
  *
  *     (function ($mport) { with ($mport.live) return function* () { let IMPORTS; $mport.bind(GET, SET); yield; CODE } })
  *
@@ -49,7 +49,7 @@ export class CompiledFile {
   readonly #factories = new WeakMap<object, Map<string, Factory>>();
 
   /** `text` is JavaScript. Throws a `SyntaxError`. */
-  constructor(file: string, text: string, isNativeModule: boolean) {
+  constructor(file: string, text: string, isNativeModule: boolean, importsInPlace = false) {
     this.#file = file;
     this.text = text.replace(/^(\uFEFF?)#!/, "$1//");
     this.isNativeModule = isNativeModule;
@@ -59,7 +59,7 @@ export class CompiledFile {
       !mayImport.test(text) &&
       attempt(() => this.commonJsFactory()).ok;
     const tree = runsAsItIs ? undefined : parseModule(this.text, isNativeModule);
-    this.#parsed = tree && new ModuleSyntax(this.text, tree);
+    this.#parsed = tree && new ModuleSyntax(this.text, tree, importsInPlace);
     this.syntax = tree?.program.sourceType === "module" ? this.#parsed : undefined;
     this.usesImporter = this.#parsed?.usesImporter ?? false;
     this.globalNames = tree ? assignedGlobals(tree) : [];

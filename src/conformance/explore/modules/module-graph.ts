@@ -46,7 +46,7 @@ export class ModuleGraph {
   readonly #stars = new Map<ModuleRecord, readonly ModuleRecord[]>();
   readonly #texts = new Map<string, string>();
   readonly #manifests = new Map<string, { readonly type?: unknown; readonly sideEffects?: unknown }>();
-  readonly #dependencies = new Map<ModuleRecord, readonly ModuleRecord[]>();
+  readonly #stages = new Map<ModuleRecord, Link["stages"]>();
 
   /** `external` names further packages that Node loads. The package that contains `baseFile` counts as the user's. */
   constructor(
@@ -137,7 +137,10 @@ export class ModuleGraph {
       const isModule = file.endsWith(".mjs") || (file.endsWith(".js") && this.#manifestOf(file).type === "module");
       try {
         const text = record.typeScript ? this.tools.compile(source, file, betweenAttempts) : source;
-        compiledFiles.set(key, { source, compiled: new CompiledFile(file, text, isModule) });
+        compiledFiles.set(key, {
+          source,
+          compiled: new CompiledFile(file, text, isModule, record.typeScript?.isCommonJs),
+        });
       } catch (problem) {
         if (problem instanceof Restart) throw problem;
         throw new SyntaxError(`${shortPath(file)}: ${(problem as Error).message}`);
@@ -161,7 +164,7 @@ export class ModuleGraph {
       (owner.compiled!.syntax!.reassigned.has(name) || cached(cycles, owner, () => this.#dependsOn(owner, record)));
     const copied = imports.filter(([, source]) => !isLive(source));
     record.link = {
-      dependencies: this.#dependenciesOf(record),
+      stages: this.#stagesOf(record),
       copied: copied.map(([, source]) => source),
       live: imports.filter(([, source]) => isLive(source)),
       factory: compiled.moduleFactory(copied.map(([local]) => local)),
@@ -216,10 +219,10 @@ export class ModuleGraph {
   }
 
   /** Like a bundler, this skips what a package re-exports but is not imported, if it declares `sideEffects: false`. */
-  #dependenciesOf(record: ModuleRecord): readonly ModuleRecord[] {
-    return cached(this.#dependencies, record, () => {
+  #stagesOf(record: ModuleRecord): Link["stages"] {
+    return cached(this.#stages, record, () => {
       const syntax = this.compile(record)?.syntax;
-      return [...(syntax?.specifiers ?? [])].flatMap((specifier) => {
+      const modulesFor = (specifier: string) => {
         const target = this.resolve(record, specifier);
         const isPure =
           target.package !== undefined &&
@@ -229,13 +232,14 @@ export class ModuleGraph {
         return [...syntax!.imports.values(), ...syntax!.exports.values()].flatMap((one) =>
           typeof one !== "string" && one.specifier === specifier ? this.#import(record, one).owner : [],
         );
-      });
+      };
+      return syntax?.stages.map((stage) => [...new Set(stage)].flatMap(modulesFor)) ?? [];
     });
   }
 
   #dependsOn(record: ModuleRecord, other: ModuleRecord): boolean {
     const all = new Set([record]);
-    for (const one of all) for (const dependency of this.#dependenciesOf(one)) all.add(dependency);
+    for (const one of all) for (const dependency of this.#stagesOf(one).flat()) all.add(dependency);
     return all.has(other);
   }
 

@@ -5,6 +5,8 @@ import type { CompiledFile, Factory } from "./compiled-file.ts";
 export interface TypeScriptSettings {
   /** Differs between configurations that may compile the file differently. */
   readonly key: string;
+  /** Whether it is compiled to CommonJS, in which the code above an import runs before the imported module. */
+  readonly isCommonJs: boolean;
   /** Whether its imports behave like `require`, on which decorator metadata and `lacksInterop` depend: they get CommonJS builds, and may be circular. */
   readonly requiresImports: boolean;
   /** Whether `import * as f` gives a function that CommonJS exports, as it does without `esModuleInterop`. */
@@ -45,8 +47,8 @@ export interface Export {
 }
 
 export interface Link {
-  /** The modules to evaluate first, in order. */
-  readonly dependencies: readonly ModuleRecord[];
+  /** For each of the `stages` of its syntax, the modules to evaluate first, in order. */
+  readonly stages: readonly (readonly ModuleRecord[])[];
   readonly copied: readonly Export[];
   /** The imports whose value may change after the module has started, by local name. */
   readonly live: readonly (readonly [string, Export])[];

@@ -19,6 +19,7 @@ import {
   userRealm,
 } from "../runtime/index.ts";
 import type { CompiledFile } from "./compiled-file.ts";
+import { type Accessor, ModuleCopy, nameDefaultExport } from "./module-copy.ts";
 import type { ModuleGraph } from "./module-graph.ts";
 import {
   type CommonJsModule,
@@ -55,24 +56,6 @@ export interface RegistryHost {
   externalExportsOf(record: ModuleRecord): unknown;
 }
 
-type Accessor = (index: number | string, value?: unknown) => unknown;
-
-class ModuleCopy {
-  status: "new" | "evaluating" | "evaluated" | "failed" = "new";
-  error: unknown;
-  /** Set while the module or one of its dependencies awaits. */
-  pending: Promise<void> | undefined;
-  /** Node's `module`. An ES module does not keep its exports there. */
-  module: CommonJsModule = { exports: undefined };
-  /** The CommonJS module that `import` has seen first. */
-  imported: CommonJsModule | undefined;
-  getVariable: Accessor | undefined;
-  /** By whether `__esModule` is honoured. */
-  readonly namespaces: object[] = [];
-  /** Called when the module has been evaluated. */
-  readonly listeners: (() => void)[] = [];
-}
-
 /** Runs the graph's code, which reads files. A restart must survive a `catch` in user code. */
 function outside<Result>(work: () => Result): Result {
   try {
@@ -80,13 +63,6 @@ function outside<Result>(work: () => Result): Result {
   } catch (problem) {
     throw problem instanceof Restart ? restart(problem.prepare) : problem;
   }
-}
-
-/** An anonymous default export has taken the name of the variable that holds it. In Node, its name is `default`. */
-function nameDefaultExport({ variables }: CompiledFile, { getVariable }: ModuleCopy): void {
-  const value = getVariable?.(variables.get(defaultVariable)!);
-  if (typeof value === "function" && value.name === defaultVariable)
-    Reflect.defineProperty(value, "name", { value: "default" });
 }
 
 export class ModuleRegistry implements NodeModules {
@@ -325,7 +301,7 @@ export class ModuleRegistry implements NodeModules {
       module.loaded = true;
       return undefined;
     }
-    const { factory, dependencies, live } = record.link ?? outside(() => this.#graph.link(record));
+    const { factory, stages, live } = record.link ?? outside(() => this.#graph.link(record));
     // In CommonJS, a circular import is undefined until it is assigned. Decorator metadata reads such imports.
     const read = (source: Export) => {
       const result = attempt(() => this.#read(source, false));
@@ -341,9 +317,12 @@ export class ModuleRegistry implements NodeModules {
     const steps = compiled.syntax.hasAwait ? undefined : start();
     steps?.next();
     if (compiled.variables.has(defaultVariable)) copy.listeners.unshift(() => nameDefaultExport(compiled, copy));
-    const run = () => (steps ? void steps.next() : start());
-    const pending = dependencies.flatMap((dependency) => this.#evaluate(dependency) ?? []);
-    return pending.length > 0 ? Promise.all(pending).then(run) : run();
+    const runFrom = (stage: number): Promise<unknown> | undefined => {
+      const run = () => (!steps ? start() : steps.next().done ? undefined : runFrom(stage + 1));
+      const pending = stages[stage]!.flatMap((dependency) => this.#evaluate(dependency) ?? []);
+      return pending.length > 0 ? Promise.all(pending).then(run) : run();
+    };
+    return runFrom(0);
   }
 
   /** The value of `$mport` in a module (see `compiled-file.ts`). */

@@ -41,8 +41,8 @@ export const importingConstructor = (create: FunctionConstructor, importer: obje
   };
 
 export class ModuleSyntax {
-  /** The modules that it names, in order. */
-  readonly specifiers = new Set<string>();
+  /** The modules that it names, in order. If imports run in place, one that follows code begins a new stage with a `yield`. */
+  readonly stages: string[][] = [[]];
   /** By local name. */
   readonly imports = new Map<string, Import>();
   /** Each export is a variable or a re-export. */
@@ -59,8 +59,8 @@ export class ModuleSyntax {
   readonly #text: string;
   readonly #edits: { start: number; end: number; text: string }[] = [];
 
-  /** In a CommonJS module, only `import()` is rewritten. */
-  constructor(text: string, { program, paths, references, assigned }: Syntax) {
+  /** In a CommonJS module, only `import()` is rewritten. `importsInPlace` is for TypeScript that compiles to CommonJS. */
+  constructor(text: string, { program, paths, references, assigned }: Syntax, importsInPlace = false) {
     this.#text = text;
     for (const statement of program.body) this.#readStatement(statement as Node & Range);
     for (const [name, local] of this.exports)
@@ -78,6 +78,17 @@ export class ModuleSyntax {
       } else if (node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await))
         this.hasAwait ||= !isInFunction(path);
     }
+    // Code that uses a name above its import is written for a runner that hoists imports, such as tsx.
+    const isUsedEarly = (node: Node): boolean =>
+      node.type === "ImportDeclaration" &&
+      references.some(
+        (one) =>
+          one.node.start! < node.start! &&
+          (one.scope ?? program) === program &&
+          !isInFunction(one) &&
+          node.specifiers.some(({ local }) => local.name === one.name),
+      );
+    this.#readStages(program.body, importsInPlace && !this.hasAwait && !program.body.some(isUsedEarly));
   }
 
   get body(): string {
@@ -94,9 +105,20 @@ export class ModuleSyntax {
     this.#edits.push({ start, end, text });
   }
 
+  #readStages(statements: readonly Node[], importsInPlace: boolean): void {
+    for (const [at, node] of statements.entries()) {
+      const specifier = specifierOf(node);
+      if (specifier === undefined) continue;
+      if (importsInPlace && at > 0 && specifierOf(statements[at - 1]!) === undefined) {
+        this.#edits.find(({ start }) => start === node.start)!.text = ";yield;";
+        this.stages.push([]);
+      }
+      this.stages.at(-1)!.push(specifier);
+    }
+  }
+
   #readStatement(node: Node & Range): void {
-    const specifier = "source" in node && node.source ? stringOf(node.source) : undefined;
-    if (specifier !== undefined) this.specifiers.add(specifier);
+    const specifier = specifierOf(node);
     if (node.type === "ExportNamedDeclaration") this.#readExports(node, specifier);
     else if (node.type === "ExportDefaultDeclaration") this.#readDefault(node);
     else if (node.type === "ExportAllDeclaration") {
@@ -151,3 +173,6 @@ export class ModuleSyntax {
 }
 
 const exportNameOf = (node: Node): string => stringOf(node) ?? nameOf(node)!;
+
+const specifierOf = (node: Node): string | undefined =>
+  "source" in node && node.source ? stringOf(node.source) : undefined;

@@ -166,3 +166,21 @@ it("loads files that mix imports with `module` and `export =`", async () => {
   };
   await compare(files, { esModuleInterop: true }, "none");
 });
+
+it.each(["none", "7"])("runs the code above an import first in CommonJS, with compiler %s", async (version) => {
+  const main = `import { note, seen } from "./support";
+    seen.push("configured");
+    import {
+      count } from "./app";
+    @note("class") class Shop {}
+    export * from "./last";
+    export const run = (log: any) => log.add([count, seen]);`;
+  const app = 'import { seen } from "./support"; export const count = seen.push("loaded");';
+  await compare({ "main.ts": main, "app.ts": app, "last.ts": app, "support.ts": support }, legacy, version);
+});
+
+it("hoists imports for code that uses a name above its import", async () => {
+  const main = 'const early = one; import { one } from "./one"; export const run = (log: any) => log.add(early);';
+  const file = install({ "main.ts": main, "one.ts": "export const one = 1;" }, {}, "none");
+  expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual(["1"]);
+});
