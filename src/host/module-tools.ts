@@ -28,7 +28,7 @@ export async function moduleTools(baseFile: string): Promise<ModuleTools> {
     settingsOf(file) {
       const config = compiler.configs.of(file);
       return {
-        key: JSON.stringify(config ?? null),
+        key: compiler.keyOf(config),
         isCommonJs: file.endsWith(".cts") || (Boolean(config?.isCommonJs) && !file.endsWith(".mts")),
         requiresImports: Boolean(config?.isCommonJs && (config.options.emitDecoratorMetadata || config.lacksInterop)),
         lacksInterop: config?.lacksInterop ?? false,

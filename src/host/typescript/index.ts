@@ -8,7 +8,7 @@ import { type Node, parseFile } from "../../conformance/javascript/index.ts";
 import type { BabelPlugin } from "./babel.ts";
 import { lowerClasses, standardAdvice } from "./class-lowering.ts";
 import { originalLines } from "./original-lines.ts";
-import { outputOf, rootsFor, runCompiler } from "./project-compiler.ts";
+import { outputOf, refreshOutput, rootsFor, runCompiler } from "./project-compiler.ts";
 import { type ProjectConfig, ProjectConfigs } from "./project-config.ts";
 
 export { keepModuleSyntax } from "./keep-module-syntax.ts";
@@ -42,10 +42,16 @@ export class TypeScriptCompiler {
   readonly #babel: Jiti;
   /** The files of each project that have been asked for. */
   readonly #loaded = new Map<ProjectConfig | undefined, string[]>();
+  readonly #keys = new Map<ProjectConfig, string>();
 
   /** `babel` must have jiti's own transform. */
   constructor(babel: Jiti) {
     this.#babel = babel;
+  }
+
+  /** Differs between searches in which the same text may compile differently. The first call discards outdated output. */
+  keyOf(config: ProjectConfig | undefined): string {
+    return config ? cached(this.#keys, config, () => JSON.stringify([config, refreshOutput(config)])) : "";
   }
 
   /** Like jiti's `transform`. `runSlowly` gets the call of `tsc`, and may throw in order to make it later. */
@@ -68,6 +74,7 @@ export class TypeScriptCompiler {
     const lacksOption = !config?.options.experimentalDecorators && nodes.some(isDecoratedParameter);
 
     if (config?.compiler && !lacksOption && (changesClasses || nodes.some(isCompiledSyntax))) {
+      this.keyOf(config);
       if (!outputOf(config, filename, source)) runSlowly(() => runCompiler(config, rootsFor(config, filename, loaded)));
       const { code, map } = outputOf(config, filename, source)!;
       return run([originalLines(source, map)], { source: code, ts: false, babel: { inputSourceMap: false } });

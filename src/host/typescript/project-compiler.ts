@@ -3,7 +3,7 @@
  * and 7 share. Decorator metadata depends on types from other files, so one run compiles a file with all that it imports.
  */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import type { SourceMapPayload } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -31,6 +31,20 @@ const compilations = new Map<string, Map<string, Compilation>>();
 const compilationsOf = (config: ProjectConfig): Map<string, Compilation> =>
   cached(compilations, JSON.stringify(config), () => new Map<string, Compilation>());
 
+let revision = 0;
+
+/**
+ * Forgets the output for a project if one of its sources has changed: the output for one file contains the constants and
+ * types of others. Returns a number that changes whenever output is forgotten. Call it once per project and search.
+ */
+export function refreshOutput(config: ProjectConfig): number {
+  const known = compilationsOf(config);
+  if ([...known].every(([file, { source }]) => existsSync(file) && readFileSync(file, "utf8") === source))
+    return revision;
+  known.clear();
+  return ++revision;
+}
+
 /** Options that would suppress the output, or write elsewhere. `null` removes an inherited option. */
 const removedOptions = [
   ...["noEmit", "noEmitOnError", "noEmitHelpers", "importHelpers", "emitBOM", "outFile", "generateTrace"],
@@ -50,6 +64,7 @@ function overridesFor({ file, options, compiler, definesFields }: ProjectConfig,
     module: version >= 504 ? "preserve" : "esnext",
     moduleResolution: version >= 500 ? "bundler" : "node",
     jsx: options.jsx === "react" ? "react" : "react-jsx",
+    listFiles: true,
     sourceMap: true,
     removeComments: true,
     preserveConstEnums: true,
@@ -68,7 +83,10 @@ export function runCompiler(config: ProjectConfig, files: readonly string[]): vo
     const key = JSON.stringify([cacheFormat, config, overridesFor(config, ""), files]);
     const compiled = cachedCompilation(key, files, folder, (nodeFlags) => {
       const result = [...compileIn(folder, config, files, nodeFlags)];
-      return { result, isComplete: result.every(([, one]) => typeof one.result !== "string") };
+      return {
+        result,
+        isComplete: result.every(([file, one]) => !files.includes(file) || typeof one.result !== "string"),
+      };
     });
     for (const [file, compilation] of compiled) compilationsOf(config).set(file, compilation);
   } finally {
@@ -93,7 +111,13 @@ function compileIn(
     encoding: "utf8",
     maxBuffer: Number.POSITIVE_INFINITY,
   });
-  for (const file of files) record(file, run.error?.message ?? run.stdout + run.stderr);
+  const lines = (run.error?.message ?? run.stdout + run.stderr).split(/\r?\n/);
+  const inputs = new Set(lines.filter((line) => path.isAbsolute(line) && existsSync(line)));
+  for (const file of inputs)
+    if (/\.d\.[cm]?ts$/.test(file) && !file.includes("node_modules"))
+      record(path.resolve(file), "it only declares types");
+  const messages = lines.filter((line) => !inputs.has(line)).join("\n");
+  for (const file of files) record(file, messages);
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     if (!name.endsWith("js.map")) continue;
     const mapFile = path.join(folder, name);

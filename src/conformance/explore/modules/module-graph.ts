@@ -25,8 +25,11 @@ export interface ModuleTools {
 /** The packages of test runners hold the runner's state, so a copy would not work. */
 const testTools = /^(?:vitest|chai|expect|@(?:vitest|jest)\/.*)$/;
 
-/** Searches in one process compile a file again only if it has changed. */
-const compiledFiles = new Map<string, { readonly source: string; readonly compiled: CompiledFile }>();
+/** Searches in one process compile a file again only if its text or its TypeScript key has changed. */
+const compiledFiles = new Map<
+  string,
+  { readonly key: string | undefined; readonly source: string; readonly compiled: CompiledFile }
+>();
 
 /** A step has a time limit, so slow work is done before the search starts again. */
 function betweenAttempts(work: () => void): never {
@@ -131,13 +134,15 @@ export class ModuleGraph {
     if (record.compiled || record.kind !== "code") return record.compiled;
     const { file } = record;
     const source = this.textOf(record);
-    const key = file + (record.typeScript?.key ?? "");
-    if (compiledFiles.get(key)?.source !== source) {
+    const key = record.typeScript?.key;
+    const known = compiledFiles.get(file);
+    if (known?.source !== source || known.key !== key) {
       this.#beforeCompile();
       const isModule = file.endsWith(".mjs") || (file.endsWith(".js") && this.#manifestOf(file).type === "module");
       try {
         const text = record.typeScript ? this.tools.compile(source, file, betweenAttempts) : source;
-        compiledFiles.set(key, {
+        compiledFiles.set(file, {
+          key,
           source,
           compiled: new CompiledFile(file, text, isModule, record.typeScript?.isCommonJs),
         });
@@ -146,7 +151,7 @@ export class ModuleGraph {
         throw new SyntaxError(`${shortPath(file)}: ${(problem as Error).message}`);
       }
     }
-    record.compiled = compiledFiles.get(key)!.compiled;
+    record.compiled = compiledFiles.get(file)!.compiled;
     return record.compiled;
   }
 

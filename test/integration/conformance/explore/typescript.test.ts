@@ -1,6 +1,6 @@
 /** TypeScript in a node does what the output of `tsc` does in Node, with each compiler and with none. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, symlinkSync } from "node:fs";
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { cached } from "../../../../src/base/source/index.ts";
@@ -183,4 +183,14 @@ it("hoists imports for code that uses a name above its import", async () => {
   const main = 'const early = one; import { one } from "./one"; export const run = (log: any) => log.add(early);';
   const file = install({ "main.ts": main, "one.ts": "export const one = 1;" }, {}, "none");
   expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual(["1"]);
+});
+
+it.each(["limit.ts", "limit.d.ts"])("compiles an unchanged file again after a constant in %s changes", async (name) => {
+  const main = `import { Limit } from "./limit"; class Shop { seats = Limit.Seats }
+    export const run = (log: any) => log.add(new Shop().seats);`;
+  const file = install({ "main.ts": main }, legacy, "7");
+  for (const seats of ["1", "2"]) {
+    writeFileSync(path.join(path.dirname(file), name), `export const enum Limit { Seats = ${seats} }`);
+    expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([seats]);
+  }
 });
