@@ -20,6 +20,13 @@ const isCompiledSyntax = (node: Node): boolean =>
   node.type === "ClassAccessorProperty" ||
   (node.type === "VariableDeclaration" && node.kind.endsWith("using"));
 
+/** Babel does not merge namespaces or inline declared constants, and takes a member of an imported enum for a number. */
+const needsTypes = (node: Node): boolean =>
+  (node.type === "TSModuleBlock" &&
+    node.body.some((one) => /^(?:Variable|Function|Class|TSEnum)Declaration$/.test(Object(one).declaration?.type))) ||
+  (node.type === "TSEnumDeclaration" && Boolean(node.declare)) ||
+  (node.type === "TSEnumMember" && /^(?:MemberExpression|Identifier)$/.test(node.initializer?.type ?? ""));
+
 const isDecorated = (node: Node): boolean => "decorators" in node && Boolean(node.decorators?.length);
 const isDecoratedParameter = (node: Node): boolean => !node.type.startsWith("Class") && isDecorated(node);
 /** Experimental decorators are not allowed in class expressions. */
@@ -73,7 +80,11 @@ export class TypeScriptCompiler {
     // Standard decorators do not exist for parameters, so `tsc` would drop these.
     const lacksOption = !config?.options.experimentalDecorators && nodes.some(isDecoratedParameter);
 
-    if (config?.compiler && !lacksOption && (changesClasses || nodes.some(isCompiledSyntax))) {
+    if (
+      config?.compiler &&
+      !lacksOption &&
+      (changesClasses || nodes.some(isCompiledSyntax) || nodes.some(needsTypes))
+    ) {
       this.keyOf(config);
       if (!outputOf(config, filename, source)) runSlowly(() => runCompiler(config, rootsFor(config, filename, loaded)));
       const { code, map } = outputOf(config, filename, source)!;

@@ -194,3 +194,15 @@ it.each(["limit.ts", "limit.d.ts"])("compiles an unchanged file again after a co
     expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([seats]);
   }
 });
+
+it.each([
+  "namespace N { export let a = 1 } namespace N { export const b = a + 1 } const result = N;",
+  'import { Role } from "./support"; enum Staff { Boss = Role.Admin } const result = Staff;',
+  "declare const enum Limit { Seats = 2 } const result = Limit.Seats;",
+])("uses the compiler for %s", async (code) => {
+  await compare(
+    { "main.ts": `${code} export const run = (log: any) => log.add(result);`, "support.ts": support },
+    {},
+    "7",
+  );
+});
