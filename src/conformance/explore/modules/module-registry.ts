@@ -54,6 +54,8 @@ export interface RegistryHost {
     evaluate<Result>(record: ModuleRecord, registry: ModuleRegistry, run: () => Result): Result;
   };
   externalExportsOf(record: ModuleRecord): unknown;
+  /** Throws if the specifier names a JSON file of the user's, present or absent, that a node may have written. */
+  noteJsonRead(from: ModuleRecord, specifier: string): void;
 }
 
 /** Runs the graph's code, which reads files. A restart must survive a `catch` in user code. */
@@ -265,6 +267,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   #loadData(record: ModuleRecord, { module }: ModuleCopy, parent: CommonJsModule | undefined): undefined {
+    this.#host.noteJsonRead(record, record.file);
     if (record.create) module.exports = record.create((other) => this.exportsOf(other));
     else if (record.kind === "json")
       module.exports = userRealm().JSON.parse(outside(() => this.#graph.textOf(record)).trimStart());
@@ -370,6 +373,7 @@ export class ModuleRegistry implements NodeModules {
 
   #requireOf(record: ModuleRecord): object {
     const require = (specifier: string) => {
+      if (!record.resolved.has(specifier)) this.#host.noteJsonRead(record, specifier);
       const target = record.resolved.get(specifier) ?? outside(() => this.#graph.resolve(record, specifier, "require"));
       // As in Node, an entry such as `fs` replaces a built-in module, unless the specifier is `node:fs`.
       const key = target.kind === "external" && target.file === `node:${specifier}` ? specifier : target.file;

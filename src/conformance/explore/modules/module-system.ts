@@ -1,9 +1,10 @@
 /** Creates the module registries of one search, and provides what they have in common. */
 import { createRequire, isBuiltin } from "node:module";
+import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { cached } from "../../../base/source/index.ts";
 import { type GlobalKey, isPlatformGlobal } from "../../interception/index.ts";
-import { attempt, hookedAddon, isOwn, type Runtime, restart, userRealm } from "../runtime/index.ts";
+import { attempt, hookedAddon, isOwn, noteFileRead, type Runtime, restart, userRealm } from "../runtime/index.ts";
 import { ModuleGraph, type ModuleTools } from "./module-graph.ts";
 import type { ModuleRecord } from "./module-record.ts";
 import { ModuleRegistry, type RegistryHost } from "./module-registry.ts";
@@ -27,6 +28,7 @@ export class ModuleSystem implements RegistryHost {
   readonly graph: ModuleGraph;
   readonly packages: SharedPackages;
   readonly baseFile: string;
+  readonly #runtime: Runtime;
   readonly #settings: ModuleSettings;
   readonly #external = new Map<ModuleRecord, unknown>();
   readonly #claims = new Map<ModuleRecord, readonly GlobalKey[]>();
@@ -39,6 +41,7 @@ export class ModuleSystem implements RegistryHost {
   #compileStart: number | undefined;
 
   constructor(runtime: Runtime, settings: ModuleSettings) {
+    this.#runtime = runtime;
     this.#settings = settings;
     this.baseFile = settings.baseFile;
     this.packages = new SharedPackages(runtime);
@@ -66,6 +69,11 @@ export class ModuleSystem implements RegistryHost {
     return cached(this.#claims, record, () =>
       this.#registryKeys.filter((key) => text.includes(typeof key === "string" ? key : key.description!)),
     );
+  }
+
+  noteJsonRead(from: ModuleRecord, specifier: string): void {
+    if (from.package === undefined && specifier.endsWith(".json"))
+      noteFileRead(this.#runtime.disk, path.resolve(from.folder, specifier));
   }
 
   createRegistry(): ModuleRegistry {

@@ -3,7 +3,7 @@
 export type { CallSite } from "../../interception/index.ts";
 export { atSite, NodeError, Restart } from "./errors/node-error.ts";
 export { errorSite, isOwn } from "./errors/source-lines.ts";
-export { numberedFilesOf } from "./files/file-call.ts";
+export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
 export { hookedAddon } from "./globals/native-addons.ts";
 export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
 export { epoch, setStartTime } from "./globals/readings.ts";

@@ -8,8 +8,8 @@ import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
 import { fileOf, shortPath, usesFiles } from "../../../interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
-import { callerSite, callingPackages } from "../errors/source-lines.ts";
-import type { Activity } from "../step/activity.ts";
+import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
+import { type Activity, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { DiskSnapshot } from "../step/disk-snapshot.ts";
 import { NodeFiles, type OpenFile } from "../step/node-files.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
@@ -71,7 +71,7 @@ export class FileCall {
 
   /** Returns the real path for an argument of `fs`. */
   resolve(given: unknown): string {
-    const file = this.disk.realPathOf(String(given));
+    const file = this.disk.realPathOf(String(ArrayBuffer.isView(given) ? Buffer.from(given as Uint8Array) : given));
     if (this.isByLogger) this.files.logs.add(file);
     return file;
   }
@@ -212,4 +212,10 @@ export class FileCall {
   #refuseReadBack(what: string): NodeError {
     return this.refuse(what, "What a node writes is discarded, so data that is read back belongs in a store.");
   }
+}
+
+/** Notes that the running code reads a file by other means than `fs`. Throws if a node may have written it. */
+export function noteFileRead(disk: DiskSnapshot, file: string): void {
+  const activity = currentActivity();
+  if (activity) outsideActivity(() => new FileCall(disk, activity, currentFrames()).noteRead(disk.realPathOf(file)));
 }

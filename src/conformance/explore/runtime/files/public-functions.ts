@@ -3,6 +3,8 @@ import { EventEmitter, on } from "node:events";
 import fs, { type Dirent, type PathLike } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseEnv } from "node:util";
+import v8 from "node:v8";
 import { packageOf } from "../../../interception/index.ts";
 import { currentFrames } from "../errors/source-lines.ts";
 import type { Patches, Substitute } from "../globals/patches.ts";
@@ -132,7 +134,25 @@ const open: Substitute = async ({ original }) => {
   return handle;
 };
 
+/** Node's own function reads the file in native code. */
+const loadEnvFile: Substitute = (_, file: PathLike | undefined) => {
+  const { env } = userRealm().process;
+  for (const [name, value] of Object.entries(parseEnv(fs.readFileSync(file ?? ".env", "utf8")))) env[name] ??= value;
+};
+
+/** Stands in for a function that writes a diagnostic file in native code, and returns its name. */
+const writeDiagnostics =
+  (defaultName: string): Substitute =>
+  (_, given: unknown) => {
+    const file = typeof given === "string" ? given : defaultName;
+    fs.writeFileSync(file, "");
+    return file;
+  };
+
 export function hookPublicFunctions(patches: Patches, disk: DiskSnapshot): void {
+  patches.hookAll(process, { loadEnvFile });
+  patches.hook(process.report, "writeReport", writeDiagnostics("report.json"));
+  patches.hook(v8, "writeHeapSnapshot", writeDiagnostics("Heap.heapsnapshot"));
   for (const owner of [fs, fs.promises]) {
     for (const key of ["readFile", "readdir"] as const) patches.hook(owner, key, readPackageFile(key, owner === fs));
     patches.hookAll(owner, { opendir, opendirSync });

@@ -33,6 +33,7 @@ async function collect(items) {
 const uses = {
   readFileSync: (at) => [fs.readFileSync(at("a")).fill(0), fs.readFileSync(at("a"), "utf8")],
   readFile: (at) => promisify(fs.readFile)(at("a"), "latin1"),
+  "path as bytes": (at) => fs.readFileSync(new TextEncoder().encode(at("a")), "utf8"),
   "large file": async (at) => (await fsp.readFile(at("large"))).length,
   stream: (at) => text(fs.createReadStream(at("a"), { start: 1, end: 4, highWaterMark: 3 })),
   lines: async (at) => collect((await fsp.open(at("a"))).readLines()),
@@ -127,6 +128,8 @@ describe("a write that could be read back", () => {
     ["after a crash", [(at) => exists(at) || write(at)], { crash: 1 }],
     ["in a listing", [write, (at) => fsp.readdir(at("sub"))]],
     ["by a watcher", [(at) => fs.watch(at("sub")) && write(at)]],
+    ["as variables", [write, (at) => process.loadEnvFile(at("sub/new"))]],
+    ["from a report", [(at) => process.report.writeReport(at("sub/new")), exists]],
     ["as a lock", [lock, lock]],
     ["as a removal", [(at) => fs.rmSync(at("sub/b"))]],
     ["as a new name", [(at) => fsp.rename(at("sub/b"), at("c"))]],
@@ -138,3 +141,22 @@ describe("a write that could be read back", () => {
     expect(fs.readdirSync(at("sub"))).toEqual(["b"]);
   });
 });
+
+const loading = (file: string) => ({
+  stores: { log: new Log() },
+  nodes: { app: ({ load, log }) => log.add(load(file)) },
+});
+
+it.each([{}, { "done.json": "false" }])(
+  "refuses to require JSON that was written before a crash, given %j",
+  async (files) => {
+    const main =
+      'try { require("./done.json") } catch {} require("fs").writeFileSync(__dirname + "/done.json", "true")';
+    const options = loading(project({ "main.cjs": main, ...files }));
+    expect((await outcomeOf(options)).verdict).toBe("holds");
+    expect(await outcomeOf({ ...options, faults: { crash: 1 } })).toMatchObject({
+      verdict: "error",
+      message: expect.stringContaining("done.json"),
+    });
+  },
+);
