@@ -151,6 +151,14 @@ export class FileCall {
     return length;
   }
 
+  /** Discards the renaming or removal of logs, which count as written from then on. */
+  rotateLogs(...given: unknown[]): void {
+    for (const file of given.map((one) => this.resolve(one))) {
+      this.#openOutput(file, constants.O_WRONLY);
+      this.files.rotated.add(file);
+    }
+  }
+
   /** Creates a folder that only this instance sees. If `isRecursive`, returns the first one that it has created. */
   createFolder(given: unknown, isRecursive: boolean): string | undefined {
     const folder = this.resolve(given);
@@ -191,6 +199,7 @@ export class FileCall {
     if (isTestData || /\.[cm]?[jt]sx?$/.test(file))
       throw this.#refuseReadBack(`writes ${shortPath(file)}, which a node could load`);
     this.#noteWrite(file);
+    this.files.rotated.delete(file);
     if (this.files.logs.has(file)) this.#noteWrite(logsIn(path.dirname(file)));
     if (!this.disk.statsOf(file)) this.#noteEntry(file);
   }

@@ -15,7 +15,7 @@ import { fileBinding, isNativeImport, refuseIo } from "../globals/real-io.ts";
 import { type Attempt, attempt, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { DiskSnapshot } from "../step/disk-snapshot.ts";
 import { FileCall } from "./file-call.ts";
-import { fileOperations } from "./file-operations.ts";
+import { fileOperations, logOperations } from "./file-operations.ts";
 import { startFileTask } from "./file-tasks.ts";
 import { hookPublicFunctions } from "./public-functions.ts";
 
@@ -29,9 +29,9 @@ const isRequest = (value: unknown): boolean => typeof value === "symbol" || "onc
 /** Performs an operation for the running code. An asynchronous one takes effect when it completes. */
 function perform(disk: DiskSnapshot, name: string, given: readonly unknown[], frames = currentFrames()): unknown {
   const activity = currentActivity()!;
-  const operation = fileOperations[name];
   const [target] = given;
   const call = outsideActivity(() => new FileCall(disk, activity, frames));
+  const operation = fileOperations[name] ?? (call.isByLogger ? logOperations[name] : undefined);
   const open = call.files.open.get(target as number);
   if (!operation) {
     const what = `calls \`${name}\` on ${shortPath(open?.path ?? String(target))}`;

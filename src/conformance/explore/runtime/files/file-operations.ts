@@ -28,6 +28,8 @@ function remembered(call: FileCall, name: string, target: unknown, ...rest: unkn
 function lookUp(call: FileCall, name: string, given: unknown, ...rest: unknown[]): unknown {
   const file = call.resolve(given);
   call.noteRead(file);
+  // The empty path gives the result for an absent file. Otherwise a logger would rotate a full log forever.
+  if (call.files.rotated.has(file)) return remembered(call, name, "", ...rest);
   if (!call.disk.statsOf(file)) call.files.missing.add(file);
   return remembered(call, name, call.files.folders.has(file) ? call.backingOf(file) : given, ...rest);
 }
@@ -120,4 +122,11 @@ export const fileOperations: Readonly<Record<string, FileOperation>> = {
   ftruncate: (call, descriptor: number) => void call.write(descriptor, 0),
   fsync: flush,
   fdatasync: flush,
+};
+
+/** What a logging package may also do, in order to rotate its files. */
+export const logOperations: Readonly<Record<string, FileOperation>> = {
+  rename: (call, from, to) => call.rotateLogs(from, to),
+  symlink: (call, _target, link) => call.rotateLogs(link),
+  unlink: (call, given) => call.rotateLogs(given),
 };

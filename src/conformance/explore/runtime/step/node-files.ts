@@ -20,9 +20,11 @@ export class NodeFiles {
   readonly missing = new Set<string>();
   /** The paths that a logging package has used. */
   readonly logs = new Set<string>();
+  /** The logs that have been renamed or removed, and not opened since. */
+  readonly rotated = new Set<string>();
 
   /** What later operations depend on. It is empty after a completed read, so that reading does not keep states apart. */
   get state(): readonly unknown[] {
-    return [this.open, this.written, this.folders].filter(({ size }) => size > 0);
+    return [this.open, this.written, this.folders, this.rotated].filter(({ size }) => size > 0);
   }
 }

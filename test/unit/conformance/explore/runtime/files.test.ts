@@ -160,3 +160,14 @@ it.each([{}, { "done.json": "false" }])(
     });
   },
 );
+
+it("lets a logger rotate a full log, which stays on the real disk", async () => {
+  const file = project({
+    "main.cjs": 'module.exports = require("winston")(__dirname + "/app.log")',
+    "app.log": "full",
+    "node_modules/winston/index.js": `const fs = require("fs");
+      module.exports = (log) => { fs.renameSync(log, log + ".1"); fs.unlinkSync(log + ".1"); return fs.existsSync(log) }`,
+  });
+  expect(await endsOf(loading(file), ({ log }) => log.entries[0])).toEqual(["false"]);
+  expect(fs.readdirSync(path.dirname(file))).toEqual(["app.log", "main.cjs", "node_modules"]);
+});
