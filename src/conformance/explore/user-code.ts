@@ -66,8 +66,7 @@ export class UserCode {
 
   /** What a verdict assumes about stand-ins and files. */
   get assumptions(): readonly string[] {
-    const batches = "file operations that one step starts in bulk complete together, in the order of their calls";
-    return [...(this.modules?.graph.standIns.assumptions ?? []), ...(this.runtime.disk.hasBatches ? [batches] : [])];
+    return [...(this.modules?.graph.standIns.assumptions ?? []), ...this.runtime.disk.assumptions];
   }
 
   /** A warning for each key of `standIns` that no import has matched. */

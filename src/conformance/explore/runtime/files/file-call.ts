@@ -40,6 +40,9 @@ export const numberedFilesOf = (file: string): string =>
 /** The name under which the logs in a folder are read and written. */
 const logsIn = (folder: string): string => path.join(folder, "*.log");
 
+/** The name under which the existence of a folder is read and written. */
+const folderNameOf = (folder: string): string => `folder ${folder}`;
+
 function systemError(code: keyof typeof errorTexts, syscall: string, file?: string): Error {
   const error = new Error(`${code}: ${errorTexts[code]}, ${syscall}${file === undefined ? "" : ` '${file}'`}`);
   return Object.assign(error, { errno: -system.errno[code], code, syscall }, file === undefined ? {} : { path: file });
@@ -79,6 +82,7 @@ export class FileCall {
   /** Notes that the result depends on a file or a listing. Throws if the code may have changed it. */
   noteRead(file: string, reader: string = this.#user): void {
     if (this.isByLogger) return;
+    if (this.disk.recordUse(reader, "reads", folderNameOf(file))) this.#assumePrivate(file);
     const names = [file];
     if (/\.\d+(?:\.\w+)?$/.test(file)) names.push(numberedFilesOf(file));
     // A package that lists folders, such as glob, looks for source files and passes over the logs.
@@ -173,6 +177,8 @@ export class FileCall {
       this.noteRead(folder + path.sep);
       this.#noteWrite(folder + path.sep);
     }
+    if (!this.isByLogger && this.disk.recordUse(this.#user, "writes", folderNameOf(folder)))
+      this.#assumePrivate(folder);
     this.#noteEntry(folder);
     this.files.folders.add(folder);
     return first;
@@ -180,6 +186,11 @@ export class FileCall {
 
   get #user(): string {
     return this.#activity.node?.process.fileUser ?? this.#activity.who;
+  }
+
+  /** Replicas commonly create a folder if it is missing, so that is not refused. */
+  #assumePrivate(folder: string): void {
+    this.disk.assumptions.add(`the new folder ${shortPath(folder)} is not seen by other nodes or after a crash`);
   }
 
   #requireParent(file: string, syscall: string, given: unknown): void {

@@ -30,7 +30,7 @@ export function startFileTask(activity: Activity, disk: DiskSnapshot, isScan: bo
   if (started.isBatch) return;
   if (completions.length <= (isScan ? 1 : maxSeparateTasks)) return void start(complete);
   started.isBatch = true;
-  disk.hasBatches = true;
+  disk.assumptions.add("file operations that one step starts in bulk complete together, in the order of their calls");
   for (const task of tasks) task.close();
   start(() => completeInOrder(completions));
 }

@@ -4,8 +4,8 @@ import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
 
 export class DiskSnapshot {
-  /** Whether the order of some concurrent operations was fixed, which the verdict states as an assumption. */
-  hasBatches = false;
+  /** What the verdict says about files. */
+  readonly assumptions = new Set<string>();
   /** Whether the top level of a scenario has used a file asynchronously in a node. */
   isAwaitedByScenario = false;
   readonly #results = new Map<string, { readonly value: unknown } | { readonly error: Error }>();

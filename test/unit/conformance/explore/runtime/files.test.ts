@@ -171,3 +171,12 @@ it("lets a logger rotate a full log, which stays on the real disk", async () => 
   expect(await endsOf(loading(file), ({ log }) => log.entries[0])).toEqual(["false"]);
   expect(fs.readdirSync(path.dirname(file))).toEqual(["app.log", "main.cjs", "node_modules"]);
 });
+
+it("names a new folder for which another node has looked", async () => {
+  const at = folder();
+  const ensure = () => fs.existsSync(at("new")) || fs.mkdirSync(at("new"));
+  expect((await outcomeOf(running({ a: ensure }))).assumptions).toEqual([]);
+  expect((await outcomeOf(running({ a: ensure, b: ensure }))).assumptions).toEqual([
+    expect.stringContaining(at("new")),
+  ]);
+});
