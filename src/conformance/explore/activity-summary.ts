@@ -38,6 +38,7 @@ export class ActivitySummary {
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
   #hasRequestReachedStore = false;
+  #hasFailedRequest = false;
   #hasSeenResult = false;
   #hasReadClock = false;
   #cutDelay = Number.POSITIVE_INFINITY;
@@ -65,6 +66,7 @@ export class ActivitySummary {
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.usedStores) this.#usedStores.add(name);
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
+    this.#hasFailedRequest ||= system.traffic.hasFailedRequest;
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
     for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
       if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
@@ -84,7 +86,14 @@ export class ActivitySummary {
   /** Set if every HTTP request was rejected before it reached a store. A redirect, as to a login page, counts too. */
   #rejection(): Inconclusive | undefined {
     const statuses = [...this.#statuses].sort();
-    if (this.#hasRequestReachedStore || statuses.length === 0 || statuses[0]! < 300) return undefined;
+    if (this.#hasRequestReachedStore) return undefined;
+    if (statuses.length === 0 && this.#hasFailedRequest)
+      return {
+        cause: "allRejected",
+        reason: "every request failed without a response before it reached a store",
+        advice: "check that the server listens on the port of the requests",
+      };
+    if (statuses.length === 0 || statuses[0]! < 300) return undefined;
     return {
       cause: "allRejected",
       reason: `every request was rejected before it reached a store, with status ${statuses.join(" or ")}`,

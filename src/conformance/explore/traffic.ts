@@ -9,6 +9,8 @@ export class Traffic {
   readonly usedStores = new Set<string>();
   /** Whether a node has called a store while it was serving a request. Its queries at start-up do not count. */
   hasRequestReachedStore = false;
+  /** Whether an HTTP request to a node has ended with an error instead of a response. */
+  hasFailedRequest = false;
   readonly #responses = new Set<Answer>();
   readonly #stores: ReadonlySet<string>;
 
@@ -23,8 +25,10 @@ export class Traffic {
 
   /** Call it for each distinct step of a node, with the node's state before that step. */
   add(state: NodeState, { kind, call }: Move<unknown>, effects: readonly NodeEffect[]): void {
-    if (kind === "answer" && call!.answer?.ok && call!.request.method === httpMethod)
-      this.#responses.add(call!.answer!);
+    if (kind === "answer" && call!.request.method === httpMethod) {
+      if (call!.answer?.ok) this.#responses.add(call!.answer);
+      else this.hasFailedRequest = true;
+    }
     for (const effect of effects) {
       if (effect.kind !== "call" || effect.call === abandoned || !this.#stores.has(effect.target)) continue;
       if (isConnect(effect)) continue;

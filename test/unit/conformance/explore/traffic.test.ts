@@ -34,3 +34,9 @@ it.each(["200", "409/read"])("accepts a rejected request beside one for /%s", as
     warnings: [],
   });
 });
+
+it("notices requests that all go to a closed port", async () => {
+  const system = systemOf([]);
+  const nodes = { ...system.nodes, client: () => fetch("http://app:3001/200").catch(() => "failed") };
+  expect(await outcomeOf({ ...system, nodes, strict: true })).toMatchObject({ cause: "allRejected" });
+});
