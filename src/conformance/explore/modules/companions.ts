@@ -7,6 +7,7 @@ import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { attempt, currentActivity, defaultTarget, numberedFilesOf } from "../runtime/index.ts";
 import { noop, noopWith } from "./noop-module.ts";
+import { readOnlyDatabase } from "./sqlite.ts";
 
 type Exports = Readonly<Record<string, unknown>>;
 
@@ -127,6 +128,14 @@ const sentry = "Sentry is not initialized with its default integrations";
 const openTelemetry = "OpenTelemetry exports only to a store `http`, and its automatic instrumentation is off";
 
 export const companions: readonly Companion[] = [
+  { specifier: /^better-sqlite3$/, create: (loadReal) => readOnlyDatabase(loadReal(), "better-sqlite3", "readonly") },
+  {
+    specifier: /^node:sqlite$/,
+    create: (loadReal) => ({
+      ...loadReal(),
+      DatabaseSync: readOnlyDatabase(loadReal().DatabaseSync, "node:sqlite", "readOnly"),
+    }),
+  },
   { specifier: /^next\/headers(?:\.js)?$/, create: (loadReal) => withRequestScopeAdvice(loadReal()) },
   {
     specifier: /^thread-stream$/,

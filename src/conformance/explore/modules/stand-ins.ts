@@ -73,7 +73,7 @@ export class StandIns {
     const companion = companions.find(
       (one) => one.specifier.test(specifier) && (one.importer ?? from.package) === from.package,
     );
-    if (!companion || from.package === real.package) return real;
+    if (!companion || (from.package === real.package && !isBuiltin(specifier))) return real;
     if (companion.assumption) this.assumptions.add(companion.assumption);
     return this.#recordOf(real.file, (load) => companion.create(() => Object(load(real))), real.package);
   }

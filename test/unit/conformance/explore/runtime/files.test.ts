@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import fs from "node:fs";
 import fsp from "node:fs/promises";
+import { isBuiltin } from "node:module";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
@@ -179,4 +180,17 @@ it("names a new folder for which another node has looked", async () => {
   expect((await outcomeOf(running({ a: ensure, b: ensure }))).assumptions).toEqual([
     expect.stringContaining(at("new")),
   ]);
+});
+
+it.runIf(isBuiltin("node:sqlite")).each([
+  ["old.db", "select 1", "holds"],
+  ["old.db", "create table t (a)", "error"],
+  ["new.db", "select 1", "error"],
+])("leaves the SQLite database %s unchanged by `%s`", async (name, sql, verdict) => {
+  const main = `const db = new (require("node:sqlite").DatabaseSync)(__dirname + "/${name}");
+    try { db.prepare("${sql}").run() } catch {} db.close();`;
+  const file = project({ "main.cjs": main, "old.db": "" });
+  expect((await outcomeOf(loading(file))).verdict).toBe(verdict);
+  expect(fs.readdirSync(path.dirname(file))).toEqual(["main.cjs", "old.db"]);
+  expect(fs.readFileSync(path.join(path.dirname(file), "old.db"))).toHaveLength(0);
 });
