@@ -1,6 +1,13 @@
 /** Tells the ends of a range that state a rule from those that only keep the model small. */
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { declaredSizeOf, type Type } from "../../../language/ir/index.ts";
+import {
+  type Define,
+  declaredSizeOf,
+  type Expr,
+  reachableFrom,
+  type Type,
+  type Variable,
+} from "../../../language/ir/index.ts";
 import { choicesOf, eachStatement, type OpenModel, summaryOf, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 
@@ -18,10 +25,9 @@ export function recordBoundedEnds({ actions, choices }: OpenModel): void {
     for (const one of sizedTypesIn(type)) sizes[end].add(declaredSizeOf(one)!.size);
   };
   for (const action of actions) {
-    for (const variable of variablesOf(action.bound)) {
+    for (const [variable, end] of action.bound ? limitedEnds(action.bound, "low") : []) {
       const trend = summaryOf(action).writes.get(variable);
-      if (trend && trend !== "up") record(variable.type, "low");
-      if (trend && trend !== "down") record(variable.type, "high");
+      if (trend && trend !== (end === "low" ? "up" : "down")) record(variable.type, end);
     }
     for (const { local, domain } of choicesOf(action)) {
       if (!choices?.open.get(local)?.(local.type, "low")) continue;
@@ -38,6 +44,52 @@ export function recordBoundedEnds({ actions, choices }: OpenModel): void {
     }
   }
 }
+
+/**
+ * Returns the ends of variables that may be limited by limiting an expression at one end. A condition that must hold is
+ * limited at its low end, False. For example, `balance[to] + cents <= Max` limits only the high end of `balance`.
+ */
+function limitedEnds(expr: Expr, end: End): readonly (readonly [Variable, End])[] {
+  const same = (part: Expr) => limitedEnds(part, end);
+  const opposite = (part: Expr) => limitedEnds(part, end === "low" ? "high" : "low");
+  const both = (part: unknown) =>
+    [...variablesOf(part)].flatMap(
+      (one) =>
+        [
+          [one, "low"],
+          [one, "high"],
+        ] as const,
+    );
+  switch (expr.kind) {
+    case "read":
+      return [[expr.variable, end]];
+    case "checked":
+      return same(expr.operand);
+    case "not":
+      return opposite(expr.operand);
+    case "index":
+      return same(expr.collection);
+    case "field":
+      return same(expr.record);
+    case "quantifier":
+      return [...same(expr.body), ...both(expr.binders)];
+    case "apply":
+      return isRecursive(expr.define) ? both(expr) : [...same(expr.define.body), ...both(expr.arguments)];
+    case "builtin":
+      return expr.name === "len" && expr.arguments[0]!.kind === "read" ? [] : both(expr);
+    case "logic":
+      return expr.operator === "and" || expr.operator === "or" ? expr.operands.flatMap(same) : both(expr);
+    case "arithmetic":
+    case "compare":
+      if (expr.operator === "+") return [...same(expr.left), ...same(expr.right)];
+      if (["-", ">", ">="].includes(expr.operator)) return [...same(expr.left), ...opposite(expr.right)];
+      return ["<", "<="].includes(expr.operator) ? [...opposite(expr.left), ...same(expr.right)] : both(expr);
+    default:
+      return both(expr);
+  }
+}
+
+const isRecursive = (define: Define): boolean => [...reachableFrom(define.body)].some((one) => one.define === define);
 
 const isNumber = (text: string): boolean => /^\s*-?[\d_]+\s*$/.test(text);
 

@@ -255,6 +255,17 @@ describe("the model of a key", () => {
     ).toEqual({});
   });
 
+  it.each([
+    ["balance[2] + cents <= Max", { a: "rejected" }],
+    ["not (cents > Max - balance[2])", { a: "rejected" }],
+    ["balance[2] < Max and balance[1] - cents >= 0", {}],
+  ])("lifts only the end that `bound %s` protects", async (bound, expected) => {
+    const model = `param Max = 3
+      state balance: Map<1..2, 0..Max> = { one: 0 for one in 1..2 }
+      action move(cents in 1..Max) bound ${bound} { balance[1] -= cents; balance[2] += cents }`;
+    expect(outcomes(await checkModel(model, linesOf({ a: "move:2" })))).toEqual(expected);
+  });
+
   it("is compared with logged variables", async () => {
     const lines = [4999, 5000].map((total) => ({
       key: total,
