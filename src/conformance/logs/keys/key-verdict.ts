@@ -9,6 +9,7 @@ import type { KeyModel } from "./key-model.ts";
 import type { Allowance } from "./key-moves.ts";
 import { KeySearch, smallestLag } from "./key-search.ts";
 import type { KeyedLog } from "./keyed-log.ts";
+import type { Occurrence } from "./partial-states.ts";
 
 export type KeyVerdict =
   | { readonly kind: "conforms"; readonly search: KeySearch }
@@ -92,7 +93,9 @@ function appearsEarly({ model, order }: KeySearch, log: KeyedLog): boolean {
 function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
   if (!appearsEarly(search, log) || showsBeginning(search)) return false;
   const hasLowestVersion = search.order.by === "version" && search.order.events[0]!.version === log.lowestVersion;
-  return !(hasLowestVersion && [...log.lowestContents].some((content) => marksBeginning(search.model, content)));
+  return !(
+    hasLowestVersion && [...log.lowestContents].some((content) => occurrenceOf(search.model, content) === "first")
+  );
 }
 
 /**
@@ -116,12 +119,14 @@ function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefi
   return isLate && fillGaps(search, maxGuessedLines, atEnd).filled.isAccepted ? { kind: "cut off" } : undefined;
 }
 
-const marksBeginning = (model: KeyModel, content: string): boolean =>
-  model.itemsOf(content).every((item) => model.partial.marksBeginning(item));
+const occurrenceOf = (model: KeyModel, content: string): Occurrence =>
+  model.partial.occurrenceOf(model.itemsOf(content));
 
-/** Whether one of the events that may be a key's first is possible only in an initial state. */
-const showsBeginning = ({ model, order, allowance }: KeySearch): boolean =>
-  order.next([0], allowance.slack).some((index) => marksBeginning(model, order.events[index]!.content));
+/** Whether a key must be in an initial state before its events, in whichever order they happened. */
+function showsBeginning({ model, order, allowance }: KeySearch): boolean {
+  const candidates = order.next([0], allowance.slack).map((index) => occurrenceOf(model, order.events[index]!.content));
+  return candidates.includes("first") || !candidates.includes("anywhere");
+}
 
 /** Versions show where lines are missing. Without them, a declared loss or a damaged line may be anywhere. */
 function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {

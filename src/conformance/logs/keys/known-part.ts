@@ -12,6 +12,7 @@ import {
   type Variable,
 } from "../../../language/ir/index.ts";
 import { eachStatement, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
+import { requiredValuesOf } from "./required-values.ts";
 
 export interface KnownPart {
   /** An action without choices or messages, whose parameters are all given. */
@@ -29,7 +30,8 @@ export const hasOneSlot = ({ process }: Variable): boolean => (process?.members.
 
 /**
  * `given` names the parameters that have a value. With `total` unknown, `pay(cents) when status = Pending and cents = total`
- * keeps only its first condition. An assignment makes its variable known or unknown, like its value.
+ * keeps only its first condition. An assignment makes its variable known or unknown, like its value. If `status` is
+ * unknown too, the guard shows that it is `Pending`.
  */
 export function knownPartOf(action: Action, before: ReadonlySet<Variable>, given: readonly string[]): KnownPart {
   const unknown = new Set(before);
@@ -78,6 +80,12 @@ export function knownPartOf(action: Action, before: ReadonlySet<Variable>, given
   const conditions = action.conditions.filter(isKnown);
   const operands = knownConjuncts(action.guard);
   const guard = operands.length > 1 ? ({ ...action.guard, operands } as Expr) : operands[0];
+  for (const { read, value } of requiredValuesOf(action)) {
+    const { variable, type, span } = read;
+    // A number may lie beyond the variable's type.
+    if (unknown.has(variable) && type.kind !== "int")
+      add({ kind: "assign", place: { root: { variable }, path: [], type, span }, value, span });
+  }
   skip(action.rounds?.flatMap((handler) => handler.body) ?? []);
   action.body.forEach(add);
   const { receives, rounds, affectedMessages, ...rest } = action;

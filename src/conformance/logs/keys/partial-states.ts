@@ -1,7 +1,7 @@
 /**
  * Takes steps from states in which some variables are unknown, for a key that began before the log. At first all are
- * unknown. A variable becomes known when an action assigns it a known value, or when an event's `set` shows it. The state
- * holds a placeholder for each unknown variable, which no step reads.
+ * unknown. A variable becomes known when an action requires or assigns a known value, or when an event's `set` shows it.
+ * The state holds a placeholder for each unknown variable, which no step reads.
  */
 import { cached } from "../../../base/source/index.ts";
 import type { Machine, Refusal, State, Step, Value } from "../../../checker/interpreter/index.ts";
@@ -17,6 +17,13 @@ import type { Moves } from "../moves.ts";
 import { loggedParameters, outOfRangeParameters } from "../requested-action.ts";
 import { isChange, type ValueReader } from "../values.ts";
 import { hasOneSlot, type KnownPart, knownPartOf, readsUnknown } from "./known-part.ts";
+import { alwaysReplaces, neverRestores, requiredValuesOf } from "./required-values.ts";
+
+/**
+ * Where in a key's life an event is possible: `first` only at its beginning, like `create`; `initial` only in an initial
+ * state, but one to which the key can return, like a lock's `acquire`; or else `anywhere`, as far as is known.
+ */
+export type Occurrence = "first" | "initial" | "anywhere";
 
 type EventItem = Extract<Item, { readonly kind: "event" }>;
 
@@ -33,7 +40,7 @@ export class PartialStates {
   readonly #initial: readonly State[];
   readonly #unknown = new WeakMap<State, ReadonlySet<Variable>>();
   readonly #parts = new Map<string, KnownPart>();
-  readonly #beginnings = new Map<Action, boolean>();
+  readonly #occurrences = new Map<Action, Occurrence>();
   #reachable: readonly State[] | undefined;
 
   constructor(moves: Moves, values: ValueReader, initial: readonly State[]) {
@@ -84,22 +91,35 @@ export class PartialStates {
     return this.#take(this.#stateOf(state, unknown), action, undefined, new Map(), false).steps;
   }
 
-  /**
-   * Whether an event is possible only in an initial state, as `create` is. A lease's `acquire` is also possible after a
-   * `release`, with a higher counter.
-   */
-  marksBeginning(item: EventItem): boolean {
-    const parsed = this.#moves.context.matcher.parse(item);
-    const actions = "problem" in parsed ? [] : parsed.sequence[0]!;
-    return actions.length > 0 && actions.every((one) => cached(this.#beginnings, one, () => this.#isOnlyInitial(one)));
+  /** The latest occurrence among the actions that an event may stand for. */
+  occurrenceOf(items: readonly EventItem[]): Occurrence {
+    const all = items.flatMap((item): readonly Occurrence[] => {
+      const parsed = this.#moves.context.matcher.parse(item);
+      if ("problem" in parsed) return ["anywhere"];
+      return parsed.sequence[0]!.map((one) => cached(this.#occurrences, one, () => this.#occurrenceOfAction(one)));
+    });
+    if (all.length === 0 || all.includes("anywhere")) return "anywhere";
+    return all.includes("initial") ? "initial" : "first";
   }
 
-  #isOnlyInitial(action: Action): boolean {
-    const stepsWithinTypes = (state: State, one: Action) => this.#take(state, one, undefined, new Map(), false).steps;
+  /**
+   * The text decides the usual case: every first step replaces a value that the guard requires, and no step restores it.
+   * The search of states would miss that after `if refunded = total { status := Refunded }`, which makes `status` unknown.
+   */
+  #occurrenceOfAction(action: Action): Occurrence {
     const { actions } = this.#machine.model;
-    this.#reachable ??= this.#reach(this.#initial, (state) => actions.flatMap((one) => stepsWithinTypes(state, one)));
-    const enabling = this.#reachable.filter((state) => this.unloggedSteps(state, action).length > 0);
-    return enabling.length > 0 && enabling.every((state) => this.#initial.includes(state));
+    const isEnabled = (state: State, one: Action) => this.unloggedSteps(state, one).length > 0;
+    const opening = actions.filter((one) => this.#initial.some((state) => isEnabled(state, one)));
+    if (!opening.includes(action)) return "anywhere";
+    for (const required of requiredValuesOf(action))
+      if (actions.every((one) => neverRestores(one, required)) && opening.every((one) => alwaysReplaces(one, required)))
+        return "first";
+
+    const stepsFrom = (state: State) => actions.flatMap((one) => this.unloggedSteps(state, one));
+    this.#reachable ??= this.#reach(this.#initial, stepsFrom);
+    const later = this.#reachable.filter((state) => !this.#initial.includes(state));
+    if (later.some((state) => isEnabled(state, action))) return "anywhere";
+    return later.flatMap(stepsFrom).some(({ target }) => isEnabled(target, action)) ? "initial" : "first";
   }
 
   #explain(state: State, { sequence, args, set }: ParsedEvent, self: string, explained: boolean): Matches {

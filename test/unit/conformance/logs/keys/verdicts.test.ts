@@ -182,6 +182,46 @@ describe("an excerpt", () => {
     expect([failures.flatMap(({ keys }) => keys), undecided]).toEqual([["stale"], []]);
   });
 
+  it("sees a beginning despite a conditional assignment, and learns from a guard", async () => {
+    const model = `state status: New | Open | Spent = New
+      state spent: 0..9 = 0
+      action issue when status = New { status := Open }
+      action spend(cents in 1..9) when status = Open and spent + cents <= 5 {
+        spent += cents
+        if spent = 5 { status := Spent }
+      }
+      action archive when status = Spent { }`;
+    const lines = linesOf({ good: "spend:1 archive", over: "issue spend:3 spend:3", late: "archive spend:1" });
+    const result = await checkModel(model, lines, { window: 0 });
+    expect(outcomes(result)).toEqual({ good: "began earlier", over: "rejected", late: "rejected" });
+  });
+
+  it.each<Record<string, string>>([
+    { a: "release@50 acquire@51 release@90", b: "acquire@20 acquire@30", c: "acquire@0 release@200" },
+    { a: "release#7", b: "acquire#7 acquire#8" },
+  ])("does not take a return to the initial state for a beginning: $a", async (keys) => {
+    const model = `state isHeld: Bool = False
+      action acquire when not isHeld { isHeld := True }
+      action release when isHeld { isHeld := False }`;
+    const lines = linesOf(keys);
+    expect(outcomes(await checkModel(model, lines, { window: 100, lag: 5 }))).toEqual({
+      a: "began earlier",
+      b: "rejected",
+    });
+  });
+
+  it("allows for a first event that recurs only beyond the model's types", async () => {
+    const model = `param Max = 2
+      state isOpen: Bool = False
+      state misses: 0..Max = 0
+      action open when not isOpen { isOpen := True }
+      action miss when isOpen bound misses < Max { misses += 1; if misses >= 5 { isOpen := False } }
+      action ban when misses >= 5 { }`;
+    expect(outcomes(await checkModel(model, linesOf({ a: "open ban" }), { window: 0 }))).toEqual({
+      a: "began earlier",
+    });
+  });
+
   it("is undecided if no key can be checked", async () => {
     expect((await checkOrders({ a: "ship#3" }, { window: Infinity })).verdict).toBe("unknown");
   });
