@@ -52,7 +52,9 @@ export function keyOfCall(pending: PendingCall): string {
   const { call, target, request, phase, slot, answer, laterAnswers, damage, delay, isDeferred, isPolled } = pending;
   const flags = delay * 16 + phases[phase] * 4 + Number(isDeferred) * 2 + Number(isPolled);
   const key = `${call} ${target} ${request.id} ${slot} ${answer?.id ?? ""} ${flags}`;
-  return request.isHttp ? `${key} ${damage ?? ""} ${laterAnswers?.map(({ id }) => id).join(" ") ?? ""}` : key;
+  return request.isHttp || laterAnswers?.length
+    ? `${key} ${damage ?? ""} ${laterAnswers?.map(({ id }) => id).join(" ") ?? ""}`
+    : key;
 }
 
 /** Whether a node has accepted a call, and has not given its last answer. */

@@ -8,6 +8,7 @@ import { NodeError } from "./errors/node-error.ts";
 import { callerSite, errorSite, timerSite } from "./errors/source-lines.ts";
 import { handlesOf } from "./handles.ts";
 import { httpMethodOf } from "./http/hosts.ts";
+import { type HttpReply, joinParts } from "./http/messages.ts";
 import { NodeNetwork } from "./http/node-network.ts";
 import { hasMethods, hasNestedMethods, memberAt } from "./members.ts";
 import type { Runtime } from "./runtime.ts";
@@ -48,6 +49,8 @@ interface OpenCall {
   /** The original arguments, if some of them are functions. */
   readonly callbacks: readonly unknown[] | undefined;
   readonly onPart: PartListener | undefined;
+  /** The parts of a response so far, if there is no `onPart` because the code has called the handle `http.fetch`. */
+  parts?: readonly Encoded[];
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -247,12 +250,18 @@ export class NodeInstance {
     } else if (input.kind === "timer") this.#services.timers.fire(input.timer);
     else if (input.kind === "disconnect") this.#connections!.disconnect(input.connection, input.isAbrupt);
     else if (input.kind === "hangUp") inNewContext(() => this.#services.network.disconnect(input.request));
-    else if (input.isPartial) this.#calls.get(input.call)!.onPart?.(this.#decode(input.value), false);
-    else {
-      const { effect, resolve, reject, onPart } = this.#calls.get(input.call)!;
+    else if (input.isPartial) {
+      const call = this.#calls.get(input.call)!;
+      if (call.onPart) call.onPart(this.#decode(input.value), false);
+      else call.parts = [...(call.parts ?? []), input.value];
+    } else {
+      const { effect, resolve, reject, onPart, parts } = this.#calls.get(input.call)!;
       this.#calls.delete(input.call);
       if (input.truncated) onPart!(this.#decode(input.truncated), true);
-      const value = this.#decode(input.value);
+      const value =
+        parts && input.ok
+          ? joinParts([...parts, input.value].map((part) => this.#decode(part) as Partial<HttpReply>))
+          : this.#decode(input.value);
       if (!input.ok && Object(value) === value) this.#failedCalls.set(value as object, effect.site);
       this.#services.network.hasSeenFailure ||= !input.ok;
       (input.ok ? resolve : reject)(value);

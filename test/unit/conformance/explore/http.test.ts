@@ -203,3 +203,19 @@ it.each([
   const outcome = await outcomeOf({ nodes: { shop, client, ...nodes } });
   expect(outcome).toMatchObject({ verdict: "error", message: expect.stringContaining(text) });
 });
+
+it("gives the handle `http.fetch` the whole of a streamed response", async () => {
+  const server = () => {
+    http
+      .createServer((_, response) => {
+        response.write("ab");
+        setImmediate(() => response.end("cd"));
+      })
+      .listen(80);
+    return { fetch() {} };
+  };
+  await explore({
+    nodes: { http: server, client: (world) => world.http.fetch("http://shop/", { method: "GET", headers: {} }) },
+    atEnd: ({ client }) => expect(client).toMatchObject({ status: 200, body: "abcd" }),
+  });
+});

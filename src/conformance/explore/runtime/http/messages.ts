@@ -44,6 +44,10 @@ export function bytesOf(body: unknown): Buffer {
 export const bodyField = (bytes: Buffer): { readonly body?: string | Buffer } =>
   bytes.length === 0 ? {} : { body: isUtf8(bytes) ? bytes.toString() : bytes };
 
+/** The response that consists of these parts, of which the first has the status and the headers. */
+export const joinParts = (parts: readonly Partial<HttpReply>[]): Partial<HttpReply> =>
+  Object.assign(parts[0]!, bodyField(Buffer.concat(parts.map(({ body }) => bytesOf(body)))));
+
 /** The most that Node reads from a socket at once. */
 export const readSize = 65_536;
 
