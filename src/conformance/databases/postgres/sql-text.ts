@@ -97,7 +97,9 @@ export function withVirtualClock(sql: string, isBody = false): string {
     else if (isTimeoutSetting(tokens, at)) text = ` lockstep.${value}`;
     const filter = filterAt(tokens, at, isPlpgsql);
     if (filter && filter[1] > at) {
-      text = ` lockstep.${filter[0]}((${text}`;
+      // An expression of PL/pgSQL is a query without its SELECT, as in `execute string_agg(sql, ';') from steps`.
+      const select = endOfExpression(tokens, at, ["from", "where"]) < filter[1] ? "select " : "";
+      text = ` lockstep.${filter[0]}((${select}${text}`;
       filterEnds.push(filter[1]);
     }
     for (; filterEnds.at(-1) === at + 1; filterEnds.pop()) text += ")::text)";
