@@ -50,6 +50,8 @@ export class Clock {
   /** Like the last two, but they move to the expiry of a key, which comes before the next timer. */
   readonly lateExpiry: NodeMove = new Move("expire");
   readonly furtherExpiry: NodeMove = new Move("expire");
+  /** Lets 1 ms pass after a request that takes time (see `ServerSearch.takesTime`). It is no fault, and delays no work. */
+  readonly elapse: NodeMove = new Move<NodeColumn>("elapse", undefined, undefined, 1);
   /** The shortest time after which a delay has reached its limit. */
   cutDelay = Number.POSITIVE_INFINITY;
   readonly #nodes: readonly NodeColumn[];
@@ -84,6 +86,19 @@ export class Clock {
     return move === this.furtherAdvance || move === this.furtherExpiry;
   }
 
+  /** Whether a move of the clock passes pending work. */
+  isLate(move: NodeMove): boolean {
+    return move !== this.advance && move !== this.elapse;
+  }
+
+  /** Whether `elapse` would reach no timer, timeout or expiry. Only `late` lets those overtake pending work. */
+  mayElapse(row: Row): boolean {
+    const time = this.timeOf(row) + this.elapse.argument;
+    return (
+      !this.#passesTimer(row, time) && time < Math.min(this.#setting.serverDue(row), this.#setting.nextExpiry(row))
+    );
+  }
+
   /** Applies a move of the clock to a row. */
   pass(row: Row, move: NodeMove): void {
     const now = this.timeOf(row);
@@ -92,7 +107,7 @@ export class Clock {
     if (move.kind === "expire") time = this.#setting.nextExpiry(row);
     else if (move.kind === "advance") time = Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
     const isNew = !this.extendsDelay(move);
-    if (move !== this.advance) {
+    if (this.isLate(move)) {
       const { advances, elapsed, horizon } = isNew
         ? { advances: 0, elapsed: 0, horizon: this.#setting.deadlineIn(row, now) - now }
         : this.#delayIn(row);
@@ -111,10 +126,14 @@ export class Clock {
 
   /** Moves the clock to a prompt timer, unless that would make another timer due, which only an advance may do. */
   reachPromptTimer(row: Row, time: number): void {
+    if (time > this.timeOf(row) && time <= this.#setting.until && !this.#passesTimer(row, time)) this.#set(row, time);
+  }
+
+  #passesTimer(row: Row, time: number): boolean {
     const now = this.timeOf(row);
-    const isInTheWay = ({ loop }: ColumnValue) =>
-      loop.timers.some(({ due, isPrompt }) => !isPrompt && due > now && due <= time);
-    if (time > now && time <= this.#setting.until && !this.#valuesIn(row).some(isInTheWay)) this.#set(row, time);
+    return this.#valuesIn(row).some(({ loop }) =>
+      loop.timers.some(({ due, isPrompt }) => !isPrompt && due > now && due <= time),
+    );
   }
 
   #set(row: Row, time: number): void {

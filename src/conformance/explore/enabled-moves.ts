@@ -61,6 +61,10 @@ export class EnabledMoves {
       promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
     }
     if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
+    if (this.#system.scheduling?.isTakingTime(row, now) && this.#system.clock.mayElapse(row)) {
+      [this.moves[0], this.moveCount, this.regularCount] = [this.#system.clock.elapse, 1, 1];
+      return "running";
+    }
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;

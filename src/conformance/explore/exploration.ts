@@ -6,6 +6,7 @@ import type { Runner } from "../search/index.ts";
 import { conditionWarnings } from "./conditions.ts";
 import { Counts, isUnexplorable } from "./findings.ts";
 import { ModelFollower } from "./model/follower.ts";
+import { clientTimeWarnings } from "./omissions.ts";
 import type { Settings } from "./options.ts";
 import type { ExploreOutcome, SavedFailure, ViolationKind } from "./outcome.ts";
 import {
@@ -17,6 +18,7 @@ import {
   testNodeInternals,
   withRuntime,
 } from "./runtime/index.ts";
+import { elapseLabel } from "./saved-failure.ts";
 import { SearchAttempt, type Verdict } from "./search-attempt.ts";
 import { SearchPlan } from "./search-plan.ts";
 import { sharedWithCheck } from "./sharing/shared-state.ts";
@@ -131,6 +133,7 @@ class Exploration {
         ...[...this.#code.servers.values()].flatMap(({ name, unmergeable }) =>
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
         ),
+        ...(verdict.verdict === "violated" ? [...this.#code.servers.values()].flatMap(clientTimeWarnings) : []),
         ...(holder === undefined
           ? []
           : [
@@ -193,10 +196,31 @@ class Exploration {
     const [first, second] = await this.#retrying(() =>
       this.#runtime.turn(() => startTimesOf(this.#code, settings, saved, realTime)),
     );
+    if (saved?.steps.includes(elapseLabel)) for (const server of this.#code.servers.values()) server.takesTime = true;
     let verdict = await this.#searchFrom(first!, runner);
     if (second && !this.#isReproduced(verdict)) verdict = await this.#searchFrom(second, runner);
     if (saved && verdict.verdict !== "violated") verdict = (await this.#replayWithCoarseClocks(runner)) ?? verdict;
+    if (!saved && verdict.verdict === "holds") verdict = (await this.#searchWithElapsedTime(runner)) ?? verdict;
     return this.#checkSharedState(verdict);
+  }
+
+  /**
+   * A row that was stamped with `now()` satisfies `run_at <= new Date()` only from the next millisecond, and a real request
+   * may or may not last until then. If the search has made such a comparison, this repeats it with requests that do.
+   * Returns undefined if that finds nothing.
+   */
+  async #searchWithElapsedTime(runner: Runner): Promise<Verdict | undefined> {
+    const servers = [...this.#code.servers.values()];
+    if (!servers.some(({ omissions }) => omissions.has("clientTime"))) return undefined;
+    const attempt = this.#attempt;
+    for (const server of servers) server.takesTime = true;
+    this.#plan.makesWholeRuns = true;
+    this.#plan.covered = undefined;
+    const verdict = await this.#searchFrom(this.#start, runner);
+    // The later timers may fall after `until`, so that only the first search reaches `atEnd`.
+    if (verdict.verdict !== "holds" && !this.#attempt!.isVacuous) return verdict;
+    this.#attempt = attempt;
+    return undefined;
   }
 
   /**
@@ -218,9 +242,9 @@ class Exploration {
   async #searchFrom(wanted: StartTime, runner: Runner): Promise<Verdict> {
     const [mode, code, plan, follower] = [this.#mode, this.#code, this.#plan, this.#follower];
     return this.#retrying(async () => {
-      const time = wanted.now ?? epoch;
-      const isEarly = [...code.servers.values()].some(({ earlyStart }) => earlyStart === time);
-      const start = isEarly ? { ...wanted, now: time + 1 } : wanted;
+      let start = wanted;
+      while ([...code.servers.values()].some(({ earlyStarts }) => earlyStarts.has(start.now ?? epoch)))
+        start = { ...start, now: (start.now ?? epoch) + 1 };
       this.#start = start;
       plan.startTime = start.now ?? epoch;
       setStartTime(plan.startTime);

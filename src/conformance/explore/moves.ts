@@ -20,6 +20,7 @@ export type MoveKind =
   | "disconnect"
   | "advance"
   | "expire"
+  | "elapse"
   | "stall";
 
 /** The complete effect of a move that changes only its owner's column and its key column. */

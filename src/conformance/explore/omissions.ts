@@ -6,6 +6,7 @@ import { relative } from "node:path";
 import type { ServerOmission } from "../databases/index.ts";
 import type { Settings } from "./options.ts";
 import type { Omission, SourceLine } from "./outcome.ts";
+import type { ServerSearch } from "./servers/index.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
@@ -46,16 +47,25 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   statistics: (owner, subject) =>
     `the statistics of ${owner} show no counts, ages or idle sessions to ${subject}; test the code that reacts to them separately`,
   clientTime: (owner, subject) =>
-    `requests take no time, so a recent now() of ${owner} is always after the client's time in ${subject}; compare with now(), or let the scenario wait 1 ms first`,
+    `${subject} compares with the client's time, but clock skew with ${owner} and mixed request speeds were not explored; if the other value comes from now(), compare with now()`,
   downtime: (_, subject, { refusals }) =>
     `after a crash, ${subject} listens again before a client gives up; raise \`refusals\` from ${refusals} for slower restarts`,
 };
 
 const maxSubjectLength = 60;
 
-function subjectText({ subject, source }: OmissionSite): string {
+function subjectText({ subject, source }: Pick<OmissionSite, "subject" | "source">): string {
   const text = subject.length > maxSubjectLength ? `${subject.slice(0, maxSubjectLength - 1)}…` : subject;
   return `\`${text}\`${source ? ` at ${relative(".", source.file)}:${source.line}` : ""}`;
+}
+
+/** A hint for a failure whose cause may be the microseconds of a timestamp, which are easy to overlook in a trace. */
+export function clientTimeWarnings({ name, omissions, takesTime, hasCoarseClock }: ServerSearch): string[] {
+  const subject = omissions.get("clientTime");
+  if (subject === undefined || takesTime || hasCoarseClock) return [];
+  return [
+    `${subjectText({ subject })} gets a time without microseconds, which is before a now() of ${name} from the same millisecond; if that causes the failure, compare with now(), or keep the timestamp as text`,
+  ];
 }
 
 /** One omission for each kind among `sites`, in a fixed order. A line of the user's is preferred to one of a package. */

@@ -18,7 +18,7 @@ import {
   type PendingCall as NodeCall,
   type NodeEffect,
 } from "./runtime/index.ts";
-import { arrivalOf, isPause } from "./saved-failure.ts";
+import { arrivalOf, elapseLabel, isPause } from "./saved-failure.ts";
 import type { Answer, StoreStep } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";
@@ -181,6 +181,7 @@ export class Run {
   labelOf(move: NodeMove): string {
     const { kind, owner, call } = move;
     if (kind === "outage") return `${kind} ${this.#system.names[move.argument]}`;
+    if (kind === "elapse") return elapseLabel;
     if (kind === "expire") return "expire the next key";
     if (kind === "disconnect") return `${kind} ${owner!.connectionOf(move)}`;
     if (!owner) return kind === "stall" ? `stall ${move.argument} ms` : "advance to the next timer";
@@ -299,7 +300,7 @@ export class Run {
     if (move.kind === "outage") return () => ({ kind: "outage" });
     const ms = this.#system.timeOf(after) - this.#system.timeOf(this.row);
     const isStall = move.kind === "stall";
-    return () => ({ kind: "time", ms, isStall, isLate: move !== this.#system.clock.advance });
+    return () => ({ kind: "time", ms, isStall, isLate: this.#system.clock.isLate(move) });
   }
 
   #eventOf(move: NodeMove, owner: NodeColumn, call: Call | undefined): () => TraceEvent {

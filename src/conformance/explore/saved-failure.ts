@@ -14,15 +14,18 @@ export const isPause = (label: string): boolean => label.startsWith("pause ");
 /** The label that runs the same request without a pause. Any other label is returned as it is. */
 export const arrivalOf = (label: string): string => label.replace(/^pause /, "arrive ");
 
+/** The millisecond that a request takes. A replay lets requests take time only if its steps have this label. */
+export const elapseLabel = "elapse 1 ms";
+
 const isHttp = (label: string): boolean => / > (?:http\.|.*\.http:)fetch #/.test(label);
 
 /** Whether the steps have HTTP requests that are calls like any other, as they are before format 3. */
 export const hasPlainHttpCalls = (saved: SavedFailure | undefined): boolean =>
   saved !== undefined && /\/[12]$/.test(saved.format) && saved.steps.some(isHttp);
 
-/** Format 3 also adds the steps of outages, and a late step to the expiry of a key, and changes those of HTTP. */
+/** Format 3 also adds the steps of outages, expiries and elapsed time, and changes those of HTTP. */
 const needsThirdFormat = (label: string): boolean =>
-  isPause(label) || isHttp(label) || /^(?:outage|connect|refuse|disconnect|expire) /.test(label);
+  isPause(label) || isHttp(label) || /^(?:outage|connect|refuse|disconnect|expire|elapse) /.test(label);
 
 type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
 

@@ -58,6 +58,8 @@ export class SearchAttempt {
   thrown: unknown;
   /** The error that has ended the attempt. */
   problem: NodeError | UnexplorableError | undefined;
+  /** Whether it is inconclusive only because it had nothing to check. */
+  isVacuous = false;
   readonly #input: AttemptInput;
   readonly #runtime: Runtime;
   readonly #follower: ModelFollower | undefined;
@@ -84,6 +86,7 @@ export class SearchAttempt {
     // After a fix, the steps of a saved failure may rightly change nothing.
     const modelVacuity = this.#input.saved ? undefined : this.#follower?.vacuity;
     const vacuity = verdict.verdict === "holds" && (this.activity.vacuity(this.search!.counts) ?? modelVacuity);
+    this.isVacuous = Boolean(vacuity);
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
   }
 

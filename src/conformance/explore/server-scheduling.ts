@@ -33,6 +33,11 @@ export class ServerScheduling {
     return session?.closing !== "visible" && !followsRequest(valueIn(row, owner!).calls, call);
   }
 
+  /** Whether a request that takes time has ended in this millisecond. */
+  isTakingTime(row: Row, now: number): boolean {
+    return this.#servers.some((server, at) => server?.stampTimeIn(row[columns.actors + at]!) === now);
+  }
+
   /** The next time at which a blocked request times out. */
   dueAfter(row: Row, now: number): number {
     return this.#servers.reduce(

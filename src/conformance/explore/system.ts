@@ -251,7 +251,7 @@ export class System {
       return 1;
     }
     if (!owner) {
-      this.made.late ||= move !== this.clock.advance;
+      this.made.late ||= this.clock.isLate(move);
       this.clock.pass(target, move);
       return 1;
     }

@@ -94,7 +94,7 @@ export interface DataChange {
  *     tie           it sorts rows that agree in the sorted columns
  *     collation     it sorts text whose order in the C collation is not that of a language
  *     statistics    it reads a statistics view
- *     clientTime    it compares with the client's time, in a millisecond in which the server's clock was read
+ *     clientTime    it compares with the client's time, after a request has stored or returned the server's time
  */
 export type ServerOmission =
   | "sessionLock"

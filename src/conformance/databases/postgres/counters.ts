@@ -48,16 +48,23 @@ export class Counters {
   }
 
   /**
-   * Says who has read the clock in this very millisecond, if a request compares something with the client's time. Such a
-   * reading is after `new Date()`, although it was taken earlier.
+   * Says who has read the clock, if a request compares something with the client's time. A reading from this millisecond
+   * is after `new Date()`, although it was taken earlier. So is `now() + '1s'` after a timer of one second.
    */
   readerAheadOf({ bytes, now }: ServerRequest, code: string): "setup" | "request" | undefined {
     const { shown } = this.#clock;
     const [seconds, milliseconds] = [new Date(now).toISOString().slice(-8, -1), String(Math.floor(now))];
-    if (shown.now !== now || !/<|(?<![-=>#@])>|\bbetween\b/.test(code)) return undefined;
+    const { endOfSetup } = this.#copy;
+    // After thousands of readings, the times of `setup` span several milliseconds.
+    const isWithinSetup = now >= endOfSetup.now && now < endOfSetup.now + endOfSetup.tick / 1000;
+    if ((!isWithinSetup && shown.tick === endOfSetup.tick) || !/<|(?<![-=>#@])>|\bbetween\b/.test(code))
+      return undefined;
     const times = bytes.match(/:\d\d\.\d+|\d{12,}/g);
-    if (!times?.some((time) => time === seconds || time === milliseconds)) return undefined;
-    return this.#copy.endOfSetup.now === now ? "setup" : "request";
+    // Some clients leave out a fraction of zero.
+    const wholeSecond = new RegExp(`${new Date(now).toISOString().slice(-24, -5).replace("T", "[T ]")}(?!\\.)`);
+    const hasWholeSecond = now % 1000 === 0 && wholeSecond.test(bytes);
+    if (!hasWholeSecond && !times?.some((time) => time === seconds || time === milliseconds)) return undefined;
+    return isWithinSetup ? "setup" : "request";
   }
 
   /** The part of a state's key. */

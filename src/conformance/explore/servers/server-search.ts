@@ -37,8 +37,10 @@ export class ServerSearch {
   tracked: NonNullable<ServerRequest["tracked"]> = [];
   /** See `ServerRequest`. It may change only together with the start time. */
   hasCoarseClock = false;
-  /** A start time at which a client's clock would be behind the times that `setup` has stored. */
-  earlyStart: number | undefined;
+  /** Whether 1 ms passes after each request that stores or returns a timestamp. It changes only between attempts. */
+  takesTime = false;
+  /** The start times at which a client's clock would be behind the times that `setup` has stored. */
+  readonly earlyStarts = new Set<number>();
   /** What the clock shows at the virtual time 0. */
   startTime = Number.NaN;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
@@ -133,7 +135,7 @@ export class ServerSearch {
 
   #restartFor({ counters = [], followsSetup }: ServerStep["reply"], now: number): void {
     const untracked = counters.filter((counter) => !this.tracked.includes(counter));
-    if (followsSetup && now === this.startTime) this.earlyStart = now;
+    if (followsSetup && now === this.startTime) this.earlyStarts.add(now);
     else if (untracked.length === 0) return;
     this.tracked = [...this.tracked, ...untracked];
     this.#steps.clear();

@@ -20,6 +20,8 @@ interface Refusal {
 interface Contents {
   /** Set during an outage. */
   readonly refusals?: readonly Refusal[] | undefined;
+  /** The virtual time of the latest request, if it has stored or returned a timestamp and such requests take time. */
+  readonly stampTime?: number | undefined;
   readonly state: StateFacts;
   readonly connections: readonly string[];
   /** Requests such as BEGIN that have been answered, but are not yet part of `state`. That saves the server many states. */
@@ -114,6 +116,10 @@ export class ServerTable {
       .reduce((first, time) => (time > now && time < first ? time : first), Number.POSITIVE_INFINITY);
   }
 
+  stampTimeIn(id: number): number | undefined {
+    return this.#values.values[id]!.stampTime;
+  }
+
   /** The attempts that the current outage has refused. Undefined if the server is up. */
   refusalsIn(id: number): readonly Refusal[] | undefined {
     return this.#values.values[id]!.refusals;
@@ -184,7 +190,8 @@ export class ServerTable {
       return [this.#idOf({ ...value, deferred }), reply];
     }
     const [next, reply] = this.#run(value, request, now);
-    return [this.#idOf({ ...next, deferred }), reply];
+    const takesTime = this.search.takesTime && !reply.isBlocked && reply.counters?.includes("clock");
+    return [this.#idOf({ ...next, deferred, stampTime: takesTime ? now : undefined }), reply];
   }
 
   #run({ state, connections, deferred }: Contents, request: Request, time: number): readonly [Contents, Reply] {
@@ -201,9 +208,9 @@ export class ServerTable {
     ];
   }
 
-  #idOf({ state, connections, deferred, refusals }: Contents): number {
+  #idOf({ state, connections, deferred, refusals, stampTime }: Contents): number {
     const outage = refusals?.map(({ node, time }) => `${node} ${time}`).sort() ?? "up";
-    const key = `${state.id} ${outage};${connections} ${deferred.map(({ request, now }) => `${request.id} ${now}`).sort()}`;
-    return this.#values.idOf(key, () => ({ state, connections, deferred, refusals, steps: new Map() }));
+    const key = `${state.id} ${stampTime} ${outage};${connections} ${deferred.map(({ request, now }) => `${request.id} ${now}`).sort()}`;
+    return this.#values.idOf(key, () => ({ state, connections, deferred, refusals, stampTime, steps: new Map() }));
   }
 }

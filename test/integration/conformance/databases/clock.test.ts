@@ -69,7 +69,44 @@ describe("now()", () => {
     expect((await counterexampleOf({ ...options, replay: { ...replay, now: undefined } })).steps).toEqual(steps);
   });
 
-  it("of a request is after the client's time, which the verdict says", async () => {
+  it("of a long `setup` is before the client's time", async () => {
+    const large = await startPostgres(
+      "create table seeded as select clock_timestamp() as at from generate_series(1, 2000)",
+    );
+    const node = ({ script }) => script([{ text: "select max(at) <= $1 from seeded", values: [new Date()] }]);
+    expect((await outcomesOf(large, [node])).map(({ a }) => a)).toEqual([[true]]);
+  });
+
+  const postAndCompare =
+    (timeOf) =>
+    async ({ script }) => {
+      await script([post]);
+      return script([{ text: "select at <= $1 from post", values: [timeOf(new Date())] }]);
+    };
+
+  it.each([{}, { delays: 0 }, { seeds: 1 }])("of a request is before or after a later Date, with %o", async (mode) => {
+    for (const isDue of [false, true]) {
+      const options = systemOf(db, [postAndCompare((date) => date)], { atEnd: ({ a }) => a.at(-1) !== isDue });
+      const { outcome, replay } = await explore({ ...options, ...mode }).catch((error) => error);
+      expect(outcome.warnings.join().includes("without microseconds")).toBe(!isDue);
+      expect((await counterexampleOf({ ...options, replay })).steps).toEqual(outcome.counterexample.steps);
+    }
+  });
+
+  it("of a request is before or after a later time that has no fraction", async () =>
+    expect(await resultsOf([postAndCompare((date) => date.toISOString().replace(".000", ""))])).toEqual([
+      "false",
+      "true",
+    ]));
+
+  it("is virtual in an EXECUTE that has a FROM clause", async () => {
+    const block = `do $$ begin
+      execute string_agg('insert into post (at) values (current_date)', ';') from generate_series(1, 2);
+    end $$`;
+    expect(await resultsOf([[block, "select at::date::text from post"]])).toEqual(["2030-01-01,2030-01-01"]);
+  });
+
+  it("of a request is after an earlier Date, and the verdict names the comparison", async () => {
     const node = ({ script }) => script([post, { text: "select at <= $1 from post", values: [new Date()] }]);
     const options = systemOf(db, [node], { atEnd: ({ a }) => !a[0] });
     expect((await explore(options)).omissions.map(({ kind }) => kind)).toEqual(["clientTime"]);
