@@ -40,3 +40,27 @@ it("notices requests that all go to a closed port", async () => {
   const nodes = { ...system.nodes, client: () => fetch("http://app:3001/200").catch(() => "failed") };
   expect(await outcomeOf({ ...system, nodes, strict: true })).toMatchObject({ cause: "allRejected" });
 });
+
+it.each([
+  ["nothing", "inconclusive"],
+  ["the handler", "holds"],
+  ["a background timer", "holds"],
+])("tells start-up queries from those that %s makes for a slow rejection", async (caller, verdict) => {
+  async function app({ db }) {
+    let hasRequest = false;
+    createServer(async (_, response) => {
+      hasRequest = true;
+      await new Promise((done) => setTimeout(done, 10));
+      if (caller === "the handler") await db.get(1);
+      response.writeHead(403).end();
+    }).listen(3000);
+    setTimeout(() => caller === "a background timer" && hasRequest && db.get(3), 5);
+    await db.get(1);
+    await db.get(2);
+  }
+  const system = systemOf(["403"]);
+  for (const search of [{}, { delays: 1 }])
+    expect(await outcomeOf({ ...system, ...search, nodes: { ...system.nodes, app }, strict: true })).toMatchObject({
+      verdict,
+    });
+});
