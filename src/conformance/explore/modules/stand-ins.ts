@@ -5,6 +5,7 @@ import { cached } from "../../../base/source/index.ts";
 import { attempt, currentActivity } from "../runtime/index.ts";
 import { companions } from "./companions.ts";
 import type { ModuleRecord } from "./module-record.ts";
+import { noopChildProcess } from "./noop-child-process.ts";
 import { noop } from "./noop-module.ts";
 
 /** `"noop"`, `"real"`, the specifier of a module, the exports, or a function that returns them. */
@@ -19,8 +20,8 @@ const asModule = (exports: unknown): unknown =>
   typeof exports === "object" && exports !== null && "default" in exports ? { ...exports, __esModule: true } : exports;
 
 /** Must be called in a step. A function gets the arguments of the node's own function. */
-function exportsOf(standIn: StandIn): unknown {
-  if (standIn === "noop") return noop;
+function exportsOf(key: string, standIn: StandIn): unknown {
+  if (standIn === "noop") return withoutScheme(key) === "child_process" ? noopChildProcess : noop;
   if (typeof standIn !== "function") return asModule(standIn);
   const activity = currentActivity()!;
   const exports: unknown = standIn(...activity.node!.process.mainArguments);
@@ -52,7 +53,7 @@ export class StandIns {
     this.used.add(key);
     if (standIn === "real") return findReal();
     this.assumptions.add(`${key} is replaced by a stand-in${standIn === "noop" ? " that does nothing" : ""}`);
-    if (typeof standIn !== "string" || standIn === "noop") return this.#recordOf(key, () => exportsOf(standIn));
+    if (typeof standIn !== "string" || standIn === "noop") return this.#recordOf(key, () => exportsOf(key, standIn));
     const replacement = this.#find(standIn);
     // A stand-in may wrap the module that it replaces.
     return replacement === from ? findReal() : replacement;

@@ -71,3 +71,21 @@ it("reports mistakes in the option", async () => {
   const { warnings } = await explore(scenario(file, { mailer: "noop", maler: "noop" }));
   expect(warnings).toContainEqual(expect.stringContaining("maler was not used"));
 });
+
+it.each([
+  "mailer.createTransport().sendMail({}).then(done)",
+  "mailer.createTransport().sendMail({}, (error) => error || done())",
+  'child.exec("true", (error, output) => error || output || done())',
+  'child.spawn("true").on("close", (code) => code === 0 && done())',
+  'promisify(child.execFile)("true").then(({ stdout }) => stdout === "" && done())',
+])('lets requests overlap until "noop" completes %s', async (call) => {
+  const file = project({
+    "a.mjs": `import mailer from "mailer"; import child from "node:child_process"; import { promisify } from "node:util";
+      let sent, count = 0;
+      export const sendOnce = async () => (sent ??= await new Promise((done) => ${call}).then(() => ++count));`,
+  });
+  const client = ({ app }) => app.sendOnce();
+  const nodes = { app: ({ load }) => load(file), a: client, b: client };
+  const standIns = { mailer: "noop", "node:child_process": "noop" };
+  expect(await endsOf({ nodes, standIns }, ({ a, b }) => a + b)).toEqual(["2", "3"]);
+});
