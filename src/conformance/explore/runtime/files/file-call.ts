@@ -2,17 +2,18 @@
  * One call of user code to the file system. Reads come from the search's snapshot, and writes are discarded. That is exact
  * as long as nothing reads what was written, so this class refuses the code as soon as something could.
  */
-import { constants } from "node:fs";
+import { constants, lstatSync } from "node:fs";
 import { devNull, constants as system } from "node:os";
 import path from "node:path";
 import { cached } from "../../../../base/source/index.ts";
-import { fileOf, shortPath, usesFiles } from "../../../interception/index.ts";
+import { fileOf, packageOf, shortPath, usesFiles } from "../../../interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
-import { callerSite, callingPackages, currentFrames } from "../errors/source-lines.ts";
+import { callerSite, callingPackages, currentFrames, isOwn } from "../errors/source-lines.ts";
 import { type Activity, currentActivity, outsideActivity } from "../step/activity.ts";
 import type { DiskSnapshot } from "../step/disk-snapshot.ts";
 import { NodeFiles, type OpenFile } from "../step/node-files.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
+import { onlyEnsuresFolder, usesResultOfMkdir } from "./folder-idioms.ts";
 
 /** These look at their own files only to rotate them, which the application does not notice. */
 const loggers = /^(?:winston.*|pino.*|sonic-boom|bunyan|log4js|streamroller|file-stream-rotator|rotating-file-stream)$/;
@@ -82,7 +83,6 @@ export class FileCall {
   /** Notes that the result depends on a file or a listing. Throws if the code may have changed it. */
   noteRead(file: string, reader: string = this.#user): void {
     if (this.isByLogger) return;
-    if (this.disk.recordUse(reader, "reads", folderNameOf(file))) this.#assumePrivate(file);
     const names = [file];
     if (/\.\d+(?:\.\w+)?$/.test(file)) names.push(numberedFilesOf(file));
     // A package that lists folders, such as glob, looks for source files and passes over the logs.
@@ -92,6 +92,29 @@ export class FileCall {
       if (writer !== undefined || this.files.written.has(name))
         throw this.#refuseReadBack(`reads ${shortPath(file)}, which ${writer ?? "it"} has written`);
     }
+  }
+
+  /** Notes that the code has looked for a path. Throws if it is absent, and is a folder that another node creates. */
+  noteLookUp(file: string): void {
+    if (this.isByLogger || this.disk.statsOf(this.backingOf(file))) return;
+    this.files.missing.add(file);
+    const source = this.#callerSource();
+    const isEnsured =
+      callingPackages(this.#frames).includes("mkdirp") ||
+      this.disk.remember(`idiom ${source}`, () => onlyEnsuresFolder(source));
+    if (!isEnsured) this.#useFolder("reads", file);
+  }
+
+  /** Throws the error for the removal of a path that does not exist. */
+  requireExisting(given: unknown, syscall: string): void {
+    const file = this.resolve(given);
+    this.noteRead(file);
+    this.noteLookUp(file);
+    this.#requireParent(file, syscall, given);
+    const entry = this.backingOf(file);
+    // A symbolic link exists even if its target does not.
+    if (!this.disk.remember(`entry ${entry}`, () => lstatSync(entry, { throwIfNoEntry: false })))
+      throw systemError("ENOENT", syscall, String(given));
   }
 
   /** The path on the real disk that provides the metadata of a path: for a created folder, its nearest real parent. */
@@ -113,6 +136,7 @@ export class FileCall {
     if (!mayCreate || isExclusive) this.noteRead(file);
     if (stats && isExclusive) throw systemError("EEXIST", "open", String(given));
     if (stats?.isDirectory() && isWritable) throw systemError("EISDIR", "open", String(given));
+    if (!stats && mayCreate) this.noteLookUp(path.dirname(file));
     if (!stats) this.#requireParent(file, "open", given);
     if (!stats && !mayCreate) throw systemError("ENOENT", "open", String(given));
     if ((isWritable || mayCreate) && !isSink) this.#openOutput(file, flags);
@@ -172,13 +196,10 @@ export class FileCall {
     const first = isRecursive ? (this.createFolder(path.dirname(folder), true) ?? folder) : undefined;
     this.#requireParent(folder, "mkdir", given);
     this.#requireOutput(folder);
-    // A bare `mkdir` may take a lock, which another node would have to see.
-    if (!isRecursive && !this.files.missing.has(folder)) {
-      this.noteRead(folder + path.sep);
-      this.#noteWrite(folder + path.sep);
-    }
-    if (!this.isByLogger && this.disk.recordUse(this.#user, "writes", folderNameOf(folder)))
-      this.#assumePrivate(folder);
+    // The outcome of `mkdir` is itself a test for the folder, as in a lock.
+    if (isRecursive ? usesResultOfMkdir(this.#callerSource()) : !this.files.missing.has(folder))
+      this.noteLookUp(folder);
+    this.#useFolder("writes", folder);
     this.#noteEntry(folder);
     this.files.folders.add(folder);
     return first;
@@ -188,9 +209,29 @@ export class FileCall {
     return this.#activity.node?.process.fileUser ?? this.#activity.who;
   }
 
-  /** Replicas commonly create a folder if it is missing, so that is not refused. */
-  #assumePrivate(folder: string): void {
-    this.disk.assumptions.add(`the new folder ${shortPath(folder)} is not seen by other nodes or after a crash`);
+  #useFolder(use: "reads" | "writes", folder: string): void {
+    const other = this.disk.recordUse(this.#user, use, folderNameOf(folder));
+    if (other === undefined) return;
+    const [own, others] = use === "reads" ? ["looks for", "creates"] : ["creates", "looks for"];
+    throw this.refuse(
+      `${own} the folder ${shortPath(folder)}, which ${other} ${others}`,
+      "A new folder is not seen by other nodes or after a crash. If it only holds output, create it before the search. A lock or a marker belongs in a store.",
+    );
+  }
+
+  /** The source text from the start of the calling line, enough for a few statements. Empty if it is unknown. */
+  #callerSource(): string {
+    const isCaller = (file: string) =>
+      !/^(?:node:|$)/.test(file) && !isOwn(file) && !wrappers.test(packageOf(file) ?? "");
+    const { file, line } = callerSite(this.#frames.filter((frame) => isCaller(fileOf(frame))).slice(0, 1));
+    if (!file || !line || !this.disk.statsOf(file)) return "";
+    return this.disk.remember(`source ${line} ${file}`, () =>
+      String(this.disk.contentOf(file))
+        .split("\n")
+        .slice(line - 1)
+        .join("\n")
+        .slice(0, 1000),
+    );
   }
 
   #requireParent(file: string, syscall: string, given: unknown): void {

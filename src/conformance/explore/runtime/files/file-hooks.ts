@@ -31,7 +31,7 @@ function perform(disk: DiskSnapshot, name: string, given: readonly unknown[], fr
   const activity = currentActivity()!;
   const [target] = given;
   const call = outsideActivity(() => new FileCall(disk, activity, frames));
-  const operation = fileOperations[name] ?? (call.isByLogger ? logOperations[name] : undefined);
+  const operation = (call.isByLogger ? logOperations[name] : undefined) ?? fileOperations[name];
   const open = call.files.open.get(target as number);
   if (!operation) {
     const what = `calls \`${name}\` on ${shortPath(open?.path ?? String(target))}`;

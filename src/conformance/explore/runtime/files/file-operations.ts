@@ -3,6 +3,7 @@
  * `fs` is built on them. A function that is missing here, such as `rename`, is refused.
  */
 import path from "node:path";
+import { shortPath } from "../../../interception/index.ts";
 import { fileBinding } from "../globals/real-io.ts";
 import { type FileCall, listingOf } from "./file-call.ts";
 
@@ -30,7 +31,7 @@ function lookUp(call: FileCall, name: string, given: unknown, ...rest: unknown[]
   call.noteRead(file);
   // The empty path gives the result for an absent file. Otherwise a logger would rotate a full log forever.
   if (call.files.rotated.has(file)) return remembered(call, name, "", ...rest);
-  if (!call.disk.statsOf(file)) call.files.missing.add(file);
+  call.noteLookUp(file);
   return remembered(call, name, call.files.folders.has(file) ? call.backingOf(file) : given, ...rest);
 }
 
@@ -51,6 +52,7 @@ const list =
   (call, given, encoding, withTypes: boolean) => {
     const folder = call.resolve(given);
     call.noteRead(listingOf(folder, isRecursive));
+    call.noteLookUp(folder);
     if (call.files.folders.has(folder)) return withTypes ? [[], [], [], []] : [];
     return remembered(call, name, given, encoding, withTypes);
   };
@@ -78,6 +80,13 @@ const flush: FileOperation = (call, descriptor: number) => {
   if (!call.isByLogger) call.openFileOf(descriptor, "fsync");
 };
 
+const remove =
+  (name: string): FileOperation =>
+  (call, given) => {
+    call.requireExisting(given, name);
+    throw call.refuse(`calls \`${name}\` on ${shortPath(String(given))}`, "Nodes cannot change the real disk.");
+  };
+
 export const fileOperations: Readonly<Record<string, FileOperation>> = {
   access: (call, given, mode) => lookUp(call, "access", given, mode),
   existsSync: (call, given) => lookUp(call, "existsSync", given),
@@ -96,6 +105,8 @@ export const fileOperations: Readonly<Record<string, FileOperation>> = {
   readdir: list("readdir", false),
   readdirRecursive: list("readdirRecursive", true),
   mkdir: (call, given, _mode, isRecursive: boolean) => call.createFolder(given, isRecursive),
+  unlink: remove("unlink"),
+  rmdir: remove("rmdir"),
 
   open: (call, given, flags: number) => call.open(given, flags),
   close(call, descriptor: number) {

@@ -131,6 +131,8 @@ describe("a write that could be read back", () => {
     ["by a watcher", [(at) => fs.watch(at("sub")) && write(at)]],
     ["as variables", [write, (at) => process.loadEnvFile(at("sub/new"))]],
     ["from a report", [(at) => process.report.writeReport(at("sub/new")), exists]],
+    ["as a marker", [exists, lock]],
+    ["by its removal", [write, (at) => fsp.unlink(at("sub/new")).catch(String)]],
     ["as a lock", [lock, lock]],
     ["as a removal", [(at) => fs.rmSync(at("sub/b"))]],
     ["as a new name", [(at) => fsp.rename(at("sub/b"), at("c"))]],
@@ -173,13 +175,36 @@ it("lets a logger rotate a full log, which stays on the real disk", async () => 
   expect(fs.readdirSync(path.dirname(file))).toEqual(["app.log", "main.cjs", "node_modules"]);
 });
 
-it("names a new folder for which another node has looked", async () => {
+it.each([
+  ["holds", "if (!fs.existsSync(dir)) fs.mkdirSync(dir)"],
+  ["holds", "if (!fs.existsSync(dir)) {\n// For logs\nfs.mkdirSync(dir, { recursive: true });\n}"],
+  ["holds", "const found = fs.existsSync(dir);\nif (!found) fs.mkdirSync(dir)"],
+  ["holds", "fs.existsSync(dir) || fs.mkdirSync(dir)"],
+  ["holds", "fs.mkdirSync(dir, { recursive: true }); fs.statSync(dir)"],
+  ["holds", "try {\nfs.mkdirSync(dir)\n} catch (e) { if (e.code !== 'EEXIST') throw e }"],
+  ["holds", "try {\nawait fsp.access(dir)\n} catch { await fsp.mkdir(dir, { recursive: true }) }"],
+  ["error", "try {\nawait fsp.access(dir)\n} catch { await fsp.mkdir(dir) }"],
+  ["error", "try { fs.mkdirSync(dir) } catch { return }"],
+  ["error", "if (fs.existsSync(dir)) return;\nfs.mkdirSync(dir)"],
+  ["error", "if (!fs.existsSync(dir)) fs.mkdirSync(dir); else return"],
+  ["error", "if (!fs.existsSync(dir)) { fs.mkdirSync(dir); return 1 }"],
+  ["error", "if (fs.mkdirSync(dir, { recursive: true })) return 1"],
+])("gives `%s` for two nodes that run %j", async (verdict, code) => {
+  const file = project({
+    "main.cjs": `const fs = require("fs"), fsp = fs.promises, dir = __dirname + "/new";
+      module.exports = async () => {\n${code}\n}`,
+  });
+  const app = async ({ load, log }) => log.add(await load(file)());
+  expect(await outcomeOf({ stores: { log: new Log() }, nodes: { a: app, b: app } })).toMatchObject({
+    verdict,
+    ...(verdict === "error" && { message: expect.stringContaining(`${path.dirname(file)}/new`) }),
+  });
+});
+
+it.each(["unlink", "rmdir"])("gives Node's error for `%s` of an absent path", async (name) => {
   const at = folder();
-  const ensure = () => fs.existsSync(at("new")) || fs.mkdirSync(at("new"));
-  expect((await outcomeOf(running({ a: ensure }))).assumptions).toEqual([]);
-  expect((await outcomeOf(running({ a: ensure, b: ensure }))).assumptions).toEqual([
-    expect.stringContaining(at("new")),
-  ]);
+  const remove = () => fsp[name](at("absent")).catch(String);
+  expect(await resultsOf(remove)).toEqual([JSON.stringify(await remove())]);
 });
 
 it.runIf(isBuiltin("node:sqlite")).each([
