@@ -118,7 +118,7 @@ export class SharedPackages {
     const { timers, network, process: own } = activity.node;
     const before = {
       reads: clockReadCount(),
-      envUses: own.ownEnvUses,
+      stateUses: own.ownStateUses,
       servers: network.servers.size,
       timers: timers.running.length,
       globals: new Set(Reflect.ownKeys(userRealm())),
@@ -130,7 +130,7 @@ export class SharedPackages {
         !result.ok ||
         result.value !== undefined ||
         stream.position > 0 ||
-        own.ownEnvUses > before.envUses ||
+        own.ownStateUses > before.stateUses ||
         network.servers.size > before.servers ||
         timers.running.length > before.timers;
     known.readsClock ||= clockReadCount() > before.reads;

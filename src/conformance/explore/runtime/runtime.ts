@@ -203,6 +203,7 @@ const interceptingEmit = (emit: Emit): Emit =>
   function (event, ...given) {
     if (given[0] === terminatedTurn) return true;
     const node = currentActivity()?.node;
+    if (node?.process.events?.listenerCount(event)) return node.process.events.emit(event, ...given);
     if (node && event === "unhandledRejection") node.threw("rejection", given[0]);
     else if (!node || event !== "rejectionHandled") return outsideActivity(() => emit.call(this, event, ...given));
     return true;

@@ -1,4 +1,4 @@
-/** Gives each node its own `process.env` and async contexts, and keeps it from affecting the real process. */
+/** Gives each node its own `process.env`, listeners and async contexts, and keeps it from affecting the real process. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { CallSite } from "../../../interception/index.ts";
 import { callerSite } from "../errors/source-lines.ts";
@@ -28,15 +28,33 @@ export function hookProcess(
       throw activity.refuse("io", `calls \`process.${key}\``, advice);
     });
   // A node gets no signal, and a crash runs no exit handler.
-  for (const key of ["on", "once", "addListener", "prependListener", "prependOnceListener"])
-    patches.hook(process, key, ({ activity, self, original }, event: unknown) => {
+  for (const key of ["on", "once", "addListener", "prependListener", "prependOnceListener"] as const)
+    patches.hook(process, key, ({ activity, self, original }, event: string, listener: () => void) => {
       const name = String(event);
       if (name === "beforeExit") assumptions.add("listeners for `beforeExit` do not run");
       if (realEvents.test(name)) return self;
-      if (!/^SIG[A-Z\d]+$/.test(name)) return original();
+      if (!/^SIG[A-Z\d]+$/.test(name)) {
+        if (!activity.node) return original();
+        if (name === "message") assumptions.add("no `message` arrives from a parent process");
+        activity.node.process.requireEvents()[key](event, listener);
+        return self;
+      }
       const site = activity.isReplay ? undefined : outsideActivity(callerSite);
       if (site && !listeners.has(site.file)) listeners.set(site.file, { who: activity.who, signal: name, site });
       return self;
+    });
+  for (const key of ["off", "removeListener", "removeAllListeners"] as const)
+    patches.hook(process, key, ({ activity: { node }, self, original }, ...given: unknown[]) => {
+      if (!node) return original();
+      const { events } = node.process;
+      if (events) Reflect.apply(events[key], events, given);
+      return self;
+    });
+  // Node itself emits events during a step, such as `unhandledRejection`, and those belong to the real process.
+  for (const key of ["emit", "listeners", "rawListeners", "listenerCount"] as const)
+    patches.hook(process, key, ({ activity, original }, event: string, ...rest: unknown[]) => {
+      const events = activity.node?.process.events;
+      return events?.listenerCount(event) ? Reflect.apply(events[key], events, [event, ...rest]) : original();
     });
   patches.interceptReads(process, "env", (real) => currentActivity()?.node?.process.envOver(real as object) ?? real);
   patches.hook(AsyncLocalStorage.prototype, "_enable", ({ activity, self, original }) => {

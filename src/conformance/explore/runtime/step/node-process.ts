@@ -1,5 +1,6 @@
 /** What one instance of a node has as a process of its own: modules, environment variables and async contexts. */
 import type { AsyncLocalStorage } from "node:async_hooks";
+import { EventEmitter } from "node:events";
 import { heldValues } from "../values/held-values.ts";
 import { NodeFiles } from "./node-files.ts";
 
@@ -39,12 +40,14 @@ export class NodeProcess {
   modules: NodeModules | undefined;
   /** Whether output is dropped. */
   isSilent = false;
-  /** How often the node has changed an environment variable, or read one that it has changed. */
-  ownEnvUses = 0;
+  /** How often the node has changed an environment variable, read one that it has changed, or used its listeners. */
+  ownStateUses = 0;
   /** The arguments of the node's function, once it has started. */
   mainArguments: readonly unknown[] = [];
   /** Names the instance as a reader and writer of files. Undefined if it may not write, as in a cluster, which would lose data. */
   readonly fileUser: string | undefined;
+  /** Holds the node's listeners on `process`. Undefined until it adds one. */
+  events: EventEmitter | undefined;
   #files: NodeFiles | undefined;
   readonly #options: ProcessOptions;
   #env: object | undefined;
@@ -59,6 +62,12 @@ export class NodeProcess {
 
   get canLoad(): boolean {
     return this.#options.createModules !== undefined;
+  }
+
+  requireEvents(): EventEmitter {
+    this.ownStateUses++;
+    this.events ??= new EventEmitter().setMaxListeners(0);
+    return this.events;
   }
 
   requireFiles(): NodeFiles {
@@ -77,7 +86,7 @@ export class NodeProcess {
 
   /** The state that the node can reach other than through its variables. */
   roots(): readonly unknown[] {
-    return [this.#envChanges, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
+    return [this.#envChanges, this.events, ...(this.#files?.state ?? []), ...(this.modules?.globals ?? [])];
   }
 
   /** Returns the node's `process.env`. Copying the real one for each instance would be slow. */
@@ -86,12 +95,12 @@ export class NodeProcess {
     const given = this.#options.env ?? {};
     const read = (key: string | symbol): unknown => {
       if (!this.#envChanges?.has(key)) return Reflect.get(Object.hasOwn(given, key) ? given : real, key);
-      this.ownEnvUses++;
+      this.ownStateUses++;
       return this.#envChanges.get(key);
     };
     const isSet = (key: string | symbol) => typeof read(key) === "string";
     const change = (key: string | symbol, value: string | undefined) => {
-      this.ownEnvUses++;
+      this.ownStateUses++;
       this.#envChanges = (this.#envChanges ?? new Map()).set(key, value);
       return true;
     };
