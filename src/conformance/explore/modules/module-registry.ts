@@ -19,6 +19,7 @@ import {
   userRealm,
 } from "../runtime/index.ts";
 import type { CompiledFile } from "./compiled-file.ts";
+import { ImportReads } from "./import-reads.ts";
 import { type Accessor, ModuleCopy, nameDefaultExport } from "./module-copy.ts";
 import type { ModuleGraph } from "./module-graph.ts";
 import {
@@ -85,6 +86,7 @@ export class ModuleRegistry implements NodeModules {
   #root: CommonJsModule | undefined;
   /** The modules that are being evaluated. */
   readonly #loading = new Set<ModuleRecord>();
+  readonly #importReads = new ImportReads();
   readonly #globals: NodeGlobals;
   /** The registry of shared packages, once this one has used it. */
   #shared: ModuleRegistry | undefined;
@@ -164,6 +166,7 @@ export class ModuleRegistry implements NodeModules {
     ...[...this.#copies.keys()].flatMap((record) => [record.file, ...this.valuesOf(record)]),
     this.#isCacheExposed && this.#cache,
     this.#extensions,
+    this.#importReads.state,
   ];
 
   /** The exported values of a module. */
@@ -334,6 +337,8 @@ export class ModuleRegistry implements NodeModules {
     const importer = async (specifier: unknown) => {
       await undefined;
       const target = outside(() => this.#graph.resolve(record, String(specifier)));
+      const reading = !this.isLoading && this.#importReads.start(record, target, this.#copyOf(target));
+      if (reading) await reading;
       await this.#evaluate(target);
       return this.#namespaceOf(target, honoursMarker);
     };

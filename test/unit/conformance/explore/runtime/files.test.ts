@@ -219,3 +219,18 @@ it.runIf(isBuiltin("node:sqlite")).each([
   expect(fs.readdirSync(path.dirname(file))).toEqual(["main.cjs", "old.db"]);
   expect(fs.readFileSync(path.join(path.dirname(file), "old.db"))).toHaveLength(0);
 });
+
+it.each([
+  ["await create()", ['"11"', '"12"', '"21"']],
+  ["create()", ['"11"']],
+])("lets HTTP requests overlap in the `import()` of `value ??= %s`", async (code, ends) => {
+  const file = project({
+    "main.mjs": `import { createServer } from "node:http"; let value, count = 0;
+      const create = () => import("./lazy.mjs").then(() => String(++count));
+      createServer(async (_, response) => response.end(await (value ??= ${code}))).listen(80);`,
+    "lazy.mjs": "export {}",
+  });
+  const client = async () => (await fetch("http://app/")).text();
+  const nodes = { app: ({ load }) => load(file), a: client, b: client };
+  expect(await endsOf({ nodes }, ({ a, b }) => a + b)).toEqual(ends);
+});
