@@ -19,6 +19,8 @@ import { onlyEnsuresFolder, usesResultOfMkdir } from "./folder-idioms.ts";
 const loggers = /^(?:winston.*|pino.*|sonic-boom|bunyan|log4js|streamroller|file-stream-rotator|rotating-file-stream)$/;
 /** These call `fs` on behalf of other packages. */
 const wrappers = /^(?:graceful-fs|fs-extra|universalify|readable-stream|mkdirp)$/;
+/** These files look for a folder only in order to create it. */
+const folderCreators = /node_modules.(?:mkdirp|make-dir|fs-extra.lib.(?:mkdirs|output|ensure))\b/;
 /** Far above real descriptors, so that one that leaves the search refers to nothing. */
 const firstDescriptor = 2 ** 30;
 const errorTexts = {
@@ -100,7 +102,7 @@ export class FileCall {
     this.files.missing.add(file);
     const source = this.#callerSource();
     const isEnsured =
-      callingPackages(this.#frames).includes("mkdirp") ||
+      this.#frames.some((frame) => folderCreators.test(fileOf(frame))) ||
       this.disk.remember(`idiom ${source}`, () => onlyEnsuresFolder(source));
     if (!isEnsured) this.#useFolder("reads", file);
   }
