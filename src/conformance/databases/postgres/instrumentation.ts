@@ -9,10 +9,10 @@ import { clockKeywords } from "./sql-text.ts";
 /** The SQLSTATE of those messages. */
 export const eventCode = "LS001";
 
-/** A request pauses: before a commit, before a statement writes to a table, or after it has written the row `content`. */
+/** A request pauses: before a commit, before DDL, before it writes to a table, or after it has written the row `content`. */
 export type PauseEvent = readonly [
   kind: "pause",
-  point: "commit" | "table" | "row",
+  point: "commit" | "ddl" | "table" | "row",
   oid: string,
   name: string,
   content: string | null,
@@ -225,6 +225,7 @@ begin
   if tg_level = 'STATEMENT' then ${report("'table', tg_relid")};
   else ${report("'row', tg_relid, tg_table_name, to_json(old)::text, to_json(new)::text, case when tg_op <> 'DELETE' then new.ctid end, md5(concat(old, new))")};
   end if;
+  if tg_level = 'STATEMENT' then perform lockstep.pause_at_next_ddl(); end if;
   if tg_level = 'ROW' or tg_op = 'TRUNCATE' then perform lockstep.pause_at_commit();
   elsif ${valueIn("pause_rows")} is not null then perform lockstep.pause('table', tg_relid);
   end if;

@@ -29,7 +29,7 @@ returns bool language plpgsql as $$
 declare
   number int := ${valueIn("pause_number")};
 begin
-  if point <> 'commit' and not ${pausesAt("rows")} then return false; end if;
+  if point in ('table', 'row') and not ${pausesAt("rows")} then return false; end if;
   ${report("'pause', point, t, (select relname from pg_class where oid = t), content::text, place")};
   perform pg_advisory_lock_shared(${lockClass}, number), pg_advisory_unlock_shared(${lockClass}, number);
   return false;
@@ -64,6 +64,20 @@ end $$;
 create constraint trigger lockstep_commit after insert on ${commits} initially deferred
   for each row execute function lockstep.at_commit();
 alter table ${commits} enable always trigger lockstep_commit;
+
+-- A request that writes to a table and then runs DDL may need a stronger lock on that table, so two of them can deadlock.
+create function lockstep.pause_at_next_ddl() returns text language sql
+  return set_config('lockstep.writing_request', extract(epoch from real_statement_timestamp())::text, true);
+
+create function lockstep.before_ddl() returns event_trigger language plpgsql as $$
+begin
+  if current_setting('lockstep.writing_request', true) = extract(epoch from real_statement_timestamp())::text
+    and ${pausesAt("commit")} then
+    perform set_config('lockstep.writing_request', '', true), lockstep.pause('ddl');
+  end if;
+end $$;
+create event trigger lockstep_before_ddl on ddl_command_start execute function lockstep.before_ddl();
+alter event trigger lockstep_before_ddl enable always;
 
 -- The condition of an AFTER trigger runs straight after each row. A BEFORE trigger would change the locks that are taken.
 create function lockstep.pause_at_rows(t regclass) returns void language plpgsql as $$

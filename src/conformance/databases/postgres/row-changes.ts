@@ -24,6 +24,7 @@ const differences = (parent: string, old: Row, now: Row): DataChange[] =>
 /** Says how far a paused request has got. */
 export function progressAt([, point, oid, name, content]: PauseEvent, schema: Schema): string {
   if (point === "commit") return "has not committed yet";
+  if (point === "ddl") return "is about to change the schema";
   if (point === "table") return `is about to write to ${schema.tables.get(oid)?.name ?? name}`;
   return `has got as far as ${changesOf(["row", oid, name, null, content, null, ""], schema)[0]!.path}`;
 }

@@ -45,6 +45,8 @@ function normalized(one: Message, hasDdl: boolean): Message {
   if (type === "A") return { ...one, body: int32(2) + body.slice(4) };
   if (type === "E" && body.includes("\0C40001\0"))
     return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/ \d+/g, "")) };
+  // The server itself reports a deadlock at once if two sessions upgrade the same lock. The detail has process ids.
+  if (type === "E" && body.includes("\0C40P01\0")) return { ...one, body: body.replace(/\0D[^\0]*/, "") };
   // Two sessions have created the same object, and the duplicate key may include the id of a new schema or table.
   if (type === "E" && body.includes("\0spg_catalog\0"))
     return { ...one, body: body.replace(/\0D[^\0]*/, (detail) => detail.replace(/\b\d{5,}\b/g, "0")) };

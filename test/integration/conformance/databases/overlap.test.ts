@@ -68,6 +68,13 @@ describe("a race before the commit is found", () => {
     expect(Object.values((await counterexampleOf(system)).finalState)).toContain('["23505"]');
   });
 
+  it("between a write and DDL that needs a stronger lock", async () => {
+    const lines = ["do $$ begin insert into member values ('x'); create index on member (email); end $$"];
+    const { steps, finalState } = await counterexampleOf(twice(lines, { atEnd: ({ db }) => db.member.length === 2 }));
+    expect(pausesIn(steps)).toContain("is about to change the schema");
+    expect(Object.values(finalState)).toContain('["40P01"]');
+  });
+
   it("by one delay, whichever statement of a request has it", async () => {
     const scripts = [
       [...Array(4).fill(deposit(1)), signUp],
