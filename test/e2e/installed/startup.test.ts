@@ -15,10 +15,12 @@ beforeAll(async () => {
   installed = join(await installedProject(), "node_modules/lockstep");
   project = mkdtempSync(join(tmpdir(), "lockstep-startup-"));
   stripped = join(project, "node_modules/lockstep");
-  // One small chunk has the bundler's helpers, which every module imports.
+  // Two small chunks are shared with other commands: the bundler's helpers, and the cache that `explore` also uses.
   const launcher = readdirSync(join(installed, "dist")).find((name) => /^fast-start-\w+\.js$/.test(name))!;
-  const helpers = readFileSync(join(installed, "dist", launcher), "utf8").match(/chunk-\w+\.js/)?.[0];
-  const filter = (path: string) => ["dist", "cli.js", "plain-check.js", launcher, helpers].includes(basename(path));
+  const helpers = readFileSync(join(installed, "dist", launcher), "utf8")
+    .match(/chunk-\w+\.js/g)!
+    .slice(0, 2);
+  const filter = (path: string) => ["dist", "cli.js", "plain-check.js", launcher, ...helpers].includes(basename(path));
   cpSync(join(installed, "dist"), join(stripped, "dist"), { recursive: true, filter });
   for (const name of ["package.json", "spec", "models"])
     cpSync(join(installed, name), join(stripped, name), { recursive: true });
