@@ -85,17 +85,22 @@ function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): rea
   return isOther ? undefined : ["setting_name", end];
 }
 
-/** Rewrites the clock keywords and the timeouts, also in function bodies. The result keeps the line numbers. */
-export function withVirtualClock(sql: string, isBody = false): string {
+/**
+ * Rewrites the clock keywords and the timeouts, also in function bodies. The result keeps the line numbers. A `fragment`
+ * of dynamic SQL keeps its keywords until the server has the whole text, as in `'select current_timestamp' || '(3)'`.
+ */
+export function withVirtualClock(sql: string, kind: "request" | "body" | "fragment" = "request"): string {
   const tokens = tokensOf(sql);
-  const isPlpgsql = isBody && ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
+  const isPlpgsql = kind !== "request" && ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
   const filterEnds: number[] = [];
   const parts = tokens.map(({ value, start, end }, at) => {
     let text = sql.slice(start, end);
-    if (isCode(tokens, at)) text = requoted(text, value, withVirtualClock(value, true));
-    else if (isClockKeyword(tokens, at)) text = `pg_catalog."${value}"${syntaxOf(tokens[at + 1]) === "(" ? "" : "()"}`;
-    else if (isTimeoutSetting(tokens, at)) text = ` lockstep.${value}`;
     const filter = filterAt(tokens, at, isPlpgsql);
+    const innerKind = filter || filterEnds.length > 0 ? "fragment" : "body";
+    if (isCode(tokens, at)) text = requoted(text, value, withVirtualClock(value, innerKind));
+    else if (kind !== "fragment" && isClockKeyword(tokens, at))
+      text = `pg_catalog."${value}"${syntaxOf(tokens[at + 1]) === "(" ? "" : "()"}`;
+    else if (isTimeoutSetting(tokens, at)) text = ` lockstep.${value}`;
     if (filter && filter[1] > at) {
       // An expression of PL/pgSQL is a query without its SELECT, as in `execute string_agg(sql, ';') from steps`.
       const select = endOfExpression(tokens, at, ["from", "where"]) < filter[1] ? "select " : "";

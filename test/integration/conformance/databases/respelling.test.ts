@@ -50,6 +50,16 @@ it.each([
   expect(await resultOf(`select ${day}`, computed(day))).toEqual(["2090-06-15", "2090-06-15"]);
 });
 
+it.each([
+  "'select current_timestamp' || '(3)'",
+  "format('select localtimestamp%s', '(3)')",
+  "'select current_time' || 'stamp'",
+  "'select current_date' || '_utc from (select now() as current_date_utc) t'",
+])("joins the parts of %s before it rewrites them", async (sql) => {
+  const block = `do $$ declare day date; begin execute ${sql} into day; update lease set until = day; end $$`;
+  expect((await resultOf(block, "select until::date::text from lease")).at(-1)).toBe("2090-06-15");
+});
+
 it("reads the virtual clock for a parameter, and in the query of a built-in function", async () => {
   expect(await resultOf({ text: "select now() = $1", values: ["now()"] })).toEqual([true]);
   expect(String(await resultOf("select query_to_xml('select current_date', true, true, '')"))).toContain("2090-06-15");
