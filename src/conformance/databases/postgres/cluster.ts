@@ -39,7 +39,7 @@ const settings = {
   "lockstep.searching": "off",
   "lockstep.draws": 0,
   "lockstep.latest_tick": 0,
-  "lockstep.setup_tick": 0,
+  "lockstep.transaction_tick": 0,
   "lockstep.deadlock_timeout": "1s",
   ...Object.fromEntries(timeoutNames.map((name) => [`lockstep.${name}`, 0])),
 };

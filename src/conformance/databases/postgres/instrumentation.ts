@@ -74,9 +74,13 @@ export const valueIn = (sequence: string): string => `pg_sequence_last_value('lo
 const timeAtTick = (tick: string): string => `lockstep.time_at(${valueIn("clock")} * 1000 + ${tick})`;
 const timeIn = (sequence: string): string => `lockstep.time_at(${valueIn(sequence)})`;
 const orInSetup = (time: string): string =>
-  `case when ${isSearching} then ${time} else ${timeAtTick("lockstep.setup_tick()")} end`;
-/** After `commit; begin` in one query, the new transaction has the time of that query. */
-const transactionTime = `case when real_now() < real_statement_timestamp() then ${timeIn("transaction_start")} else ${timeIn("statement_start")} end`;
+  `case when ${isSearching} then ${time} else ${timeAtTick("lockstep.transaction_tick()")} end`;
+/**
+ * After `commit; begin` in one query, the new transaction has the time of that query. After a COMMIT in a procedure, it has
+ * a later time.
+ */
+const transactionTime = `case when real_now() < real_statement_timestamp() then ${timeIn("transaction_start")}
+  when real_now() > real_statement_timestamp() then ${timeAtTick("lockstep.transaction_tick()")} else ${timeIn("statement_start")} end`;
 const uuid = (version: number, hex = "lockstep.draw()"): string =>
   `overlay(overlay(${hex} placing '${version}' from 13) placing '8' from 17)::uuid`;
 const fraction = "(('x' || left(lockstep.draw(), 13))::bit(52)::int8 / 2::float8 ^ 52)";
@@ -154,16 +158,16 @@ begin
   return tick;
 end $$;
 
--- Outside a search, a transaction takes a tick when it first needs one.
-create function lockstep.setup_tick() returns int8 language plpgsql as $$
+-- Outside a search, and after a COMMIT in a procedure, a transaction takes a tick when it first needs one.
+create function lockstep.transaction_tick() returns int8 language plpgsql as $$
 begin
-  return coalesce(nullif(current_setting('lockstep.setup_tick'), '0'),
-    real_set_config('lockstep.setup_tick', lockstep.next_tick()::text, true));
+  return coalesce(nullif(current_setting('lockstep.transaction_tick'), '0'),
+    real_set_config('lockstep.transaction_tick', lockstep.next_tick()::text, true));
 end $$;
 
 create function lockstep.transaction_id(real_id xid8) returns text strict language plpgsql as $$
 begin
-  if not ${isSearching} then return lockstep.setup_tick(); end if;
+  if not ${isSearching} then return lockstep.transaction_tick(); end if;
   ${report("'transactionId', real_id::text")};
   return ${valueIn("transaction_id")};
 end $$;
@@ -173,7 +177,7 @@ create function lockstep.snapshot() returns text language plpgsql as $$
 declare
   last int8 := ${valueIn("snapshot_end")};
 begin
-  if not ${isSearching} then return format('%s:%1$s:', lockstep.setup_tick()); end if;
+  if not ${isSearching} then return format('%s:%1$s:', lockstep.transaction_tick()); end if;
   ${report("'transactionId', null")};
   return format('%s:%s:%s', coalesce(min(last - n), last), last,
       string_agg((last - n)::text, ',' order by n desc) filter (where last - n <> ${valueIn("transaction_id")}))

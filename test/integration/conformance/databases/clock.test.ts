@@ -34,6 +34,12 @@ describe("now()", () => {
     expect(await resultsOf([[...script, ranks]])).toEqual(["1,2,3,3,4,4,5"]);
   });
 
+  it("increases after each COMMIT in a procedure", async () => {
+    const block = `do $$ begin ${post}; commit; ${post}; ${post}; commit; ${post}; end $$`;
+    const ranks = "select dense_rank() over (order by at) from post order by id";
+    expect(await resultsOf([[block, post, ranks]])).toEqual(["1,2,2,3,4"]);
+  });
+
   it.each(["now()::text", "extract(epoch from now())", "extract(microseconds from localtime)", "md5(now()::text)"])(
     "never repeats in `select %s`",
     async (expression) => {
