@@ -7,6 +7,23 @@ import { decompressorFor } from "./fetch-bodies.ts";
 import { fetchFailed } from "./fetch-request.ts";
 import { chunksOf, type HttpReply, hasNoBody, headerList } from "./messages.ts";
 
+function refuseChange(): never {
+  throw new (userRealm().TypeError)("immutable");
+}
+
+/** Gives a constructed response and its clones what only `fetch` can: a URL, and headers that cannot be changed. */
+function asFetched(response: Response, url: string, redirected: boolean): Response {
+  const method = (value: () => unknown): PropertyDescriptor => ({ value, writable: true, configurable: true });
+  for (const name of ["append", "delete", "set"]) Object.defineProperty(response.headers, name, method(refuseChange));
+  const clone = response.clone.bind(response);
+  return Object.defineProperties(response, {
+    url: { value: url, configurable: true },
+    redirected: { value: redirected, configurable: true },
+    json: method(async () => userRealm().JSON.parse(await response.text())),
+    clone: method(() => asFetched(clone(), url, redirected)),
+  });
+}
+
 export class IncomingResponse {
   /** Resolves when the headers have arrived. */
   readonly head: Promise<HttpReply>;
@@ -62,12 +79,7 @@ export class IncomingResponse {
     const state = Object.getOwnPropertySymbols(response).find(({ description }) => description === "state");
     if (state && this.#signal)
       Object.defineProperty(Reflect.get(response, state), "aborted", { get: () => this.#signal!.aborted });
-    const json = async () => userRealm().JSON.parse(await response.text());
-    return Object.defineProperties(response, {
-      url: { value: this.#url },
-      redirected: { value: redirected },
-      json: { value: json },
-    });
+    return asFetched(response, this.#url, redirected);
   }
 
   readonly #abort = (): void => {
