@@ -12,11 +12,19 @@ async function read(stream) {
 const routes = {
   async echo(response, request) {
     const { method, url, headers } = request;
-    const seen = JSON.stringify([method, url, headers["content-type"], headers.cookie, await read(request)]);
+    const seen = JSON.stringify([
+      method,
+      url,
+      headers["content-type"],
+      headers["content-digest"],
+      headers.cookie,
+      await read(request),
+    ]);
     response.end(seen.replace(/-+formdata-[\w-]+/g, "boundary").replace(/boundary\\r\\n"/, 'boundary"'));
   },
   cookies: (response) => response.writeHead(201, "Made", { "set-cookie": ["a=1", "b=2"], list: ["x", "y"] }).end(),
   redirect: (response, { url }) => response.writeHead(Number(url.slice(-3)), { location: "/echo" }).end(),
+  redirectTo: (response, { headers }) => response.writeHead(302, { location: headers.to }).end(),
   loop: (response) => response.writeHead(302, { location: "/loop" }).end(),
   bytes: (response) => response.end(Buffer.of(0, 255, 128)),
   gzip: (response) => response.setHeader("content-encoding", "gzip").end(gzipSync("text")),
@@ -84,6 +92,13 @@ export async function exchangeAll(origin) {
     await exchange("pipe", post("x".repeat(70_000)));
     await exchange("bytes", { method: "HEAD" });
     await exchange("silent", { signal: AbortSignal.timeout(5) });
+  }
+  for (const to of ["http://[", "data:,a", "", "/echo/\xc3\xa9", `${origin.replace("//", "//a:b@")}/echo`])
+    results.push(await viaFetch(`${origin}/redirectTo`, { headers: { to } }));
+  const original = await fetch(`${origin}/redirect?303`, post("a", { headers: { "content-digest": "a" } }));
+  for (const response of [original, original.clone()]) {
+    const change = async () => response.headers.set("a", "b");
+    results.push([response.redirected, response.url.slice(-5), await change().catch(String), await response.text()]);
   }
   for (const body of [new URLSearchParams({ a: "b c" }), form(), new Blob(["a", "b"], { type: "a/b" }), {}])
     results.push(await viaFetch(`${origin}/echo`, post(body)));
