@@ -120,8 +120,8 @@ export interface Reply {
   readonly usesRandom?: boolean;
   /** The counters of which it may have stored or returned a value. The search starts again unless it tracks them. */
   readonly counters?: readonly Counter[];
-  /** Whether it needs the client's time to be after the times that `setup` has stored, which are in the same millisecond. */
-  readonly followsSetup?: boolean;
+  /** The times that it compares with, and at which `setup` has read the clock. The search must not start at one of them. */
+  readonly setupTimes?: readonly number[];
   /** What the request touches that the search may leave out. The verdict names it, with the statement. */
   readonly omissions?: readonly ServerOmission[];
   /** The answer in a few words, for traces. Empty if it says nothing new. */

@@ -36,6 +36,8 @@ export interface Progress {
 export class Clock {
   /** The highest tick that may have been stored or returned, and the virtual time at which that happened. */
   shown: Reading;
+  /** The virtual times at which requests may have stored or returned a reading. */
+  readonly shownAt = new Set<number>();
   /** By session. */
   readonly #open = new Map<number, Readings>();
 
@@ -82,6 +84,7 @@ export class Clock {
     });
     if (!isStored && !(isRead && mayShow(answer, code, ticks))) return false;
     this.shown = { now, tick: Math.max(this.shown.tick, own.latest) };
+    this.shownAt.add(own.transaction.now).add(now);
     return true;
   }
 

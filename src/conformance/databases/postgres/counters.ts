@@ -8,6 +8,16 @@ import type { WorkingCopy } from "./working-copy.ts";
 const keepsSnapshot = ({ running, isolation }: Session): boolean =>
   running !== undefined || !isolation?.startsWith("read ");
 
+/** Whether a request may contain this time: as a timestamp, or as the seconds or milliseconds since 1970. */
+function containsTime(bytes: string, time: number): boolean {
+  const date = new Date(time);
+  const text = date.toISOString();
+  const spellings = [text.slice(-8, -1), String(date.getTime()), String(date.getTime() / 1000)];
+  if (bytes.match(/:\d\d\.\d+|\d{12,}|\d{9,}(?:\.\d+)?/g)?.some((found) => spellings.includes(found))) return true;
+  // Some clients leave out a fraction of zero.
+  return time % 1000 === 0 && new RegExp(`${text.slice(-24, -5).replace("T", "[T ]")}(?!\\.)`).test(bytes);
+}
+
 export class Counters {
   readonly #copy: WorkingCopy;
   readonly #clock: Clock;
@@ -48,23 +58,20 @@ export class Counters {
   }
 
   /**
-   * Says who has read the clock, if a request compares something with the client's time. A reading from this millisecond
-   * is after `new Date()`, although it was taken earlier. So is `now() + '1s'` after a timer of one second.
+   * Finds the readings that a request may compare with the client's time. A reading from this millisecond is after
+   * `new Date()`, although it was taken earlier. After a timer of one second, the same goes for `now() + '1s'`, and for a
+   * comparison of that reading with `Date.now() - 1000`. See `Reply` for `setupTimes`.
    */
-  readerAheadOf({ bytes, now }: ServerRequest, code: string): "setup" | "request" | undefined {
-    const { shown } = this.#clock;
-    const [seconds, milliseconds] = [new Date(now).toISOString().slice(-8, -1), String(Math.floor(now))];
+  readingsAheadOf({ bytes, now }: ServerRequest, code: string): { setupTimes: number[]; isOfRequest: boolean } {
+    if (!/<|(?<![-=>#@])>|\bbetween\b/.test(code)) return { setupTimes: [], isOfRequest: false };
+    const { shownAt } = this.#clock;
     const { endOfSetup } = this.#copy;
     // After thousands of readings, the times of `setup` span several milliseconds.
-    const isWithinSetup = now >= endOfSetup.now && now < endOfSetup.now + endOfSetup.tick / 1000;
-    if ((!isWithinSetup && shown.tick === endOfSetup.tick) || !/<|(?<![-=>#@])>|\bbetween\b/.test(code))
-      return undefined;
-    const times = bytes.match(/:\d\d\.\d+|\d{12,}/g);
-    // Some clients leave out a fraction of zero.
-    const wholeSecond = new RegExp(`${new Date(now).toISOString().slice(-24, -5).replace("T", "[T ]")}(?!\\.)`);
-    const hasWholeSecond = now % 1000 === 0 && wholeSecond.test(bytes);
-    if (!hasWholeSecond && !times?.some((time) => time === seconds || time === milliseconds)) return undefined;
-    return isWithinSetup ? "setup" : "request";
+    const length = Number.isNaN(endOfSetup.now) ? 0 : Math.ceil(endOfSetup.tick / 1000);
+    return {
+      setupTimes: Array.from({ length }, (_, at) => endOfSetup.now + at).filter((time) => containsTime(bytes, time)),
+      isOfRequest: shownAt.size > 0 && [now, ...shownAt].some((time) => containsTime(bytes, time)),
+    };
   }
 
   /** The part of a state's key. */

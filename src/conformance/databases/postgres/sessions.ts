@@ -77,7 +77,7 @@ export class Sessions {
         throw new ServerError(refusalText(`the end of a session by \`${name}\``, "raise that timeout, or set it to 0"));
     const session = this.open.get(id) ?? (await this.#openSession(request));
     const reported = session.running?.reported.events ?? 0;
-    const { omissions = [], followsSetup = false } = expected ?? (await this.#preview(session, request));
+    const { omissions = [], setupTimes = [] } = expected ?? (await this.#preview(session, request));
     let output: Message[] = [];
     let missed: ServerOmission[] = [];
     if (kind === "receive") output = session.outbox.splice(0);
@@ -104,7 +104,7 @@ export class Sessions {
       listens: session.listens,
       usesRandom: events.some(([event]) => event === "random"),
       omissions: expected ? omissions : [...omissions, ...missed],
-      followsSetup,
+      setupTimes,
       counters: this.counters.settle(this.open),
       summary: pause ? progressAt(pause.event, this.copy.schema) : isRolledBack ? "ROLLBACK" : summaryOf(output),
       isError: output.some(({ type }) => type === "E"),
@@ -122,18 +122,18 @@ export class Sessions {
   }
 
   /** The parts of a reply that follow from the statement and from the data before it runs. */
-  async #preview(session: Session, request: ServerRequest): Promise<Pick<Reply, "omissions" | "followsSetup">> {
+  async #preview(session: Session, request: ServerRequest): Promise<Pick<Reply, "omissions" | "setupTimes">> {
     if (request.kind !== "send") return {};
     const { named, all, sorts } = this.copy.schema.codeReachedBy(session.sqlIn(messagesIn(request.bytes)).sql);
-    const reader = this.counters.readerAheadOf(request, named);
+    const { setupTimes, isOfRequest } = this.counters.readingsAheadOf(request, named);
     const omissions: ServerOmission[] = await this.copy.omissionsOf(
       sorts,
       session.writes.map(({ oid }) => oid),
     );
     if (all.includes("advisory_lock")) omissions.push("sessionLock");
     if (statisticsView.test(named)) omissions.push("statistics");
-    if (reader === "request") omissions.push("clientTime");
-    return { omissions, followsSetup: reader === "setup" };
+    if (isOfRequest) omissions.push("clientTime");
+    return { omissions, setupTimes };
   }
 
   async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {

@@ -106,7 +106,7 @@ export class ServerSearch {
     );
     if (!asked.ok) throw cached(this.#problems, key, () => asked.error);
     const step = asked.value;
-    this.#restartFor(step.reply, now);
+    this.#restartFor(step.reply);
     for (const omission of step.reply.omissions ?? [])
       cached(this.omissions, omission, () => wireProtocols[this.server.kind].describe(bytes, []).text);
     this.#steps.set(step.reply.usesRandom ? `${key} ${seed}` : key, step);
@@ -133,9 +133,9 @@ export class ServerSearch {
     return userRealm().Object.fromEntries(this.entries(state, now).map(({ name, json }) => [name, dataOf(json)]));
   }
 
-  #restartFor({ counters = [], followsSetup }: ServerStep["reply"], now: number): void {
+  #restartFor({ counters = [], setupTimes }: ServerStep["reply"]): void {
     const untracked = counters.filter((counter) => !this.tracked.includes(counter));
-    if (followsSetup && now === this.startTime) this.earlyStarts.add(now);
+    if (setupTimes?.includes(this.startTime)) this.earlyStarts.add(this.startTime);
     else if (untracked.length === 0) return;
     this.tracked = [...this.tracked, ...untracked];
     this.#steps.clear();

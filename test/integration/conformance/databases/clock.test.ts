@@ -105,6 +105,19 @@ describe("now()", () => {
       "true",
     ]));
 
+  it.each([
+    ["post", "$1", 1000, ["false", "true"]],
+    ["post", "to_timestamp($1)", 0, ["false", "true"]],
+    ["seeded", "$1", 1000, ["true"]],
+  ])("in %s can be before the cutoff %s, which is %i ms ago", async (table, cutoff, age, expected) => {
+    const node = async ({ script }) => {
+      await script(age ? [post, age] : [post]);
+      const value = cutoff === "$1" ? new Date(Date.now() - age) : Date.now() / 1000;
+      return script([{ text: `select at <= ${cutoff} from ${table}`, values: [value] }]);
+    };
+    expect(await resultsOf([node])).toEqual(expected);
+  });
+
   it("is virtual in an EXECUTE that has a FROM clause", async () => {
     const block = `do $$ begin
       execute string_agg('insert into post (at) values (current_date)', ';') from generate_series(1, 2);
