@@ -117,9 +117,13 @@ export class ValueFlow {
       case "OptionalCallExpression":
       case "NewExpression": {
         const at = (outer.arguments as readonly Node[]).indexOf(node);
-        return (at < 0 ? [] : this.#definitionsOf(outer.callee, path)).flatMap((fn) =>
+        const parameters = (at < 0 ? [] : this.#definitionsOf(outer.callee, path)).flatMap((fn) =>
           isFunction(fn.node) && fn.node.params[at] ? this.#usesOfTarget(fn.node.params[at], fn) : [],
         );
+        // A wrapper may return the function, as `once(fn)` and a compiler's `__name(fn, "next")` do.
+        return at === 0 && isFunction(node) && outer.callee.type === "Identifier"
+          ? [...parameters, parent]
+          : parameters;
       }
       default:
         return [];

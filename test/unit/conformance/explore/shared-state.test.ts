@@ -158,6 +158,12 @@ it.each([
         log.add(run({ nextId: () => ++state })),
   ],
   [
+    "a counter behind a wrapper",
+    (state = 0, wrap = (fn) => Object.freeze(fn)) =>
+      ({ log }) =>
+        log.add(wrap(() => ++state)() > 1e6),
+  ],
+  [
     "a counter in a mock",
     (state = 0, next = vi.fn(() => ++state)) =>
       ({ log }) =>
