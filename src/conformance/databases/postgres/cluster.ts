@@ -64,7 +64,8 @@ export class Cluster {
     const search = { product, names: ["postgres"], folders: /^(?:\d+|postgresql(?:@\d+)?|pgsql-\d+)$/, packages };
     const program = realpathSync(findProgram(search, options));
     const known = clusters.get(program);
-    if (known && (await known.#isUnchanged())) return known;
+    // The query fails if that server has been stopped.
+    if (known && (await known.#isUnchanged().catch(() => false))) return known;
     const server = new PrivateServer(
       { product, program, prepare, run, stopSignal: "QUIT", refusesRoot: true },
       options,
