@@ -219,6 +219,8 @@ class Exploration {
     const verdict = await this.#searchFrom(this.#start, runner);
     // The later timers may fall after `until`, so that only the first search reaches `atEnd`.
     if (verdict.verdict !== "holds" && !this.#attempt!.isVacuous) return verdict;
+    if (verdict.verdict === "inconclusive")
+      this.#code.warnings.push(`if requests to the database take 1 ms, ${verdict.reason}`);
     this.#attempt = attempt;
     return undefined;
   }
