@@ -16,6 +16,7 @@ import {
   type NodeOptions,
   type Runtime,
   restart,
+  sharedPackageGlobals,
   userRealm,
 } from "../runtime/index.ts";
 import type { ModuleRecord } from "./module-record.ts";
@@ -213,7 +214,10 @@ export class SharedPackages {
     for (const [name, one] of this.#shared)
       if (this.#hasState(one)) this.#shared.delete(name);
       else if (this.#isWatching)
-        for (const [key, value] of one.globals) this.#globals.replace(userRealm(), key, value as object);
+        for (const [key, value] of one.globals) {
+          if (Object(value) === value) sharedPackageGlobals.add(value as object);
+          this.#globals.replace(userRealm(), key, value as object);
+        }
   }
 
   #watch(name: string, one: Package): void {

@@ -19,7 +19,7 @@ export { NodeInstance } from "./node-instance.ts";
 export { NodeTable, type NodeView, type Transition } from "./node-table.ts";
 export { isCompiledImport, OuterScope } from "./outer-scope.ts";
 export { type Runtime, withRuntime } from "./runtime.ts";
-export type { Change } from "./scope-changes.ts";
+export { type Change, sharedPackageGlobals } from "./scope-changes.ts";
 export { testNodeInternals } from "./self-test.ts";
 export { partsOfConnection } from "./sockets/open-connections.ts";
 export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";

@@ -41,6 +41,12 @@ const isSame = (before: unknown, now: unknown): boolean =>
   Object.is(before, now) ||
   (typeof before === "function" && (isHook(now as AnyFunction) || isHook(before as AnyFunction)));
 
+/**
+ * The objects that shared packages keep in global variables. During a search they replace those of the test's own copy of
+ * the package, which is no change by a node. `SharedPackages` watches their contents.
+ */
+export const sharedPackageGlobals = new WeakSet<object>();
+
 type Snapshots = Iterable<readonly [Snapshot, name: string]>;
 
 /** Whether an object is a function, a prototype or an export without data. A sample skips those. */
@@ -174,7 +180,12 @@ export class ScopeChanges {
       if (before.isCurrent()) continue;
       const now = before.retake();
       const keys: (string | symbol)[] = [];
-      for (const [key, value] of now.properties) if (!isSame(properties.get(key), value)) keys.push(key);
+      for (const [key, value] of now.properties)
+        if (
+          !isSame(properties.get(key), value) &&
+          !(sharedPackageGlobals.has(value as object) && isGlobalObject(object))
+        )
+          keys.push(key);
       for (const key of properties.keys()) if (!now.properties.has(key)) keys.push(key);
       // Async hooks and Lockstep attach their own properties under symbols.
       const changed = keys.filter(

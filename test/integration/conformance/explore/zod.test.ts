@@ -2,6 +2,8 @@
 import { symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
+// The test's own copy has created the same global variables.
+import "zod";
 import { explore } from "../../../../src/index.ts";
 import { project } from "../../../unit/conformance/explore/project.ts";
 
