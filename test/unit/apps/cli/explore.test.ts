@@ -159,9 +159,9 @@ it("stops at Ctrl-C, and leaves the remaining exports undecided", async () => {
 it.each([
   [11, "✗ a waits forever", "() => new Promise(() => {})"],
   [12, "✗ a has an unhandled rejection", 'async () => { Promise.reject(new Error("no")); }'],
-  [150, "? the code cannot be explored", '() => rmdir("absent")'],
+  [150, "? the code cannot be explored", '() => rename("absent", "other")'],
 ])("exits with %i for: %s", async (code, title, node) => {
-  const source = `import { rmdir } from "node:fs/promises";\nexport default { nodes: { a: ${node} } };\n`;
+  const source = `import { rename } from "node:fs/promises";\nexport default { nodes: { a: ${node} } };\n`;
   const { exit, text } = await run([write(`exit-${code}.mjs`, source)]);
   expect([exit, text]).toEqual([code, expect.stringContaining(title)]);
 });
