@@ -161,7 +161,7 @@ test.each([
   [counter, "bad", "deadlock", "hint"],
   [`${ends}reachable Far: ∃ q ∈ P: q.n > 2`, "bad", "reachable Far not reached", "wanted"],
   [`${ends}step invariant Slow: ∀ q ∈ P: q.n ≤ old(q.n) + 1`, "bad", "step invariant Slow violated", "why"],
-  [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "loop why"],
+  [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "loop why hint"],
   [`${ends}possible Idle: always ∀ q ∈ P: q.n = 0`, "good", "possible Idle is satisfied by this behaviour", "loop"],
   [
     `${ends}possible Far: eventually ∃ q ∈ P: q.n > 2`,
