@@ -79,20 +79,24 @@ function form() {
   return data;
 }
 
-export async function exchangeAll(origin) {
+export async function exchangeAll(origin, send = viaFetch) {
   const results = [];
-  for (const send of [viaFetch, viaHttp]) {
-    const exchange = async (path, init) => results.push([send.name, path, await send(`${origin}/${path}`, init)]);
-    for (const path of Object.keys(routes)) if (!/redirect|silent/.test(path)) await exchange(path);
-    for (const status of [301, 303, 307]) await exchange(`redirect?${status}`, post("a"));
-    for (const redirect of ["manual", "error"]) await exchange("redirect?302", { redirect });
-    await exchange("echo?a=é b#c", post("é", { headers: { Cookie: "a=1" } }));
-    await exchange("echo", post(Uint8Array.of(255, 0)));
-    await exchange("echo", post(Readable.from([Buffer.from("a"), Buffer.from("b")])));
-    await exchange("pipe", post("x".repeat(70_000)));
-    await exchange("bytes", { method: "HEAD" });
-    await exchange("silent", { signal: AbortSignal.timeout(5) });
-  }
+  const exchange = async (path, init) => results.push([send.name, path, await send(`${origin}/${path}`, init)]);
+  for (const path of Object.keys(routes)) if (!/redirect|silent/.test(path)) await exchange(path);
+  for (const status of [301, 303, 307]) await exchange(`redirect?${status}`, post("a"));
+  for (const redirect of ["manual", "error"]) await exchange("redirect?302", { redirect });
+  await exchange("echo?a=é b#c", post("é", { headers: { Cookie: "a=1" } }));
+  await exchange("echo", post(Uint8Array.of(255, 0)));
+  await exchange("echo", post(Readable.from([Buffer.from("a"), Buffer.from("b")])));
+  await exchange("pipe", post("x".repeat(70_000)));
+  await exchange("bytes", { method: "HEAD" });
+  await exchange("silent", { signal: AbortSignal.timeout(5) });
+  return results;
+}
+
+/** The requests that only one of the two clients can make. */
+export async function exchangeOthers(origin) {
+  const results = [];
   for (const to of ["http://[", "data:,a", "", "/echo/\xc3\xa9", `${origin.replace("//", "//a:b@")}/echo`])
     results.push(await viaFetch(`${origin}/redirectTo`, { headers: { to } }));
   const original = await fetch(`${origin}/redirect?303`, post("a", { headers: { "content-digest": "a" } }));

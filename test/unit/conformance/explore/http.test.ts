@@ -6,7 +6,7 @@ import https from "node:https";
 import net from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { explore } from "../../../../src/index.ts";
-import { createServer, exchangeAll, misuseFetch, viaHttp } from "./http-exchanges.mjs";
+import { createServer, exchangeAll, exchangeOthers, misuseFetch, viaHttp } from "./http-exchanges.mjs";
 import { counterexampleOf, endsOf, Log, outcomeOf, sleep } from "./outcomes.ts";
 
 const serve = (text, port = 3000) => http.createServer((_, response) => response.end(text)).listen(port);
@@ -20,8 +20,11 @@ const client = () => get();
 const resultsOf = async (nodes, more = {}) =>
   (await endsOf({ nodes: { client, ...nodes }, ...more }, ({ client }) => client)).map((end) => JSON.parse(end));
 
+// The orders of response parts and aborts multiply within one search, so each group has its own.
 it.each([
-  ["exchanges", exchangeAll],
+  ["exchanges with `fetch`", exchangeAll],
+  ["exchanges with `node:http`", (origin) => exchangeAll(origin, viaHttp)],
+  ["other exchanges", exchangeOthers],
   ["mistakes with `fetch`", misuseFetch],
 ])("gives the results of real HTTP: %s", async (_, run) => {
   const real = createServer();
