@@ -148,7 +148,8 @@ export class ObservedChoices {
     const isOutside = binders.length > 0 && plain?.refusals.some(({ span }) => span === filter.action.span);
     if (plain && !isOutside && !this.#history.has(state)) return plain;
     const step = { state, filter, observation: filter.observe?.() };
-    if (isWidened) return this.#takeWidened(step, binders);
+    if (isWidened)
+      return isCheaperToEnumerate(step, missing) ? this.#machine.take(state, filter) : this.#takeWidened(step, binders);
     const isIntermediate = step.observation?.extent === "intermediate";
     this.reportsAllLimits &&= step.observation?.extent === "whole";
     const isEnumerated =
@@ -386,6 +387,19 @@ export function withObservedChoices(machine: Machine, observer?: Observer): Obse
     initialStates: () => choices.initialStates(),
     take: (state, filter) => choices.take(state, filter),
   };
+}
+
+/**
+ * The solver runs an action for each combination of the parameters that it cannot solve, such as a client, a key and a
+ * value, and each run is much slower than a plain step. With many combinations, it is used only if an observed integer
+ * may lie beyond one of the `missing` choices.
+ */
+function isCheaperToEnumerate(step: ObservedStep, missing: readonly Binder[]): boolean {
+  const { action, parameters } = step.filter;
+  const others = action.parameters.filter((one) => !missing.includes(one) && !parameters?.has(one.local.name));
+  const combinations = others.reduce((product, one) => product * sizeOf(one), 1);
+  if (combinations <= maxUndetermined || missing.length === 0 || missing.some(isLarge)) return false;
+  return newIntegersOf(step).every((value) => value >= 0 && missing.every((one) => value < sizeOf(one)));
 }
 
 const withoutRangeErrors = (attempt: Attempt): Attempt => ({
