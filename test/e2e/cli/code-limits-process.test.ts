@@ -20,8 +20,9 @@ beforeAll(async () => {
 const files = {
   "busy.mjs": 'import "node:os";\nfor (;;);\n',
   "waiting.mjs": "await new Promise(() => setInterval(() => {}, 1000));\n",
+  // Domains of this size are enumerated. Larger ones are solved.
   "wide.spec":
-    "model Wide\nprocess P as p {\n  durable n: 0..1 = 0\n  action tune(a in 0..999, b in 0..999, c in 0..999, d in 0..999) when a + b + c + d = 9999 { n := 1 }\n}\n",
+    "model Wide\nprocess P as p {\n  durable n: 0..1 = 0\n  action tune(a in 0..199, b in 0..199, c in 0..199, d in 0..199) when a + b + c + d = 9999 { n := 1 }\n}\n",
   "wide.mjs": `const step = (state, { type }) => (type === "go" ? { state: { n: 1 }, store: { n: 1 } } : undefined);
 export default { model: "wide.spec", processes: { P: { recover: ({ n = 0 }) => ({ n }), step, inputs: () => [{ type: "go" }] } } };\n`,
 };
