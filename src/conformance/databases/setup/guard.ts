@@ -78,11 +78,19 @@ export function guardConnections(findSetup: FindSetup): void {
   });
 }
 
-/** Whether the bytes begin a PostgreSQL statement, or a Redis command other than those of an idle client. */
-function isDatabaseRequest(chunk: unknown): boolean {
-  const start = (Buffer.isBuffer(chunk) ? chunk.toString("latin1", 0, 40) : String(chunk)).slice(0, 40);
-  if (/^[QPBFd]/.test(start)) return start.charCodeAt(1) < 9;
-  return /^\*\d+\r\n\$\d+\r\n(?!(?:ping|quit)\r\n$)/i.test(start);
+/**
+ * Whether one of the chunks of a write begins a PostgreSQL statement, or a Redis command other than those of an idle client.
+ * A PostgreSQL message is a letter and a big-endian length, which must fit the write. Without that test, one message in
+ * fifty of a protocol that starts with a little-endian length, such as esbuild's or MongoDB's, would look like a statement.
+ */
+function hasDatabaseRequest(chunks: readonly unknown[]): boolean {
+  const buffers = chunks.map((chunk) => (Buffer.isBuffer(chunk) ? chunk : Buffer.from(String(chunk))));
+  const size = buffers.reduce((sum, { length }) => sum + length, 0);
+  return buffers.some((buffer) => {
+    const start = buffer.toString("latin1", 0, 40);
+    if (/^[QPBFd].{4}/s.test(start)) return buffer.readUInt32BE(1) >= 4 && buffer.readUInt32BE(1) < size;
+    return /^\*\d+\r\n\$\d+\r\n(?!(?:ping|quit)\r\n$)/i.test(start);
+  });
 }
 
 /**
@@ -101,12 +109,13 @@ export function guardWrites(
   const write: Around = (socket: Socket & { server?: object }, [data], original) => {
     const owner = findSetup();
     const setup = owner ?? findUnfinished(socket);
-    if (!setup || socket.server || checkedSockets.has(socket)) return original();
+    // The standard output and a child's standard input cannot be read, so they are not connections.
+    if (!setup || socket.server || !socket.readable || checkedSockets.has(socket)) return original();
     const chunks: unknown[] = Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data];
     const check = () => {
       const { remoteAddress, remotePort } = socket;
-      // A socket without a port is usually the standard output, or a pipe to another process.
-      if (!(owner && remotePort) && !chunks.some(isDatabaseRequest)) return original();
+      // A socket without a port is usually a pipe to another process.
+      if (!(owner && remotePort) && !hasDatabaseRequest(chunks)) return original();
       const address = remotePort ? `${remoteAddress}:${remotePort}` : "a Unix socket";
       if (mayReach(setup.policy, address) || (!owner && isPrivate(remotePort!))) return original();
       setup.refuse(refusalOf("uses an open connection to", address));

@@ -1,5 +1,5 @@
 /** `setup` reaches only the private server. A second store, which this file starts, plays the developer's database. */
-import { exec, execFileSync, execSync, fork, spawnSync } from "node:child_process";
+import { exec, execFileSync, execSync, fork, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -197,4 +197,22 @@ it("gives the variables of the other kind of server valid values", async () => {
   let env = {};
   await startPostgres(() => (env = { ...process.env }));
   expect(env).toMatchObject({ REDIS_HOST: "setup.invalid", REDIS_PORT: "6379", REDIS_DB: "0" });
+});
+
+/** Begins like a PostgreSQL query, because its little-endian length is 0x0151. esbuild and MongoDB frame messages so. */
+const binaryMessage = Buffer.concat([Buffer.from([0x51, 1, 0, 0]), Buffer.alloc(0x151)]);
+
+it.each([
+  ["a child's standard input", 0, "*1\r\n$8\r\nFLUSHALL\r\n"],
+  ["a pipe with a binary protocol", 3, binaryMessage],
+])("lets other code write to %s while a promise of `setup` is pending", async (_, descriptor, message) => {
+  const warnings = watchWarnings();
+  const { stdio } = spawn("cat", { stdio: ["pipe", "ignore", "ignore", "pipe"] });
+  onTestFinished(() => {
+    for (const pipe of stdio) pipe?.destroy();
+  });
+  await startPostgres(() => void new Promise((settle) => onTestFinished(settle)));
+  const written = new Promise((resolve) => stdio[descriptor].write(message, resolve));
+  expect(warnings()).not.toContain("was stopped");
+  await written;
 });
