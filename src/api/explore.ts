@@ -74,7 +74,7 @@ export type NodeWorld<Stores, Names extends PropertyKey = never> = NodeHandles<S
     : Namespaces<StoreOf<Stores[Name]>>;
 } & Omit<{ readonly load: Load }, keyof Stores | Names>;
 
-/** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
+/** The argument of `always`, `atEnd`, `atUntil` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
   readonly [Name in keyof Stores]: ViewOf<Stores[Name]>;
 } & {
@@ -108,13 +108,19 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly late?: number;
     /** A `postgres` or `redis` store ends all connections, idle ones too, and refuses new ones for a while. Committed data stays. */
     readonly outage?: number;
+    /** A node freezes while the clock and the other nodes go on. It keeps its memory and connections, and later continues. */
+    readonly pause?: number;
   };
+  /** The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it). */
+  readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
+  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
@@ -141,8 +147,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly now?: Date | number | string;
   /**
    * `false` turns off the automatic reductions: ignoring the order of a store's maps and sets, merging the orders of
-   * independent requests, and sharing stateless packages. By default, the last two start when a search gets large, and
-   * with `true` at once.
+   * independent requests, sharing stateless packages, and folding idle polls. By default, the last three start when a
+   * search gets large, and with `true` at once.
    */
   readonly reduce?: boolean;
   /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */

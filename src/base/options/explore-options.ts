@@ -4,9 +4,9 @@ import * as shared from "./shared-options.ts";
 import * as types from "./value-types.ts";
 
 const budgets: types.ValueType = {
-  ...types.record("`crash=N`, `fail=N`, `late=N` or `outage=N`"),
+  ...types.record("`crash=N`, `fail=N`, `late=N`, `outage=N` or `pause=N`"),
   parse(text, before: object = {}) {
-    const [, fault, budget] = /^\s*(crash|fail|late|outage)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
+    const [, fault, budget] = /^\s*(crash|fail|late|outage|pause)(?:\.total)?\s*=\s*(\d+)\s*$/.exec(text) ?? [];
     return fault && { ...before, [fault]: Number(budget) };
   },
   isRepeatable: true,
@@ -70,9 +70,11 @@ export const explore = {
   faults: { library: types.record("an object such as `{ crash: 1, fail: 1, late: 1 }`") },
   always: { library: types.callback },
   atEnd: { library: types.callback },
+  atUntil: { library: types.callback },
   stalls: { library: stalls },
   refusals: { library: types.integer(0) },
   until: { library: types.number("a number of milliseconds, 0 or more", (ms) => ms >= 0) },
+  maxPause: { library: types.number("a number of milliseconds above 0", (ms) => ms > 0 && Number.isFinite(ms)) },
   ordered: { library: types.boolean },
   random: { library: random },
   shows: { library: types.record("an object with a function for each node") },
@@ -96,7 +98,7 @@ export const explore = {
     fault: {
       flag: "-f, --fault <fault=n>",
       type: budgets,
-      help: "override the budget of `crash`, `fail`, `late` or `outage`",
+      help: "override the budget of `crash`, `fail`, `late`, `outage` or `pause`",
       again: true,
     },
     delays: {

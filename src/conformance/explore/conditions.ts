@@ -1,18 +1,18 @@
-/** Interprets what `always` and `atEnd` return. Only `false` fails, but other falsy values were probably meant to. */
+/** Interprets what the conditions return. Only `false` fails, but other falsy values were probably meant to. */
 import { inspect } from "node:util";
-import type { WorldFunction } from "./options.ts";
+import type { ConditionName, WorldFunction } from "./options.ts";
 import { Restart } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import type { Settled } from "./stores/index.ts";
 import { type Failure, failureFrom } from "./violations.ts";
 
 export class Condition {
-  readonly #kind: "always" | "atEnd";
+  readonly #kind: ConditionName;
   readonly #fn: WorldFunction;
   readonly #isStrict: boolean;
   readonly #plan: SearchPlan;
 
-  constructor(kind: "always" | "atEnd", fn: WorldFunction, isStrict: boolean, plan: SearchPlan) {
+  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, plan: SearchPlan) {
     this.#kind = kind;
     this.#fn = fn;
     this.#isStrict = isStrict;

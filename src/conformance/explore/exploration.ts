@@ -89,12 +89,13 @@ class Exploration {
       })
       .finally(() => this.#code.close());
     const { settings } = this.#input;
-    const { stores, nodes, faults, delays, stalls, until, ordered, always, atEnd, as, strict } = settings;
+    const { stores, nodes, faults, delays, stalls, until, maxPause, ordered, always, atEnd, atUntil, as, strict } =
+      settings;
     const { search, activity, thrown } = this.#attempt ?? {};
     const { runs, ...counts } = search?.counts ?? new Counts();
     const { now, holder } = this.#start;
     const invariant = this.#follower?.hasInvariants;
-    const requested = Object.entries({ always, atEnd, model: as, invariant }).flatMap(([kind, given]) =>
+    const requested = Object.entries({ always, atEnd, atUntil, model: as, invariant }).flatMap(([kind, given]) =>
       given ? [kind] : [],
     );
     const omissions = verdict.verdict === "violated" ? [] : (activity?.omissions(this.#code) ?? []);
@@ -107,6 +108,7 @@ class Exploration {
       ...(this.#follower && { model: this.#follower.summary }),
       bounds: {
         faults,
+        ...(faults.pause ? { maxPause } : {}),
         ...(delays === undefined ? {} : { delays }),
         stalls,
         ...(Number.isFinite(until) ? { until } : {}),
@@ -159,7 +161,7 @@ class Exploration {
     const { settings, saved } = this.#input;
     await testNodeInternals(this.#runtime);
     await this.#code.prepare();
-    const observers = [...settings.stores.values(), settings.always, settings.atEnd, settings.as];
+    const observers = [...settings.stores.values(), settings.always, settings.atEnd, settings.atUntil, settings.as];
     if (this.#runtime.outerScopes.some((scope) => keepsIterationFunction(scope, observers)))
       for (const store of settings.stores.keys()) this.#plan.orderedStores.add(store);
     for (const server of this.#code.servers.values()) await server.begin(settings.now ?? server.server.now ?? epoch);
@@ -274,13 +276,13 @@ class Exploration {
     const isNondeterministic = problem instanceof NodeError && problem.reason === "nondeterminism";
     if ((problem && !isNondeterministic) || ("cause" in verdict && verdict.cause === "interrupted")) return verdict;
     const { sharedState } = this.#code;
-    const { stores, always, atEnd, as } = this.#input.settings;
+    const { stores, always, atEnd, atUntil, as } = this.#input.settings;
     sharedState.look("inherited");
     sharedState.look("find");
     const { read, written, changed, callbackLists, opaque, packages } = sharedState.variables();
     const hidden = [...written, ...Array.from(sharedState.nodeGlobals, String)];
     for (const [name, check] of hidden.length > 0
-      ? Object.entries({ ...Object.fromEntries(stores), always, atEnd, as })
+      ? Object.entries({ ...Object.fromEntries(stores), always, atEnd, atUntil, as })
       : []) {
       const variable = check && sharedState.variables(check).read.find((one) => hidden.includes(one));
       if (variable) return { verdict: "error", message: sharedWithCheck(name, variable), steps: [] };

@@ -16,7 +16,10 @@ import type { ExploreBounds } from "./outcome.ts";
 import { faultNames } from "./rows.ts";
 import { isObject } from "./stores/index.ts";
 
-/** `always`, `atEnd` or `as`. */
+export const conditionNames = ["always", "atEnd", "atUntil"] as const;
+export type ConditionName = (typeof conditionNames)[number];
+
+/** A condition, or `as`. */
 export type WorldFunction = (world: object) => unknown;
 
 /** Valid options, with defaults for those that the search reads. */
@@ -29,10 +32,13 @@ export interface Settings {
   readonly refusals: number;
   readonly always?: WorldFunction;
   readonly atEnd?: WorldFunction;
+  readonly atUntil?: WorldFunction;
   readonly as?: WorldFunction;
   readonly sequences?: readonly (readonly string[])[];
   readonly stalls: readonly number[];
   readonly until: number;
+  /** The length of the longest pause, in milliseconds. */
+  readonly maxPause: number;
   readonly ordered: boolean;
   readonly mergeIdle: boolean;
   readonly strict: boolean;
@@ -101,8 +107,16 @@ function* problemsOf(options: Record<string, unknown>): Generator<string> {
     if (model === undefined) yield `\`${name}\` needs \`model\``;
   if (typeof options.delays === "number" && options.seeds !== undefined)
     yield "`delays` and `seeds` select different searches; give only one of them";
+  if (options.atUntil !== undefined && !Number.isFinite(options.until))
+    yield "`atUntil` needs `until`, the virtual time in milliseconds by which it must be true";
   if (Array.isArray(stalls) && stalls.length > 0 && !Object(faults).late)
     yield "`stalls` needs `faults: { late: 1 }` or more, because each stall counts as `late`";
+}
+
+/** A pause that lasted up to `until` would leave the code no time to make `atUntil` true. */
+function defaultMaxPause({ until, atUntil }: Record<string, unknown>): number {
+  if (!Number.isFinite(until)) return 3_600_000;
+  return atUntil ? Number(until) / 2 : Number(until);
 }
 
 export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { readonly problem: string } {
@@ -118,6 +132,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     stalls: [],
     refusals: 3,
     until: Number.POSITIVE_INFINITY,
+    maxPause: defaultMaxPause(options),
     ordered: false,
     mergeIdle: false,
     strict: false,

@@ -87,6 +87,11 @@ export type TraceEvent =
       readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
       readonly source?: SourceLine;
     }
+  /** A node freezes, or continues after `ms` milliseconds. */
+  | { readonly kind: "pause" }
+  | { readonly kind: "resume"; readonly ms: number }
+  /** A node's idle polls are left out for `ms` milliseconds. */
+  | { readonly kind: "skip"; readonly ms: number }
   | { readonly kind: "crash" };
 
 /** What a node or store did in response to an event. */
@@ -124,6 +129,7 @@ export interface TraceStep {
 export type ViolationKind =
   | "always"
   | "atEnd"
+  | "atUntil"
   | "exception"
   | "unhandledRejection"
   | "deadlock"
@@ -152,7 +158,7 @@ export interface SavedFailure {
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
   /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
-  readonly predicates?: readonly ("always" | "atEnd")[];
+  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   readonly steps: readonly string[];
 }
 
@@ -176,7 +182,7 @@ export interface ExploreStatistics {
   readonly depth: number;
   /** The number of states in which nothing is left to do. `atEnd` is checked in these. */
   readonly ends: number;
-  /** The number of states that have nothing left to do but timers after `until`. */
+  /** The number of states that have nothing left to do but timers after `until`. `atUntil` is checked in these too. */
   readonly cut: number;
   /** The number of distinct states of single nodes. Each of them ran the code. */
   readonly nodeStates: number;
@@ -192,7 +198,15 @@ export interface ExploreStatistics {
 
 /** The bounds within which a verdict holds. */
 export interface ExploreBounds {
-  readonly faults: { readonly crash: number; readonly fail: number; readonly late: number; readonly outage?: number };
+  readonly faults: {
+    readonly crash: number;
+    readonly fail: number;
+    readonly late: number;
+    readonly outage?: number;
+    readonly pause?: number;
+  };
+  /** The length of the longest pause in milliseconds. Absent without the fault `pause`. */
+  readonly maxPause?: number;
   /** The maximum number of delays in a schedule. Absent without `delays`. */
   readonly delays?: number;
   readonly stalls: readonly number[];
@@ -218,7 +232,9 @@ export type InconclusiveCause =
   | "nothingHappened"
   /** No run came to an end, so `atEnd` was never evaluated. */
   | "noEnd"
-  /** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
+  /** `atEnd` is false in a run that `until` has cut. */
+  | "unfinishedRun"
+  /** A condition or `as` never read its argument, so it cannot have seen the explored states. */
   | "checkReadsNothing"
   /** With `strict`: every HTTP request was rejected before it reached a store. */
   | "allRejected"

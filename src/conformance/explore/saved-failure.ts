@@ -1,4 +1,5 @@
 /** The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. */
+import { conditionNames } from "./options.ts";
 import type { SavedFailure } from "./outcome.ts";
 
 /** Increase it when the labels change, and keep reading the older ones. */
@@ -23,15 +24,17 @@ const isHttp = (label: string): boolean => / > (?:http\.|.*\.http:)fetch #/.test
 export const hasPlainHttpCalls = (saved: SavedFailure | undefined): boolean =>
   saved !== undefined && /\/[12]$/.test(saved.format) && saved.steps.some(isHttp);
 
-/** Format 3 also adds the steps of outages, expiries and elapsed time, and changes those of HTTP. */
+/** Format 3 also adds the steps of outages, expiries, elapsed time, paused nodes and skipped polls, and changes those of HTTP. */
 const needsThirdFormat = (label: string): boolean =>
-  isPause(label) || isHttp(label) || /^(?:outage|connect|refuse|disconnect|expire|elapse) /.test(label);
+  isPause(label) ||
+  isHttp(label) ||
+  /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
 
 type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   // The oldest format that can hold the steps, so that more versions can read it.
-  format: steps.some(needsThirdFormat) ? format : "lockstep/explore/2",
+  format: steps.some(needsThirdFormat) || extras.predicates?.includes("atUntil") ? format : "lockstep/explore/2",
   ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,
@@ -53,8 +56,8 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     return { problem: `${name} is damaged: \`now\` and \`dataTime\` must be numbers` };
   if (
     predicates !== undefined &&
-    !(Array.isArray(predicates) && predicates.every((one) => one === "always" || one === "atEnd"))
+    !(Array.isArray(predicates) && predicates.every((one) => conditionNames.includes(one)))
   )
-    return { problem: `${name} is damaged: \`predicates\` must list \`always\` or \`atEnd\`` };
+    return { problem: `${name} is damaged: \`predicates\` must list \`always\`, \`atEnd\` or \`atUntil\`` };
   return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates });
 }

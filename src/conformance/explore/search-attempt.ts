@@ -16,7 +16,7 @@ import {
   type Violated,
 } from "./findings.ts";
 import { type ModelFollower, modelAdvice, SlowModelSearch } from "./model/follower.ts";
-import type { Settings } from "./options.ts";
+import { conditionNames, type Settings } from "./options.ts";
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { repetitionIn } from "./repetition.ts";
@@ -229,9 +229,7 @@ export class SearchAttempt {
       start: { now, dataTime },
     } = this.#input;
     const { settings, plan } = this.#input;
-    const predicates = settings.strict
-      ? (["always", "atEnd"] as const).filter((kind) => plan.results[kind].has(true))
-      : undefined;
+    const predicates = settings.strict ? conditionNames.filter((kind) => plan.results[kind].has(true)) : undefined;
     this.thrown = thrown;
     yield* settleStatementLines(run);
     const counterexample = {

@@ -13,7 +13,7 @@ export class SearchPlan {
   /** Whether the code is known to read the clock. If not, only the distances to the timers matter. */
   isClockRead: boolean;
   /** The booleans and falsy values that each condition has returned. */
-  readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>() };
+  readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>(), atUntil: new Set<unknown>() };
   /** What `Date.now()` returns at the start. */
   startTime = 0;
   /**

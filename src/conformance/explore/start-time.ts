@@ -25,7 +25,7 @@ const nearby = 400 * 24 * 3_600_000;
  */
 export function startTimesOf(
   code: UserCode,
-  { now: chosen, stores, nodes, always, atEnd }: Settings,
+  { now: chosen, stores, nodes, always, atEnd, atUntil }: Settings,
   saved: SavedFailure | undefined,
   realTime: number,
 ): StartTime[] {
@@ -50,7 +50,7 @@ export function startTimesOf(
     return [name, timesIn(runtime, created ? created.ok && created.value : given, created !== undefined)] as const;
   });
   // An instance that evaluates the scenario dates its own variables from the virtual clock.
-  const functions = [always, atEnd, ...(code.copiesScenario ? [] : nodes.values())];
+  const functions = [always, atEnd, atUntil, ...(code.copiesScenario ? [] : nodes.values())];
   const ofVariables = [...new Set(functions)].flatMap((fn) => timesNamedBy(runtime, fn));
   const distance = (time: number) => Math.abs(time - realTime);
   const [nearest] = [...ofStores, ...ofVariables]

@@ -77,11 +77,12 @@ export class UserCode {
   }
 
   async prepare(): Promise<void> {
-    const { stores, always, atEnd, as } = this.#settings;
+    const { stores, always, atEnd, atUntil, as } = this.#settings;
     const outer = {
       ...Object.fromEntries(stores),
       "(always)": always,
       "(atEnd)": atEnd,
+      "(atUntil)": atUntil,
       "(as)": as,
       "(call)": this.atomic.main,
     };

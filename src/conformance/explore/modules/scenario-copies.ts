@@ -42,10 +42,17 @@ interface OriginalOptions {
   readonly nodes: ReadonlyMap<string, unknown>;
   readonly always?: unknown;
   readonly atEnd?: unknown;
+  readonly atUntil?: unknown;
 }
 
 /** The parts of the options that run outside the nodes, and so come from the first evaluation. */
-const outerPartsOf = ({ always, atEnd, as, stores }: Options): object => ({ ...Object(stores), always, atEnd, as });
+const outerPartsOf = ({ always, atEnd, atUntil, as, stores }: Options): object => ({
+  ...Object(stores),
+  always,
+  atEnd,
+  atUntil,
+  as,
+});
 
 /** What watching copies may cost, in inspected functions: at first, and for each further copy. */
 const watchBudget = { initial: 1000, perCopy: 0.1 };
@@ -145,11 +152,11 @@ export class ScenarioCopies {
   /** The same holds for a reading of the clock that both the node and the stores or conditions use. */
   #compareTimes(name: string, main: unknown): void {
     const runtime = this.#runtime;
-    const { stores, nodes, always, atEnd } = this.#original;
+    const { stores, nodes, always, atEnd, atUntil } = this.#original;
     const named = (fn: unknown) => timesNamedBy(runtime, fn).flatMap(([, times]) => times);
     const own = named(main);
     const moved = named(nodes.get(name)).filter((time) => !own.includes(time));
-    const outer = moved.length === 0 ? [] : [always, atEnd, ...stores.values()];
+    const outer = moved.length === 0 ? [] : [always, atEnd, atUntil, ...stores.values()];
     if (
       outer.flatMap((part) => [...named(part), ...timesIn(runtime, part, false)]).some((time) => moved.includes(time))
     )

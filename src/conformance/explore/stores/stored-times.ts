@@ -7,6 +7,9 @@ const maxValues = 200_000;
 /** An ISO date with a time, or a number of seconds or milliseconds, anywhere in a text such as JSON. */
 const timeInText = /\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*(?:Z|[-+]\d\d:\d\d)?|(?<![\w.-])\d{10}(?:\d{3})?\b/g;
 
+/** Replaces each time in a text with `T`, so that two heartbeats compare equal. */
+export const withoutTimes = (text: string): string => text.replace(timeInText, "T");
+
 /** Returns milliseconds since 1970. It follows closures and private fields, but not prototypes. */
 export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolean): readonly number[] {
   const times: number[] = [];

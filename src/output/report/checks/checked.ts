@@ -152,7 +152,7 @@ const verdictRules = {
     exit: exitCodes.safety,
     title: "A condition of `explore` fails",
     explanation:
-      "`always` or `atEnd` throws or returns false after the last step of the counterexample. Find the first step that the code does not handle correctly.",
+      "`always`, `atEnd` or `atUntil` throws or returns false after the last step of the counterexample. Find the first step that the code does not handle correctly.",
   },
   "uncaught-error": {
     exit: exitCodes.safety,

@@ -2,7 +2,7 @@
  * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
  * messages, and the source listing shows the user's files.
  */
-import type { SourceLine, TraceCall, TraceStep } from "../../../conformance/explore/index.ts";
+import type { SourceLine, TraceCall } from "../../../conformance/explore/index.ts";
 import {
   answerText,
   divergenceExtent,
@@ -81,7 +81,7 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
   };
 }
 
-function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
+function messagesOf(steps: ExploredTrace["steps"]): readonly MessageData[] {
   // By the id of their call. An HTTP response can have several parts, which arrive in order.
   const requests = new Map<number, MessageData[]>();
   const answers = new Map<number, MessageData[]>();
@@ -130,7 +130,7 @@ function messagesOf(steps: readonly TraceStep[]): readonly MessageData[] {
 
 /** The state before the first step and after each one. It has the values that change somewhere in the trace. */
 function statesOf(
-  steps: readonly TraceStep[],
+  steps: ExploredTrace["steps"],
   owners: readonly string[],
   messages: readonly MessageData[],
 ): readonly StateData[] {

@@ -18,6 +18,7 @@ export interface ExploredSystem {
 const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly rule: CheckRule }>> = {
   always: { name: "always", rule: "failed-condition" },
   atEnd: { name: "atEnd", rule: "failed-condition" },
+  atUntil: { name: "atUntil", rule: "failed-condition" },
   model: { name: "conforms to the model", rule: "rejected-code" },
   invariant: { name: "the model's invariants", rule: "safety" },
   exception: { name: "no uncaught exception", rule: "uncaught-error" },

@@ -7,19 +7,18 @@ import type {
   TraceCall,
   TraceChange,
   TraceEffect,
-  TraceEvent,
-  TraceStep,
   Violation,
 } from "../../../../conformance/explore/index.ts";
 import { count } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
 import { requestParts, responseParts } from "./http-text.ts";
+import { type ShownEvent, type ShownStep, withIdleStretches } from "./idle-stretches.ts";
 import { connectionText, statementRow } from "./statement-text.ts";
 
 export interface ExploredTrace extends PrintedTrace {
   /** The data behind `rows`. */
-  readonly steps: readonly TraceStep[];
+  readonly steps: readonly ShownStep[];
   /** How the trace was found, such as `shortest` or `seed 7`. */
   readonly origin: string;
   /** The line that threw, or that could not be run. */
@@ -49,7 +48,12 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
   if (outcome.verdict === "error") {
     const { steps, message, source } = outcome;
     const title = "the code cannot be explored";
-    return { ...traceOf(steps, message, source, style), title, origin: "up to the problem", end: [] };
+    return {
+      ...traceOf(withIdleStretches(steps), message, source, style),
+      title,
+      origin: "up to the problem",
+      end: [],
+    };
   }
   if (outcome.verdict === "inconclusive" && outcome.repeating) {
     const { first, steps } = outcome.repeating;
@@ -61,7 +65,7 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
   const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
   const found = seed !== undefined ? `seed ${seed}` : isShortest ? "shortest" : "may not be the shortest";
   return {
-    ...traceOf(steps, violation.message, violation.source, style),
+    ...traceOf(withIdleStretches(steps), violation.message, violation.source, style),
     title: violationTitle(violation),
     origin: outcome.mode === "replay" ? "replayed" : found,
     end: Object.entries(finalState).map(
@@ -87,7 +91,7 @@ interface Style {
   readonly namesCallers: boolean;
 }
 
-function traceOf(steps: readonly TraceStep[], message: string, source: SourceLine | undefined, style: Style) {
+function traceOf(steps: readonly ShownStep[], message: string, source: SourceLine | undefined, style: Style) {
   const { showPath, namesCallers } = style;
   const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
   const servers = new Set(steps.flatMap(({ event }) => ("call" in event && event.call.statement ? event.call.to : [])));
@@ -96,7 +100,7 @@ function traceOf(steps: readonly TraceStep[], message: string, source: SourceLin
     const effects = withoutClearedTimers(step.effects);
     // The lines at which the step left off matter more than the line at which it resumed.
     const issued = effects.flatMap(sourceOfEffect);
-    const statement = statementRow(event, servers.size > 1, valueText);
+    const statement = event.kind === "idle" ? undefined : statementRow(event, servers.size > 1, valueText);
     const lines = issued.length > 0 && !statement ? issued : sourceOfEvent(event);
     return {
       number: at + 1,
@@ -134,6 +138,7 @@ export function violationTitle({ kind, node = "a node" }: Violation): string {
   switch (kind) {
     case "always":
     case "atEnd":
+    case "atUntil":
       return `\`${kind}\` fails`;
     case "exception":
       return `${node} throws an error`;
@@ -162,12 +167,12 @@ export function messageLines(message: string): readonly string[] {
 }
 
 /** The lines that a step ran: those of its calls and timers, then the one at which it resumed. */
-export const sourcesOf = ({ event, effects }: TraceStep): readonly SourceLine[] => [
+export const sourcesOf = ({ event, effects }: ShownStep): readonly SourceLine[] => [
   ...effects.flatMap(sourceOfEffect),
   ...sourceOfEvent(event),
 ];
 
-function sourceOfEvent(event: TraceEvent): readonly SourceLine[] {
+function sourceOfEvent(event: ShownEvent): readonly SourceLine[] {
   const source = "call" in event ? event.call.source : "source" in event ? event.source : undefined;
   return source ? [source] : [];
 }
@@ -244,7 +249,7 @@ type Timer = { readonly ms: number; readonly task?: string };
 const timerText = ({ ms, task }: Timer): string => task ?? `${milliseconds(ms)} timer`;
 const isPooled = ({ task }: Timer): boolean => task !== undefined && task !== "immediate";
 
-function eventText(event: TraceEvent, time: number, namesCallers: boolean): string {
+function eventText(event: ShownEvent, time: number, namesCallers: boolean): string {
   switch (event.kind) {
     case "start":
       return event.isRestart ? "restarts" : "starts";
@@ -267,6 +272,14 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
       return "goes down and ends all sessions";
     case "connection":
       return connectionText(event);
+    case "pause":
+      return "pauses";
+    case "resume":
+      return `resumes after ${milliseconds(event.ms)}`;
+    case "skip":
+      return `skips idle polls for ${milliseconds(event.ms)}`;
+    case "idle":
+      return `${event.ms > 0 ? `advances to ${milliseconds(time)} in ` : ""}${count(event.steps)} idle steps`;
     case "crash":
       return "crashes";
     default:
@@ -275,7 +288,7 @@ function eventText(event: TraceEvent, time: number, namesCallers: boolean): stri
 }
 
 /** Returns nothing for a call that is answered at once and without a value. */
-export function effectText(effect: TraceEffect, event: TraceEvent): string | undefined {
+export function effectText(effect: TraceEffect, event: ShownEvent): string | undefined {
   switch (effect.kind) {
     case "call":
       return `→ ${requestText(effect.call) ?? `${effect.call.to}.${methodText(effect.call)}`}`;
