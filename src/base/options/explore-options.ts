@@ -20,9 +20,10 @@ const random = types.valueType(
   "a list of numbers from 0 to below 1, such as `[0, 0.999]`",
   (value) => isNumbers(value, (item) => item >= 0 && item < 1) && value.length > 0,
 );
+const seed = types.number("a whole number", Number.isSafeInteger);
 const seeds = types.valueType(
   "a number of runs, or a list of seeds",
-  (value) => types.count.isValid(value) || (isNumbers(value, types.integer(0).isValid) && value.length > 0),
+  (value) => types.count.isValid(value) || (isNumbers(value, seed.isValid) && value.length > 0),
 );
 const delayCount = types.integer(0);
 const delays: types.ValueType = {
@@ -129,7 +130,7 @@ export const explore = {
     },
     seed: {
       flag: "--seed <n>",
-      type: types.integer(0),
+      type: seed,
       help: "seed of the first random run; without --seeds, only this seed is run",
       again: true,
     },

@@ -7,7 +7,7 @@ import { type OmissionSite, omissionsOf } from "./omissions.ts";
 import type { Settings } from "./options.ts";
 import type { ExploreOutcome, Omission } from "./outcome.ts";
 import type { UserCode } from "./user-code.ts";
-import { messageOf, sourceOf } from "./violations.ts";
+import { type Failure, messageOf, sourceOf } from "./violations.ts";
 
 const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
@@ -41,13 +41,19 @@ export class ActivitySummary {
   #hasFailedRequest = false;
   #hasSeenResult = false;
   #hasReadClock = false;
+  #hasFoldedPolls = false;
+  #hasSkippedPolls = false;
+  #unfinished: Failure | undefined;
   #cutDelay = Number.POSITIVE_INFINITY;
 
   constructor(settings: Settings) {
     this.#settings = settings;
   }
 
-  add({ system, observers }: CheckedSystem): void {
+  add({ system, observers, polling, unfinished }: CheckedSystem): void {
+    this.#hasFoldedPolls ||= polling.hasFolded;
+    this.#hasSkippedPolls ||= polling.hasSkipped;
+    this.#unfinished ??= unfinished;
     for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
     for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
@@ -104,7 +110,7 @@ export class ActivitySummary {
 
   /** Why a search that found no violation has not decided anything. */
   vacuity({ ends }: Counts): Inconclusive | undefined {
-    const { atEnd, until, strict } = this.#settings;
+    const { atEnd, until, strict, faults } = this.#settings;
     if (!this.#made.has("arrive") && !this.#made.has("timer") && !this.#hasSeenResult)
       return {
         cause: "nothingHappened",
@@ -117,8 +123,14 @@ export class ActivitySummary {
         reason: "no run came to an end, so `atEnd` was never checked",
         advice:
           until === Number.POSITIVE_INFINITY
-            ? "let the nodes finish their work, or check with `always`"
-            : "raise `until`, let the code clear its timers, or check with `always`",
+            ? "let the nodes finish their work, or check with `always`, or with `until` and `atUntil`"
+            : "check with `atUntil` what must be true by the time `until`, raise `until`, or let the code clear its timers",
+      };
+    if (this.#unfinished)
+      return {
+        cause: "unfinishedRun",
+        reason: `\`atEnd\` is not true in a run that \`until\` has cut (${this.#unfinished.message.split("\n")[0]})`,
+        advice: `if it must be true by then, rename it to \`atUntil\` to see that run; otherwise raise \`until\`${faults.pause ? ", and set a lower `maxPause`" : ""}`,
       };
     const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
     if (blind === undefined) return strict ? this.#rejection() : undefined;
@@ -165,6 +177,14 @@ export class ActivitySummary {
       assumptions.push(
         `the timers of packages in ${[...this.#idle].join(", ")} stay idle after ${idleRounds} idle rounds`,
       );
+    if (this.#hasFoldedPolls)
+      assumptions.push(
+        "a poll that repeats, and changes only timestamps or a package's own counters, reacts to delays and faults as it did the first time; `reduce: false` tries them in every poll",
+      );
+    if (this.#hasSkippedPolls)
+      assumptions.push(
+        "long idle stretches were polled only about once a minute: the polls in between find nothing, and the code does not count them; `reduce: false` runs every poll",
+      );
     if (this.#merged.size > 0)
       assumptions.push(
         `idle states of ${[...this.#merged].join(", ")} were merged (\`mergeIdle\`): an idle node's behaviour depends only on the data that its result can reach`,
@@ -210,6 +230,7 @@ export class ActivitySummary {
       ["fail", "no node makes a call"],
       ["late", "no timer runs while other work is pending"],
       ["outage", "no node connects to a `postgres` or `redis` store"],
+      ["pause", "no node has work in progress"],
     ] as const)
       if (faults[fault] && !this.#made.has(fault)) warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
     if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)

@@ -7,6 +7,7 @@ import type { CheckedSystem } from "./checked-system.ts";
 import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
+import type { LongPolling } from "./polling/long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 import type { Run } from "./run.ts";
 
@@ -17,6 +18,7 @@ const stepBudget = { perState: 10, most: 50_000 };
 
 export class BudgetedSearch implements Search {
   readonly #exhaustive: Search;
+  readonly #polling: LongPolling;
   readonly #settings: Settings;
   readonly #newSystem: (seed: number) => CheckedSystem;
   readonly #seconds: () => number;
@@ -26,12 +28,14 @@ export class BudgetedSearch implements Search {
   /** `newSystem` creates a system without reductions, and `seconds` returns the time that has been used. */
   constructor(
     exhaustive: Search,
+    polling: LongPolling,
     settings: Settings,
     newSystem: (seed: number) => CheckedSystem,
     seconds: () => number,
   ) {
     this.#exhaustive = exhaustive;
     this.#active = exhaustive;
+    this.#polling = polling;
     this.#settings = settings;
     this.#newSystem = newSystem;
     this.#seconds = seconds;
@@ -62,6 +66,7 @@ export class BudgetedSearch implements Search {
     const search = this.#exhaustive.run();
     let next = search.next();
     for (; !next.done; next = search.next()) {
+      yield* this.#polling.look(this.#exhaustive);
       const isDue =
         !this.#runs &&
         Number.isFinite(maxTime) &&
@@ -73,6 +78,7 @@ export class BudgetedSearch implements Search {
       yield;
     }
     const finding = next.value;
+    if (finding) yield* this.#polling.look(this.#exhaustive, finding);
     if (!finding || "failure" in finding || finding.cause !== "maxStates" || this.#runs) return finding;
     return (
       (yield* this.#sample(Math.min(stepBudget.perState * this.counts.states, stepBudget.most), maxTime)) ?? finding

@@ -6,9 +6,10 @@ import type { ModelFollower } from "./model/follower.ts";
 import type { Observation } from "./model/projections.ts";
 import type { NodeMove } from "./node-column.ts";
 import { Observer } from "./observer.ts";
-import type { Settings, WorldFunction } from "./options.ts";
+import type { ConditionName, Settings } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { describeArguments, errorSite } from "./runtime/index.ts";
+import type { SearchPlan } from "./search-plan.ts";
 import { awaitedStatement } from "./servers/index.ts";
 import { UnexplorableError } from "./stores/index.ts";
 import { System, type SystemOptions } from "./system.ts";
@@ -17,24 +18,35 @@ import { type Failure, messageOf, sourceOf } from "./violations.ts";
 export class CheckedSystem {
   readonly system: System;
   readonly seed: number;
+  readonly plan: SearchPlan;
+  /** What the searches have seen of idle polls, and what they have left out (see `polling/`). */
+  readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
+  /** The first failure of `atEnd` in a row that `until` has cut. */
+  unfinished: Failure | undefined;
   readonly observers: readonly Observer<unknown>[];
   /** The progress of the row that `examine` saw last. */
   progress: Progress = "running";
   readonly #always: Observer<Failure | null> | undefined;
   readonly #atEnd: Observer<Failure | null> | undefined;
+  readonly #atUntil: Observer<Failure | null> | undefined;
+  readonly #until: number;
   readonly #projection: Observer<Observation> | undefined;
   readonly #follower: ModelFollower | undefined;
 
   constructor(settings: Settings, options: SystemOptions, follower: ModelFollower | undefined) {
     const system = new System(settings, options);
-    const check = (kind: "always" | "atEnd", fn: WorldFunction | undefined) => {
+    const check = (kind: ConditionName) => {
+      const fn = settings[kind];
       const condition = fn && new Condition(kind, fn, settings.strict, options.plan);
       return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
     };
     this.system = system;
     this.seed = options.seed;
-    this.#always = check("always", settings.always);
-    this.#atEnd = check("atEnd", settings.atEnd);
+    this.plan = options.plan;
+    this.#always = check("always");
+    this.#atEnd = check("atEnd");
+    this.#atUntil = check("atUntil");
+    this.#until = settings.until;
     this.#follower = follower;
     this.#projection =
       follower &&
@@ -42,7 +54,9 @@ export class CheckedSystem {
         if (settled.ok) return follower.observationOf(settled.value);
         throw new UnexplorableError(`\`as\` throws ${messageOf(settled.error)}`, errorSite(settled.error));
       });
-    this.observers = [this.#always, this.#atEnd, this.#projection].filter((observer) => observer !== undefined);
+    this.observers = [this.#always, this.#atEnd, this.#atUntil, this.#projection].filter(
+      (observer) => observer !== undefined,
+    );
   }
 
   initialRow(): Row {
@@ -58,8 +72,11 @@ export class CheckedSystem {
     const failure = this.#always?.of(row);
     if (failure) return failure;
     this.progress = system.enabled.list(row);
-    if (this.progress !== "end") return undefined;
-    return this.#deadlockIn(row) ?? this.#atEnd?.of(row) ?? undefined;
+    if (this.progress === "running") return undefined;
+    if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
+    const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
+    // Nothing happens between this row and `until`, except that keys expire.
+    return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? undefined;
   }
 
   /** Like `System.apply`, and the model follows the step. */

@@ -36,6 +36,8 @@ export interface ClockSetting {
   serverDue(row: Row): number;
   /** The next time at which a key expires on a server. */
   nextExpiry(row: Row): number;
+  /** The next time at which something happens in a row with a paused node. */
+  dueInPause(row: Row): number;
   /** Whether rows that differ only in the time count as one. It must not be asked unless the answer is used. */
   shiftsTime(): boolean;
 }
@@ -67,6 +69,13 @@ export class Clock {
 
   timeOf(row: Row): number {
     return this.#times[row[columns.time]!]!;
+  }
+
+  /** A copy of a row in which the clock shows another time. */
+  rowAt(row: Row, time: number): Row {
+    const copy = row.slice();
+    this.#set(copy, time);
+    return copy;
   }
 
   /** Whether the delayed work of a row may be passed once more. */
@@ -103,9 +112,13 @@ export class Clock {
   pass(row: Row, move: NodeMove): void {
     const now = this.timeOf(row);
     const values = this.#valuesIn(row);
+    const isPaused = row[columns.paused] !== 0;
     let time = now + move.argument;
     if (move.kind === "expire") time = this.#setting.nextExpiry(row);
-    else if (move.kind === "advance") time = Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
+    else if (move.kind === "advance")
+      time = isPaused
+        ? this.#setting.dueInPause(row)
+        : Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
     const isNew = !this.extendsDelay(move);
     if (this.isLate(move)) {
       const { advances, elapsed, horizon } = isNew
@@ -117,7 +130,7 @@ export class Clock {
       if (isNew) row[columns.late]!++;
     }
     // While a node has not returned, time must grow: a run in which it waits forever is no cycle that passes.
-    if (values.every(({ state }) => state.status === "returned") && this.#setting.shiftsTime()) {
+    if (!isPaused && values.every(({ state }) => state.status === "returned") && this.#setting.shiftsTime()) {
       for (const [at, value] of this.#valuesIn(row).entries())
         row[columns.actors + this.#nodes[at]!.index] = this.#nodes[at]!.shifted(value, -time);
       this.#set(row, 0);

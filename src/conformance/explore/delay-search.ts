@@ -2,16 +2,21 @@
  * The delay-bounded search: it runs every schedule that differs from a base order by at most a given number of delays (see
  * `work-queue.ts`). Faults and `random` values are tried wherever they are possible, and cost no delay.
  *
- * Each schedule is followed to its end before the next one begins, so a node is started at most once for each.
+ * Each schedule is followed to its end before the next one begins, so a node is started at most once for each. The
+ * alternatives to its steps are kept back until their round has ended, and are dropped if that round was idle (see
+ * `polling/idle-rounds.ts`).
  */
-import { cached } from "../../base/source/index.ts";
 import { Interner, IntList, type Pausable, VisitedRows } from "../search/index.ts";
+import { Agenda, delayRank, faultRank, priorityByLevel, priorityByRank } from "./agenda.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
-import { columns, faultNames, type Row } from "./rows.ts";
+import { firstStretch, type Stretch, stretchAfter } from "./polling/idle-rounds.ts";
+import { skipFrom, uncountedSteps } from "./polling/poll-skips.ts";
+import { lastStepOf, type Step } from "./polling/step-changes.ts";
+import { faultsIn, type Row } from "./rows.ts";
 import { Run } from "./run.ts";
 import { StateLimit } from "./state-limit.ts";
 import {
@@ -25,6 +30,17 @@ import {
   workKeyOf,
 } from "./work-queue.ts";
 
+export interface DelayOptions {
+  /** The number of delays. With infinity, one base order reaches every state. */
+  readonly bound: number;
+  /** A run of this many steps is taken to have no end, unless `maxDepth` is given. */
+  readonly endlessDepth?: number;
+  /** Whether idle rounds are folded and skipped (default: unless `reduce` is false). */
+  readonly folds?: boolean;
+  /** Ends the search after this many schedules. They have one base order, and their faults are spread over the run. */
+  readonly sample?: number;
+}
+
 /** A step that the search has yet to take. */
 interface Branch {
   readonly order: BaseOrder;
@@ -33,19 +49,30 @@ interface Branch {
   readonly move: NodeMove | undefined;
   /** Selects the move's `random` values. */
   readonly outcome: number;
-  /** The queue, and the numbers of delays and steps of the schedule, after the move. */
+  /** The queue, and the numbers of delays, faults and steps of the schedule, after the move. */
   readonly queue: WorkQueue;
   readonly delays: number;
+  readonly faults: number;
   readonly depth: number;
 }
 
-const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);
+/** A schedule that begins with a branch, and then follows its base order. */
+interface Schedule {
+  readonly branch: Branch;
+  readonly priority: number;
+  /** The rounds before the branch. The first `taken` steps of `round` lie between them and the branch. */
+  readonly stretch: Stretch;
+  readonly round: readonly Step[];
+  readonly taken: number;
+}
 
 export class DelaySearch implements Search {
   readonly counts = new Counts();
   readonly #checked: CheckedSystem;
   readonly #settings: Settings;
   readonly #bound: number;
+  readonly #folds: boolean;
+  readonly #sample: number | undefined;
   readonly #maxDepth: number;
   readonly #limit: StateLimit;
   /** A state is a row, followed by the number of its base order and queue. */
@@ -54,46 +81,47 @@ export class DelaySearch implements Search {
   readonly #moves: (NodeMove | undefined)[] = [];
   readonly #outcomes = new IntList();
   readonly #queues = new Interner<undefined>();
-  /**
-   * The branches at which schedules begin, by their sum of delays and faults. Lower sums run first. A row includes its
-   * faults, so each state is first reached with its fewest delays, and a schedule that reaches it again can stop there.
-   */
-  readonly #levels = new Map<number, Branch[]>();
+  readonly #agenda = new Agenda<Schedule>();
   /** By number of delays: how many schedules are known, and how many of them have passed. */
   readonly #tally: { known: number; passed: number }[] = [];
   /** The state that is being checked or left. */
   #index = -1;
 
-  /** `bound` is the number of delays. A run of `endlessDepth` steps is taken to have no end, unless `maxDepth` is given. */
-  constructor(checked: CheckedSystem, settings: Settings, bound: number, endlessDepth = defaultMaxDepth) {
+  constructor(checked: CheckedSystem, settings: Settings, options: DelayOptions) {
+    const { bound, endlessDepth = defaultMaxDepth, folds = settings.reduce !== false, sample } = options;
     this.#checked = checked;
     this.#settings = settings;
     this.#bound = bound;
+    this.#folds = folds;
+    this.#sample = sample;
     this.#maxDepth = settings.maxDepth ?? endlessDepth;
     this.#limit = new StateLimit(checked.system, settings);
     this.#states = new VisitedRows(checked.system.width + 1);
-    for (const order of baseOrders)
-      this.#postpone({ order, parent: -1, move: undefined, outcome: 0, queue: [], delays: 0, depth: 0 }, 0);
+    for (const order of sample === undefined && Number.isFinite(bound) ? baseOrders : [baseOrders[0]]) {
+      const branch = { order, parent: -1, move: undefined, outcome: 0, queue: [], delays: 0, faults: 0, depth: 0 };
+      this.#postpone({ branch, priority: 0, stretch: firstStretch, round: [], taken: 0 });
+    }
   }
 
   /** The highest bound within which every schedule has passed. Undefined while a schedule without delays is left. */
   get covered(): CoveredBound | undefined {
-    const open = this.#tally.findIndex(({ known, passed }) => passed < known);
-    if (open === 0) return undefined;
+    const open = this.#tally.findIndex((tally) => tally && tally.passed < tally.known);
+    if (open === 0 || !Number.isFinite(this.#bound)) return undefined;
     const complete = open < 0 ? this.#tally : this.#tally.slice(0, open);
     return { delays: open < 0 ? this.#bound : open - 1, schedules: complete.reduce((sum, one) => sum + one.passed, 0) };
   }
 
   *run(): Pausable<Finding | undefined> {
     let tooLong: { readonly finding: Inconclusive; readonly index: number } | undefined;
-    for (const branch of this.#branches()) {
+    for (const schedule of this.#agenda.drain(this.#sample !== undefined)) {
       // A later schedule may still fail, but endless ones are too slow to try them all.
-      if (tooLong && branch.move && this.#settings.maxDepth === undefined) break;
+      if (tooLong && schedule.branch.move && this.#settings.maxDepth === undefined) break;
+      if (this.counts.runs === this.#sample) break;
       this.counts.runs++;
       // The instances are at the end of the last schedule. Keeping them would only slow down the garbage collector.
       for (const { table } of this.#checked.system.nodes) table.dropInstances();
-      const finding = yield* this.#follow(branch);
-      if (!finding) this.#tally[branch.delays]!.passed++;
+      const finding = yield* this.#follow(schedule);
+      if (!finding) this.#tally[schedule.branch.delays]!.passed++;
       else if ("cause" in finding && finding.cause === "maxDepth") tooLong ??= { finding, index: this.#index };
       else return finding;
     }
@@ -110,65 +138,110 @@ export class DelaySearch implements Search {
     return run;
   }
 
-  /** Also yields the branches that are postponed in the meantime. */
-  *#branches(): Generator<Branch> {
-    for (let level = 0; this.#levels.size > 0; level++) {
-      yield* this.#levels.get(level) ?? [];
-      this.#levels.delete(level);
-    }
-  }
-
-  #postpone(branch: Branch, faults: number): void {
-    cached(this.#levels, branch.delays + faults, () => []).push(branch);
-    this.#tally[branch.delays] ??= { known: 0, passed: 0 };
-    this.#tally[branch.delays]!.known++;
+  #postpone(schedule: Schedule): void {
+    const { delays } = schedule.branch;
+    this.#agenda.add(schedule);
+    this.#tally[delays] ??= { known: 0, passed: 0 };
+    this.#tally[delays]!.known++;
   }
 
   /** Runs one schedule from its branch to its end, or to a known state. */
-  *#follow(first: Branch): Pausable<Finding | undefined> {
-    const { counts } = this;
-    for (let branch: Branch | undefined = first; branch; ) {
+  *#follow(schedule: Schedule): Pausable<Finding | undefined> {
+    const { system, polling } = this.#checked;
+    let { stretch } = schedule;
+    let round = schedule.round.slice(0, schedule.taken);
+    const kept: Schedule[] = [];
+    const keep = (branches: readonly Branch[]) =>
+      kept.push(...branches.map((branch) => ({ ...schedule, branch, stretch, round, taken: round.length })));
+    const release = () => {
+      for (const other of kept.splice(0)) this.#postpone({ ...other, priority: this.#priorityOf(other, schedule) });
+    };
+    let end: Finding | "known" | undefined;
+    for (let branch: Branch | undefined = schedule.branch; branch; ) {
       yield;
-      const row = this.#take(branch);
-      if (!this.#visit(row, branch)) break;
-      if (branch.depth > this.#maxDepth) return depthLimit(this.#settings, this.#maxDepth);
-      const limit = this.#limit.after(counts.states);
-      if (limit) return limit;
-      counts.states++;
-      counts.depth = Math.max(counts.depth, branch.depth);
-      const failure = this.#checked.examine(row);
-      if (failure) return { failure, run: yield* this.current() };
-      counts.addProgress(this.#checked);
-      branch = this.#branchOut(row, branch);
+      const { row, step, outcomes } = this.#take(branch);
+      if (branch.outcome + 1 < outcomes) keep([{ ...branch, outcome: branch.outcome + 1 }]);
+      if (step) round.push(step);
+      end = yield* this.#enter(row, branch, stretch);
+      if (end) break;
+      let [next, ...others] = this.#branchOut(row, branch);
+      // Nothing depends on the last round of a run in which no time has passed.
+      const endsRound = next ? next.move === system.clock.advance : round[0]?.move === system.clock.advance;
+      if (endsRound) {
+        stretch = stretchAfter(system, stretch, round);
+        round = [];
+        polling.mostIdleRounds = Math.max(polling.mostIdleRounds, stretch.idleRounds);
+        if (this.#folds && stretch.isIdle && kept.splice(0).length > 0) polling.hasFolded = true;
+        release();
+      }
+      for (let at = row; endsRound && next && this.#folds; ) {
+        const skip = skipFrom(this.#checked, this.#settings, at, stretch);
+        ({ stretch } = skip);
+        if (skip.moves.length === 0) break;
+        for (const move of skip.moves) {
+          yield;
+          branch = { ...branch, parent: this.#index, move, outcome: 0, depth: branch.depth + 1 };
+          at = this.#take(branch).row;
+          end = yield* this.#enter(at, branch, stretch);
+          if (end) return end === "known" ? undefined : end;
+        }
+        [next, ...others] = this.#branchOut(at, branch);
+      }
+      keep(others);
+      // A state between two rounds keeps its alternatives unless both are idle.
+      if (endsRound && !stretch.isIdle) release();
+      branch = next;
     }
+    release();
+    return end === "known" ? undefined : end;
+  }
+
+  /** `parent` is the schedule of which `other` is an alternative. */
+  #priorityOf(other: Schedule, parent: Schedule): number {
+    const { branch, round, taken } = other;
+    const level = branch.delays + branch.faults;
+    if (level === parent.branch.delays + parent.branch.faults) return parent.priority;
+    const isFault = branch.faults > parent.branch.faults;
+    const rank = isFault ? faultRank(this.#checked.system, [round[taken - 1], round[taken]]) : delayRank;
+    return this.#bound === 0 ? priorityByRank(parent.priority, rank) : priorityByLevel(level, rank);
+  }
+
+  /** Returns the row after a branch, and the number of outcomes of its move. */
+  #take({ parent, move, outcome }: Branch): { readonly row: Row; readonly step?: Step; readonly outcomes: number } {
+    const { system } = this.#checked;
+    this.#index = parent;
+    if (!move) return { row: this.#checked.initialRow(), outcomes: 1 };
+    const [before, row] = [this.#rowAt(parent), system.newRow()];
+    const outcomes = this.#checked.apply(before, move, outcome, row);
+    this.counts.transitions++;
+    return { row, step: lastStepOf(system, before, move, row), outcomes };
+  }
+
+  /** Checks the state after a branch, and lists its moves. Returns why the schedule ends there, if it does. */
+  *#enter(row: Row, branch: Branch, stretch: Stretch): Pausable<Finding | "known" | undefined> {
+    const { counts } = this;
+    const { order, queue, parent, move, outcome, depth } = branch;
+    // A state beyond the depth limit is not stored, so that it cannot hide a shorter path to it.
+    if (depth - uncountedSteps(this.#settings, stretch) > this.#maxDepth)
+      return depthLimit(this.#settings, this.#maxDepth);
+    const queueId = Number.isFinite(this.#bound) ? this.#queues.idOf(`${order} ${queue}`, () => undefined) : 0;
+    if (!this.#states.add(Int32Array.of(...row, queueId), parent)) return "known";
+    this.#index = this.#moves.push(move) - 1;
+    this.#outcomes.set(this.#index, outcome);
+    const limit = this.#limit.after(counts.states);
+    if (limit) return limit;
+    counts.states++;
+    counts.depth = Math.max(counts.depth, depth);
+    const failure = this.#checked.examine(row);
+    if (failure) return { failure, run: yield* this.current() };
+    counts.addProgress(this.#checked);
     return undefined;
   }
 
-  /** Returns the row after a branch, and postpones the other outcomes of its move. */
-  #take(branch: Branch): Row {
-    const { parent, move, outcome } = branch;
-    this.#index = parent;
-    if (!move) return this.#checked.initialRow();
-    const row = this.#checked.system.newRow();
-    const outcomes = this.#checked.apply(this.#rowAt(parent), move, outcome, row);
-    this.counts.transitions++;
-    if (outcome + 1 < outcomes) this.#postpone({ ...branch, outcome: outcome + 1 }, faultsIn(row));
-    return row;
-  }
-
-  /** Returns whether the state after a branch is new. A state beyond the depth limit must not hide a shorter path to it. */
-  #visit(row: Row, { order, queue, parent, move, outcome, depth }: Branch): boolean {
-    if (depth > this.#maxDepth) return true;
-    const queueId = this.#queues.idOf(`${order} ${queue}`, () => undefined);
-    if (!this.#states.add(Int32Array.of(...row, queueId), parent)) return false;
-    this.#index = this.#moves.push(move) - 1;
-    this.#outcomes.set(this.#index, outcome);
-    return true;
-  }
-
-  /** Returns the step with which the schedule leaves the row that was just examined, and postpones all others. */
-  #branchOut(row: Row, { order, queue: before, delays, depth }: Branch): Branch | undefined {
+  /** Returns the step with which the schedule leaves the row that was just examined, followed by all others. */
+  #branchOut(row: Row, { order, queue: before, delays, depth }: Branch): [Branch | undefined, ...Branch[]] {
     const { system } = this.#checked;
+    const { moves, moveCount, regularCount } = system.enabled;
     const enabled = enabledWork(system);
     const queue = updatedQueue(
       before,
@@ -177,7 +250,8 @@ export class DelaySearch implements Search {
       pendingWork(system, row),
       earlyRequests(system, row),
     );
-    const branchOf = (move: NodeMove, delayed: WorkQueue): Branch => {
+    const faults = faultsIn(row);
+    const branchOf = (move: NodeMove, delayed: WorkQueue = []): Branch => {
       const removed = [...delayed, workKeyOf(move)];
       return {
         order,
@@ -186,19 +260,31 @@ export class DelaySearch implements Search {
         outcome: 0,
         queue: [...queue.filter((key) => !removed.includes(key)), ...delayed],
         delays: delays + delayed.length,
+        faults,
         depth: depth + 1,
       };
     };
     const spare = order === "turns" ? 0 : this.#bound - delays;
     const candidates = queue.filter((key) => enabled.has(key)).slice(0, spare + 1);
-    const [next, ...others] = candidates.flatMap((key, at) =>
+    const work = candidates.flatMap((key, at) =>
       enabled.get(key)!.map((move) => branchOf(move, candidates.slice(0, at))),
     );
-    const faults = faultsIn(row);
-    for (const other of others) this.#postpone(other, faults);
-    for (const fault of system.enabled.moves.slice(system.enabled.regularCount, system.enabled.moveCount))
-      this.#postpone(branchOf(fault, []), system.clock.extendsDelay(fault) ? faults : faults + 1);
-    return next;
+    // A pause ends for free when nothing else is left to do at this time. To interrupt other work costs a delay.
+    const cost = Number([...enabled.values()].flat().some((move) => move !== system.clock.advance));
+    const resumes = moves
+      .slice(0, regularCount)
+      .filter(({ kind }) => kind === "resume" && cost <= spare)
+      .map((move) => ({ ...branchOf(move), delays: delays + cost }));
+    // A pause that does not hold the next step could as well begin after it.
+    const injected = moves
+      .slice(regularCount, moveCount)
+      .filter(
+        ({ kind, argument }) =>
+          kind !== "freeze" || work.some(({ move }) => system.pauses.wouldHold(row, argument, move!)),
+      )
+      .map((move) => ({ ...branchOf(move), faults: system.clock.extendsDelay(move) ? faults : faults + 1 }));
+    const [next, ...others] = [...work, ...resumes];
+    return [next, ...others, ...injected];
   }
 
   #rowAt(index: number): Row {

@@ -17,13 +17,15 @@ import type { SearchPlan } from "./search-plan.ts";
 import { closePauses, findShortest, refusalBudget } from "./shortening.ts";
 
 /** The bounded search that precedes an exhaustive one. It ends early if a run is this long, and probably endless. */
-const opening = { delays: 1, endlessDepth: 2000 };
+const opening = { bound: 1, endlessDepth: 2000 };
 /**
  * The opening runs alone for this effort, or this part of `maxTime`. After that, the two searches take turns, so that an
  * opening with many faults cannot hold up a failure that is a few steps from the start.
  */
 const headStart = { effort: 15_000, timeShare: 0.25 };
 const effortPerTurn = 1000;
+/** A bounded search that has folded polls is repeated without that, for this effort, or until this part of `maxTime`. */
+const unfolding = { effort: 1000, timeShare: 0.9 };
 
 /** Whether an error concerns one step only, so that other schedules can still be run. */
 const isLocal = (problem: unknown): boolean => isRefusal(problem) || problem instanceof ModelLimit;
@@ -35,7 +37,7 @@ export class DelaysFirst implements Search {
   readonly #settings: Settings;
   readonly #plan: SearchPlan;
   readonly #seconds: () => number;
-  readonly #bounded: DelaySearch;
+  #bounded: DelaySearch;
   readonly #exhaustive: ExhaustiveSearch;
   #active: DelaySearch | ExhaustiveSearch;
 
@@ -45,10 +47,8 @@ export class DelaysFirst implements Search {
     this.#settings = settings;
     this.#plan = plan;
     this.#seconds = seconds;
-    this.#bounded =
-      settings.delays === undefined
-        ? new DelaySearch(checked, settings, opening.delays, opening.endlessDepth)
-        : new DelaySearch(checked, settings, settings.delays);
+    const bound = plan.foldsPolls ? Number.POSITIVE_INFINITY : settings.delays;
+    this.#bounded = new DelaySearch(checked, settings, bound === undefined ? opening : { bound });
     this.#exhaustive = new ExhaustiveSearch(checked, settings);
     this.#active = this.#bounded;
   }
@@ -62,10 +62,10 @@ export class DelaysFirst implements Search {
   }
 
   *run(): Pausable<Finding | undefined> {
-    const isBounded = this.#settings.delays !== undefined;
+    const isBounded = this.#settings.delays !== undefined || this.#plan.foldsPolls;
     let finding: Finding | undefined;
     try {
-      finding = yield* isBounded ? this.#bounded.run() : this.#runBoth();
+      finding = yield* isBounded ? this.#runBounded() : this.#runBoth();
     } catch (problem) {
       if (this.#active !== this.#bounded || !isLocal(problem)) throw problem;
       // A failure that takes fewer steps than the refused one has priority, as in a breadth-first search.
@@ -84,6 +84,26 @@ export class DelaysFirst implements Search {
     return this.#active.current();
   }
 
+  /** A search that is small enough to be repeated without folding needs no assumption about polls. */
+  *#runBounded(): Pausable<Finding | undefined> {
+    const { delays: bound, reduce, maxTime = Number.POSITIVE_INFINITY } = this.#settings;
+    const { polling } = this.#checked;
+    const folded = this.#bounded;
+    const finding = yield* folded.run();
+    if (finding || bound === undefined || reduce || !(polling.hasFolded || polling.hasSkipped)) return finding;
+    this.#bounded = this.#active = new DelaySearch(this.#checked, this.#settings, { bound, folds: false });
+    const ended = yield* this.#turn(this.#bounded.run(), unfolding.effort, unfolding.timeShare * maxTime);
+    if (ended && (!ended.value || "failure" in ended.value)) return this.#unfolded(ended.value);
+    this.#bounded = this.#active = folded;
+    return undefined;
+  }
+
+  /** Call it with the result of a search that has left out no polls. */
+  #unfolded(finding: Finding | undefined): Finding | undefined {
+    if (!finding) Object.assign(this.#checked.polling, { hasFolded: false, hasSkipped: false });
+    return finding;
+  }
+
   *#runBoth(): Pausable<Finding | undefined> {
     const { maxTime = Number.POSITIVE_INFINITY } = this.#settings;
     const [bounded, exhaustive] = [this.#bounded.run(), this.#exhaustive.run()];
@@ -100,10 +120,10 @@ export class DelaysFirst implements Search {
       }
       this.#active = this.#exhaustive;
       const ended = yield* this.#turn(exhaustive, effortPerTurn);
-      if (ended) return ended.value;
+      if (ended) return this.#unfolded(ended.value);
     }
     this.#active = this.#exhaustive;
-    return yield* exhaustive;
+    return this.#unfolded(yield* exhaustive);
   }
 
   /** Continues the work of the active search for some effort, or until a time. Returns its result if it has ended. */

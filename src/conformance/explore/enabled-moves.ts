@@ -6,6 +6,7 @@ import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Outages } from "./outages.ts";
+import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import { httpMethodOf } from "./runtime/index.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
@@ -18,6 +19,7 @@ interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly outages: Outages;
+  readonly pauses: Pauses;
   readonly http: HttpFailures;
   readonly scheduling: ServerScheduling | undefined;
   valueOf(row: Row, node: NodeColumn): ColumnValue;
@@ -41,7 +43,8 @@ export class EnabledMoves {
 
   /** Fills `moves`. */
   list(row: Row): Progress {
-    const { nodes } = this.#system;
+    const { nodes, pauses } = this.#system;
+    const hasPause = row[columns.paused] !== 0;
     const { faults } = this.#settings;
     const now = this.#system.clock.timeOf(row);
     let due = this.#serverDue(row);
@@ -52,13 +55,17 @@ export class EnabledMoves {
       const value = this.#system.valueOf(row, nodes[at]!);
       const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
       this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
-      if (value.loop === emptyLoop) continue;
+      if (value.loop === emptyLoop || (hasPause && pauses.startOf(row, nodes[at]!.index) !== undefined)) continue;
       if (value.timerAt <= now) this.#enable(timer);
       if (value.loop.resumesAt <= now) this.#enable(immediate);
       due = Math.min(due, value.due);
       if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
       promptCount++;
       promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
+    }
+    if (hasPause) {
+      this.#removeHeld(row, 0);
+      due = this.dueInPause(row);
     }
     if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
     if (this.#system.scheduling?.isTakingTime(row, now) && this.#system.clock.mayElapse(row)) {
@@ -68,8 +75,9 @@ export class EnabledMoves {
     const isBusy = this.moveCount > 0;
     const hasWork = this.moveCount > promptCount;
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
-    const progress = isBusy ? "running" : this.#wait(row, due);
+    const progress = isBusy || hasPause ? "running" : this.#wait(row, due);
     if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
+    if (hasPause) this.#enable(pauses.resumesIn(row, now));
     this.regularCount = this.moveCount;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
@@ -83,7 +91,25 @@ export class EnabledMoves {
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
     if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
+    if (row[columns.pause]! < (faults.pause ?? 0))
+      this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
+    if (hasPause) this.#removeHeld(row, this.regularCount);
     return progress;
+  }
+
+  /** The next time at which something happens while a node is paused. The pause may end at each such time. */
+  dueInPause(row: Row): number {
+    const { clock, pauses, scheduling } = this.#system;
+    const now = clock.timeOf(row);
+    const expiry = scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
+    return Math.min(pauses.dueAfter(row, now), this.#serverDue(row), expiry);
+  }
+
+  /** Removes the moves from this index on that wait for a paused node. */
+  #removeHeld(row: Row, start: number): void {
+    const free = this.moves.slice(start, this.moveCount).filter((move) => !this.#system.pauses.isHeld(row, move));
+    this.moveCount = start;
+    this.#enable(free);
   }
 
   #enable(moves: readonly NodeMove[]): void {
@@ -119,7 +145,7 @@ export class EnabledMoves {
     const hasBudget = row[columns.late]! < faults.late;
     // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
     const isDelayed = ({ kind, call, owner }: NodeMove) =>
-      kind === "timer" || (call ?? this.#system.valueOf(row, owner!)).delay > 0;
+      !owner || kind === "timer" || (call ?? this.#system.valueOf(row, owner)).delay > 0;
     const isFree =
       (mayAdvance || mayExpire) && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row);
     if (!isFree && !hasBudget) return;

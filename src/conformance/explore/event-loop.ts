@@ -142,6 +142,13 @@ export const shiftedLoop = (loop: EventLoop, by: number): EventLoop =>
         resumesAt: loop.resumesAt + by,
       };
 
+export const postponedLoop = (loop: EventLoop, postponed: number, by: number): EventLoop => ({
+  ...loop,
+  timers: loop.timers
+    .map((timer) => (timer.timer === postponed ? { ...timer, due: timer.due + by } : timer))
+    .sort((one, other) => one.due - other.due),
+});
+
 export function keyOfLoop(loop: EventLoop): string {
   if (loop === emptyLoop) return "";
   const { timers, immediates, tasks, isPolling, checking, checks, prompts, resumesAt } = loop;

@@ -21,7 +21,18 @@ export type MoveKind =
   | "advance"
   | "expire"
   | "elapse"
-  | "stall";
+  | "stall"
+  | "freeze"
+  | "resume"
+  | "skip";
+
+/** Postpones a timer that is due at the time `due`. `node` is an index among the stores and nodes. */
+export interface TimerShift {
+  readonly node: number;
+  readonly timer: number;
+  readonly due: number;
+  readonly by: number;
+}
 
 /** The complete effect of a move that changes only its owner's column and its key column. */
 export interface Shortcut {
@@ -35,16 +46,18 @@ export interface Shortcut {
 /** A choice of the search. */
 export class Move<Owner> {
   readonly kind: MoveKind;
-  /** The node whose column enables it: for a call, the caller. Absent if time passes, and for an outage. */
+  /** The node whose column enables it: for a call, the caller. Absent if time passes, and for an outage, a pause or a skip. */
   readonly owner: Owner | undefined;
   readonly call: PendingCall | undefined;
   /**
-   * The length of a stall, the index of the store that has an outage, or the node's number for a timer, an immediate, a task
-   * or an ended connection.
+   * The length of a stall, the index of the store that has an outage or of the node that pauses, or the node's number for a
+   * timer, an immediate, a task or an ended connection.
    */
   readonly argument: number;
   /** The error that a move of the kind `answer` or `fail` gives to an HTTP request. */
   readonly ending: Ending | undefined;
+  /** The timers that a move of the kind `skip` postpones. */
+  shifts: readonly TimerShift[] | undefined = undefined;
   /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
   next: Map<number, number> | undefined = undefined;
   /** The owner's steps, if it runs. */

@@ -14,6 +14,7 @@ import {
   keyOfLoop,
   loopAfter,
   type Phase,
+  postponedLoop,
   shiftedLoop,
 } from "./event-loop.ts";
 import type { Ending } from "./http-failures.ts";
@@ -201,6 +202,10 @@ export class NodeColumn {
 
   shifted(value: ColumnValue, by: number): number {
     return this.#idOf({ ...value, loop: shiftedLoop(value.loop, by) });
+  }
+
+  postponed(value: ColumnValue, timer: number, by: number): number {
+    return this.#idOf({ ...value, loop: postponedLoop(value.loop, timer, by) });
   }
 
   /** The node's part in a call with a callback, which the store has answered with `given`. */

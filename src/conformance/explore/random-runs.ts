@@ -1,6 +1,12 @@
-/** Samples schedules: each seed selects one run. A run that fails is shortened before it is reported. */
+/**
+ * Samples schedules: each seed selects one run. A run that fails is shortened before it is reported.
+ *
+ * Random choices spend the faults early, and seldom hit the few steps at which one matters. So a negative seed, -n, selects
+ * the first n schedules of a search without delays, which places its faults around writes (see `agenda.ts`).
+ */
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
+import { DelaySearch } from "./delay-search.ts";
 import {
   Counts,
   defaultMaxDepth,
@@ -11,6 +17,7 @@ import {
   type Violated,
 } from "./findings.ts";
 import type { Settings } from "./options.ts";
+import { IdleWatch } from "./polling/idle-watch.ts";
 import { Run } from "./run.ts";
 import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
 import { shrink } from "./shortening.ts";
@@ -27,6 +34,8 @@ export class RandomRuns implements Search {
   readonly #settings: Settings;
   readonly #newSystem: (seed: number) => CheckedSystem;
   #run: Run | undefined;
+  /** The search of a negative seed, while it runs. */
+  #placing: DelaySearch | undefined;
   /** Whether the latest run has met a choice that only the second run of a seed makes. */
   #hasLeftOutChoice = false;
 
@@ -38,10 +47,10 @@ export class RandomRuns implements Search {
   *run(): Pausable<Finding | undefined> {
     let unfinished: Finding | undefined;
     for (const { seed, hasAllChoices } of this.#selectedRuns()) {
-      const finding = yield* this.#runSeed(seed, hasAllChoices);
+      const finding = yield* seed < 0 ? this.#place(-seed) : this.#runSeed(seed, hasAllChoices);
       if (finding && "failure" in finding) {
-        this.found = { ...finding, seed };
-        return { ...(yield* shrink(finding)), seed };
+        this.found = { seed, ...finding };
+        return yield* shrink(this.found);
       }
       // A later run may still fail, unless the runs are too long to try them all.
       if (finding && (finding.cause !== "maxDepth" || this.#settings.maxDepth === undefined)) return finding;
@@ -70,25 +79,45 @@ export class RandomRuns implements Search {
 
   *current(): Pausable<Run | undefined> {
     yield;
-    return this.#run;
+    return this.#placing ? yield* this.#placing.current() : this.#run;
   }
 
   /**
    * Each seed first selects a run in which nothing happens during a pause and `late` moves to no expiry, which keeps the
    * seeds in users' tests valid. The seeds whose runs left out such a choice then each select a second run, with all choices.
-   * A seed counts as one run.
+   * A seed counts as one run. If there are faults, a number of seeds begins with as many schedules with placed faults.
    */
   *#selectedRuns(): Generator<{ readonly seed: number; readonly hasAllChoices: boolean }> {
-    const seeds = this.#settings.seeds!;
+    const { seeds = 0, faults } = this.#settings;
+    if (typeof seeds === "number" && Object.values(faults).some(Boolean)) yield { seed: -seeds, hasAllChoices: true };
     const count = typeof seeds === "number" ? seeds : seeds.length;
     const repeated: number[] = [];
     for (let at = 0; at < count; at++) {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
       yield { seed, hasAllChoices: false };
-      if (this.#hasLeftOutChoice) repeated.push(seed);
+      if (seed >= 0 && this.#hasLeftOutChoice) repeated.push(seed);
     }
     for (const seed of repeated) yield { seed, hasAllChoices: true };
+  }
+
+  /** A failure has the seed of its own schedule. */
+  *#place(sample: number): Pausable<Finding | undefined> {
+    const checked = this.#newSystem(0);
+    const search = new DelaySearch(checked, this.#settings, { bound: 0, sample });
+    this.#placing = search;
+    const finding = yield* search.run();
+    [this.#placing, this.#run] = [undefined, undefined];
+    // A sample claims nothing about the faults that it has left out.
+    checked.polling.hasFolded = false;
+    if (finding && "failure" in finding) {
+      Object.assign(this.counts, search.counts);
+      return { ...finding, seed: -search.counts.runs };
+    }
+    // The runs of the positive seeds that follow a number report their own limits.
+    if (typeof this.#settings.seeds === "number") return undefined;
+    for (const count of ["states", "transitions", "ends", "cut"] as const) this.counts[count] += search.counts[count];
+    return finding;
   }
 
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
@@ -113,6 +142,7 @@ export class RandomRuns implements Search {
     const run = new Run(checked);
     this.#run = run;
     this.#hasLeftOutChoice = false;
+    const idle = new IdleWatch(run, this.#settings);
     for (;;) {
       if (counts.states >= maxStates)
         return {
@@ -127,7 +157,8 @@ export class RandomRuns implements Search {
       counts.addProgress(checked);
       const move = scheduler.choose(run);
       if (!move) return undefined;
-      if (run.steps.length >= maxDepth) return depthLimit(this.#settings, maxDepth);
+      if (idle.skipsBefore(move)) continue;
+      if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, scheduler.below);
       this.#hasLeftOutChoice ||=
         run.steps.at(-1)!.storeStep?.isPaused || run.moves.some(({ kind }) => kind === "expire");

@@ -1,7 +1,7 @@
 /**
  * A state of the search is a row of integers:
  *
- *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, idle stretch, violation, model |
+ *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model |
  *       one column per store | one column per node ]
  */
 
@@ -15,11 +15,12 @@ export const columns = {
   outage: 4,
   pause: 5,
   paused: 6,
-  idle: 7,
-  violation: 8,
-  model: 9,
-  actors: 10,
+  violation: 7,
+  model: 8,
+  actors: 9,
 } as const;
 
 /** The faults, each of which has a column that counts it. */
 export const faultNames = ["crash", "fail", "late", "outage", "pause"] as const;
+
+export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);

@@ -8,6 +8,8 @@ import type { NodeStep } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "./outcome.ts";
 import type { PendingCall } from "./pending-calls.ts";
+import { skipMove } from "./polling/poll-skips.ts";
+import { lastStepOf, type Step } from "./polling/step-changes.ts";
 import type { Row } from "./rows.ts";
 import {
   abandoned,
@@ -18,8 +20,8 @@ import {
   type PendingCall as NodeCall,
   type NodeEffect,
 } from "./runtime/index.ts";
-import { arrivalOf, elapseLabel, isPause } from "./saved-failure.ts";
-import type { Answer, StoreStep } from "./stores/index.ts";
+import { arrivalOf, elapseLabel, isPause, shiftsIn, skipLabel } from "./saved-failure.ts";
+import type { Answer } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";
 
@@ -58,15 +60,12 @@ class NodeRecord {
   }
 }
 
-export interface RunStep {
+export interface RunStep extends Step {
   readonly label: string;
-  readonly before: Row;
-  readonly after: Row;
   /** The index of the store or node that takes the step, or -1. */
   readonly actor: number;
-  /** The call that the move is about, and the store's step if it has arrived at one. */
+  /** The call that the move is about. */
   readonly call: NodeCall | undefined;
-  readonly storeStep: StoreStep | undefined;
   /** Whether it runs an immediate, a task or a timeout of 0 that a package has started. */
   readonly isPackageTask: boolean;
   /** Formatting values is slow, and most runs are never shown. */
@@ -95,6 +94,9 @@ function traceAnswer({ ok, value, isPartial }: Answer): TraceAnswer {
   if (!ok) return { error: valueText(value) };
   return decode(value) === undefined ? {} : { value: valueText(value), ...(isPartial && { isPartial }) };
 }
+
+/** Whether the `argument` of a move is the store or node to which it happens. */
+const hasSubject = ({ kind }: NodeMove): boolean => kind === "outage" || kind === "freeze" || kind === "resume";
 
 const randomSuffix = (step: NodeStep | undefined): string =>
   step?.random.length ? ` with random ${step.random.join(", ")}` : "";
@@ -159,7 +161,7 @@ export class Run {
     const arrival = arrivalOf(label);
     if (this.#endedEarly.has(arrival)) return true;
     const wanted = arrival.replace(/ with random [-+e\d., ]+$/, "");
-    const move = this.moves.find((one) => this.labelOf(one) === wanted);
+    const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#skipLabelled(label);
     if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival)) return false;
     if (!isPause(label)) this.skipPauses(move);
     else if (!this.steps.at(-1)!.storeStep?.isBlocked) this.#endedEarly.add(arrival);
@@ -180,7 +182,8 @@ export class Run {
 
   labelOf(move: NodeMove): string {
     const { kind, owner, call } = move;
-    if (kind === "outage") return `${kind} ${this.#system.names[move.argument]}`;
+    if (hasSubject(move)) return `${kind} ${this.#system.names[move.argument]}`;
+    if (kind === "skip") return skipLabel(move.shifts!, this.#system.names);
     if (kind === "elapse") return elapseLabel;
     if (kind === "expire") return "expire the next key";
     if (kind === "disconnect") return `${kind} ${owner!.connectionOf(move)}`;
@@ -210,6 +213,17 @@ export class Run {
       .filter((move) => (move.kind === "timer" || move.kind === "immediate") && named(move))
       .sort((one, other) => this.#timerOf(one).id - this.#timerOf(other).id);
     return first ? label.replace("timer", first.kind) : label;
+  }
+
+  /** A skip is no choice among the moves of a row. It can be taken if nothing is left to do, and its timers are running. */
+  #skipLabelled(label: string): NodeMove | undefined {
+    const system = this.#system;
+    const shifts = this.moves.includes(system.clock.advance) ? shiftsIn(label, system.names) : undefined;
+    const fits = shifts?.every(({ node: index, timer, due }) => {
+      const node = system.nodeAt(index);
+      return node && system.valueOf(this.row, node).loop.timers.some((one) => one.timer === timer && one.due === due);
+    });
+    return fits ? skipMove(shifts!) : undefined;
   }
 
   #timerOf({ owner, argument }: NodeMove): Timer {
@@ -268,7 +282,7 @@ export class Run {
     const actor =
       kind === "arrive" || kind === "lose"
         ? pending!.target
-        : (owner?.index ?? (kind === "outage" ? move.argument : -1));
+        : (owner?.index ?? (hasSubject(move) ? move.argument : -1));
     const event = owner ? this.#eventOf(move, owner, call) : this.#ownerlessEventOf(move, after);
     const timer = kind === "timer" || kind === "immediate" || kind === "task" ? this.#timerOf(move) : undefined;
     const isPackageTask = timer?.delay === 0 && timer.site.isInPackage === true;
@@ -284,12 +298,10 @@ export class Run {
     }
     const describe = () => ({ event: event(), effects: effects.map((effect) => effect()) });
     this.steps.push({
+      ...lastStepOf(this.#system, this.row, move, after),
       label,
-      before: this.row,
-      after,
       actor,
       call: call?.effect,
-      storeStep: lastStoreStep,
       isPackageTask,
       describe,
     });
@@ -298,6 +310,10 @@ export class Run {
 
   #ownerlessEventOf(move: NodeMove, after: Row): () => TraceEvent {
     if (move.kind === "outage") return () => ({ kind: "outage" });
+    if (move.kind === "freeze") return () => ({ kind: "pause" });
+    if (move.kind === "skip") return () => ({ kind: "skip", ms: Math.max(...move.shifts!.map(({ by }) => by)) });
+    const start = this.#system.pauses.startOf(this.row, move.argument);
+    if (move.kind === "resume") return () => ({ kind: "resume", ms: this.#system.timeOf(after) - start! });
     const ms = this.#system.timeOf(after) - this.#system.timeOf(this.row);
     const isStall = move.kind === "stall";
     return () => ({ kind: "time", ms, isStall, isLate: this.#system.clock.isLate(move) });

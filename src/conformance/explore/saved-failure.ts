@@ -1,4 +1,5 @@
 /** The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. */
+import type { TimerShift } from "./moves.ts";
 import { conditionNames } from "./options.ts";
 import type { SavedFailure } from "./outcome.ts";
 
@@ -17,6 +18,25 @@ export const arrivalOf = (label: string): string => label.replace(/^pause /, "ar
 
 /** The millisecond that a request takes. A replay lets requests take time only if its steps have this label. */
 export const elapseLabel = "elapse 1 ms";
+
+/** For example, `skip timer 0 of "worker" from 8000 by 56000`. The shifts of several timers are joined with commas. */
+export const skipLabel = (shifts: readonly TimerShift[], names: readonly string[]): string =>
+  `skip ${shifts.map(({ node, timer, due, by }) => `timer ${timer} of ${JSON.stringify(names[node])} from ${due} by ${by}`).join(", ")}`;
+
+/** The inverse of `skipLabel`. Undefined for any other label. */
+export function shiftsIn(label: string, names: readonly string[]): readonly TimerShift[] | undefined {
+  const quoted = names.map((name) => JSON.stringify(name));
+  const shifts = Array.from(
+    label.matchAll(/timer (\d+) of ("(?:[^"\\]|\\.)*") from ([\d.]+) by ([\d.]+)/g),
+    ([, timer, name, due, by]) => ({
+      node: quoted.indexOf(name!),
+      timer: Number(timer),
+      due: Number(due),
+      by: Number(by),
+    }),
+  );
+  return shifts.length > 0 && skipLabel(shifts, names) === label ? shifts : undefined;
+}
 
 const isHttp = (label: string): boolean => / > (?:http\.|.*\.http:)fetch #/.test(label);
 

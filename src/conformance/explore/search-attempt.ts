@@ -18,6 +18,7 @@ import {
 import { type ModelFollower, modelAdvice, SlowModelSearch } from "./model/follower.ts";
 import { conditionNames, type Settings } from "./options.ts";
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
+import { LongPolling } from "./polling/long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { repetitionIn } from "./repetition.ts";
 import { Replay } from "./replay.ts";
@@ -86,7 +87,7 @@ export class SearchAttempt {
     // After a fix, the steps of a saved failure may rightly change nothing.
     const modelVacuity = this.#input.saved ? undefined : this.#follower?.vacuity;
     const vacuity = verdict.verdict === "holds" && (this.activity.vacuity(this.search!.counts) ?? modelVacuity);
-    this.isVacuous = Boolean(vacuity);
+    this.isVacuous = Boolean(vacuity && vacuity.cause !== "unfinishedRun");
     return vacuity ? { verdict: "inconclusive", ...vacuity } : verdict;
   }
 
@@ -158,10 +159,11 @@ export class SearchAttempt {
     else {
       this.#reduced = this.#newSystem(0, true);
       const search =
-        mode === "bounded" || code.servers.size > 0
+        mode === "bounded" || code.servers.size > 0 || plan.foldsPolls
           ? new DelaysFirst(this.#reduced, settings, plan, seconds)
           : new ExhaustiveSearch(this.#reduced, settings);
-      this.search = mode === "bounded" ? search : new BudgetedSearch(search, settings, nextSystem, seconds);
+      const polling = new LongPolling(this.#reduced, settings);
+      this.search = mode === "bounded" ? search : new BudgetedSearch(search, polling, settings, nextSystem, seconds);
     }
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();
@@ -195,8 +197,13 @@ export class SearchAttempt {
   /** Takes the steps of a counterexample again, without merging, and finds the lines of its statements. */
   *#confirm(violated: Violated): Pausable<Finding> {
     const { run } = violated;
-    const { seed, system } = run.checked;
-    if (!system.reductions.hasMerged && !system.hasServers && !this.#input.plan.makesWholeRuns) return violated;
+    const { seed, system, polling, plan } = run.checked;
+    // Code that counts its polls would be late only because some were skipped.
+    if (violated.failure.kind === "atUntil" && polling.hasSkippedUserPolls) {
+      plan.skipsUserPolls = false;
+      throw new Restart();
+    }
+    if (!system.reductions.hasMerged && !system.hasServers && !plan.makesWholeRuns) return violated;
     const finding = yield* new Replay(this.#newSystem(seed, false, system.hasServers), run.labels).run();
     if (finding && "failure" in finding && finding.run.steps.length <= run.steps.length)
       return { ...violated, ...finding };

@@ -22,6 +22,10 @@ export class SearchPlan {
    */
   makesWholeRuns: boolean;
   covered: CoveredBound | undefined;
+  /** Whether the exhaustive search is made with unlimited delays, so that it can fold idle polls. */
+  foldsPolls = false;
+  /** Whether the polls of the user's own timers may be skipped, like those of packages. */
+  skipsUserPolls = true;
 
   /** Servers read the clock, and requests that share a pool are not independent. */
   constructor({ reduce, delays }: Settings, hasServers: boolean) {

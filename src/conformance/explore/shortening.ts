@@ -60,6 +60,8 @@ function* simplify(
   variantsAt: (labels: readonly string[], at: number) => readonly (readonly string[])[],
 ): Pausable<Violated> {
   const { checked } = violated.run;
+  // A skip was checked only in its own run. In a variant, it might leave out a poll that finds something.
+  if (violated.run.steps.some(({ move }) => move.kind === "skip")) return violated;
   const { kind, node, source } = violated.failure;
   const maxEffort = effortOf(checked.system) + shrinkBudget.effort;
   let best = violated;

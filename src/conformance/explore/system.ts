@@ -11,6 +11,7 @@ import type { CallerEdit, NodeStep } from "./moves.ts";
 import { type ColumnSetting, type ColumnValue, NodeColumn, type NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import { Outages } from "./outages.ts";
+import { Pauses } from "./pauses.ts";
 import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
@@ -64,6 +65,7 @@ export class System {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly outages: Outages;
+  readonly pauses: Pauses;
   readonly enabled: EnabledMoves;
   readonly reductions: Reductions;
   readonly traffic: Traffic;
@@ -76,7 +78,7 @@ export class System {
   /** The store's step in the last move that `apply` made, if a call reached a store. */
   lastStoreStep: StoreStep | undefined;
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
-  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false };
+  readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
   readonly suspectErrors = new Map<string, unknown>();
   readonly #answers = new Interner<NumberedAnswer>();
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
@@ -147,11 +149,13 @@ export class System {
       makesWholeRuns: () => plan.makesWholeRuns || options.findsLines,
       afterStep,
       hasOutages: Boolean(settings.faults.outage),
-      findsLines: options.findsLines,
     };
+    // The order in which faults are tried depends on whose statements they hit. The first run of a node tells that.
+    const ranksFaults = this.hasServers && !options.isTested && Object.values(settings.faults).some(Boolean);
     this.nodes = [...nodes.keys()].map((name) => {
-      const table = new NodeTable(code.runtime, {
+      const table: NodeTable = new NodeTable(code.runtime, {
         name,
+        findsLines: () => options.findsLines || (ranksFaults && table.statistics.steps === 0),
         ...common,
         ...code.optionsOf(name),
         ...reductions.nodeOptions(),
@@ -160,6 +164,7 @@ export class System {
     });
     this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes) : undefined;
     this.outages = new Outages(this.servers, this.nodes, settings.refusals);
+    this.pauses = new Pauses(this.servers, this.nodes, settings);
     this.clock = new Clock(this.nodes, {
       until: settings.until,
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
@@ -167,6 +172,7 @@ export class System {
       shiftsTime: () => reductions.shiftsTime(),
       serverDue: (row) => this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY,
       nextExpiry: (row) => this.scheduling!.expiryAfter(row, this.timeOf(row)),
+      dueInPause: (row) => this.enabled.dueInPause(row),
       deadlineIn: (row, now) =>
         this.stores
           .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
@@ -245,14 +251,8 @@ export class System {
     this.lastStep = undefined;
     this.lastStoreStep = undefined;
     const { owner, kind } = move;
-    if (kind === "outage") {
-      this.made.outage = true;
-      this.outages.begin(target, move, this.timeOf(row));
-      return 1;
-    }
     if (!owner) {
-      this.made.late ||= this.clock.isLate(move);
-      this.clock.pass(target, move);
+      this.#applyOwnerless(target, move);
       return 1;
     }
     const column = columns.actors + owner.index;
@@ -332,6 +332,29 @@ export class System {
       keyValue: target[move.keyColumn]!,
       time: dependsOnTime ? row[columns.time]! : -1,
     });
+  }
+
+  #applyOwnerless(row: Row, move: NodeMove): void {
+    switch (move.kind) {
+      case "outage":
+        this.made.outage = true;
+        this.outages.begin(row, move, this.timeOf(row));
+        break;
+      case "freeze":
+      case "resume":
+        this.made.pause = true;
+        this.pauses.apply(row, move, this.timeOf(row));
+        break;
+      case "skip":
+        for (const { node: index, timer, by } of move.shifts!) {
+          const node = this.nodeAt(index)!;
+          row[columns.actors + index] = node.postponed(this.valueOf(row, node), timer, by);
+        }
+        break;
+      default:
+        this.made.late ||= this.clock.isLate(move);
+        this.clock.pass(row, move);
+    }
   }
 
   /** The store and the node each run the method once, with a throwaway copy of the other. */

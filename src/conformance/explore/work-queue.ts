@@ -36,10 +36,11 @@ export function workKeyOf(move: NodeMove): string {
   return kind === "start" || kind === "crash" ? `${owner.index} ${kind}` : `${owner.index} timer ${argument}`;
 }
 
-/** The regular moves that the system has listed last, by the key of their work. */
+/** The regular moves that the system has listed last, by the key of their work. The end of a pause is no work. */
 export function enabledWork({ enabled: { moves, regularCount } }: System): ReadonlyMap<string, readonly NodeMove[]> {
   const enabled = new Map<string, NodeMove[]>();
-  for (const move of moves.slice(0, regularCount)) cached(enabled, workKeyOf(move), () => []).push(move);
+  for (const move of moves.slice(0, regularCount))
+    if (move.kind !== "resume") cached(enabled, workKeyOf(move), () => []).push(move);
   return enabled;
 }
 

@@ -104,7 +104,7 @@ export class NodeInstance {
     this.#code = { main, show };
     const fileUser = incarnation === 0 ? this.#who : `${this.#who} after crash ${incarnation}`;
     this.process = new NodeProcess(options, options.directory && fileUser);
-    this.#lines = options.findsLines ? new StatementLines() : undefined;
+    this.#lines = options.findsLines?.() ? new StatementLines() : undefined;
     this.#connections =
       options.routes &&
       new OpenConnections(options.routes, {

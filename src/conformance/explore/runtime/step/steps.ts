@@ -153,8 +153,8 @@ export interface NodeOptions extends ProcessOptions {
   readonly routes?: ReadonlyMap<number, Route> | undefined;
   /** Whether the servers may refuse and end connections (default false). */
   readonly hasOutages?: boolean | undefined;
-  /** Whether to find the user's line for each statement, which is slow. */
-  readonly findsLines?: boolean | undefined;
+  /** Whether an instance that starts now finds the user's line for each statement, which is slow. */
+  readonly findsLines?: (() => boolean) | undefined;
   /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */
   readonly loadCode?: ((process: NodeProcess) => NodeCode | Promise<NodeCode>) | undefined;
   /** Numbers the lanes of requests from 1. If it is set, a table merges the orders of independent requests. */

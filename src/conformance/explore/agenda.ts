@@ -1,0 +1,48 @@
+/** The schedules that a delay-bounded search has yet to run, in the order in which it runs them. */
+import { cached } from "../../base/source/index.ts";
+import { effectOf, type Step } from "./polling/step-changes.ts";
+import type { System } from "./system.ts";
+
+/** Faults are tried first around the writes of the user's own code, then around other writes, and then elsewhere. */
+const ranks = { user: 0, package: 1, none: 2 };
+export const delayRank = ranks.package;
+
+/** `neighbours` are the steps before and after the fault in the schedule without it. */
+export const faultRank = (system: System, neighbours: readonly (Step | undefined)[]): number =>
+  Math.min(...neighbours.map((step) => ranks[step ? effectOf(system, step) : "none"]));
+
+/**
+ * The priority of a schedule whose last delay or fault has this rank. `level` is its sum of delays and faults, and lower
+ * levels run first. A row includes its faults, so each state is then first reached with its fewest delays, and a schedule
+ * that reaches it again can stop there.
+ */
+export const priorityByLevel = (level: number, rank: number): number => 3 * level + rank;
+
+/** Without delays any order is complete, so two faults at the user's writes precede one that is elsewhere. */
+export const priorityByRank = (parent: number, rank: number): number => parent + 3 ** rank;
+
+/** The order 0, 1/2, 1/4, 3/4, 1/8, …, in which each prefix is spread over the whole list. */
+function spread<Item>(items: readonly Item[]): Item[] {
+  const order = new Set<Item>();
+  for (let parts = 1; order.size < items.length; parts *= 2)
+    for (let part = 0; part < parts; part++) order.add(items[Math.floor((part * items.length) / parts)]!);
+  return [...order];
+}
+
+export class Agenda<Item extends { readonly priority: number }> {
+  readonly #items = new Map<number, Item[]>();
+
+  /** The item's priority must not be lower than that of the item that `drain` has yielded last. */
+  add(item: Item): void {
+    cached(this.#items, item.priority, () => []).push(item);
+  }
+
+  /** Also yields the items that are added in the meantime. Those of one priority come in order, unless `isSpread`. */
+  *drain(isSpread: boolean): Generator<Item> {
+    for (let priority = 0; this.#items.size > 0; priority++) {
+      if (isSpread) this.#items.set(priority, spread(this.#items.get(priority) ?? []));
+      yield* this.#items.get(priority) ?? [];
+      this.#items.delete(priority);
+    }
+  }
+}

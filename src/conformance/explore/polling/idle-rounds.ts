@@ -1,0 +1,134 @@
+/**
+ * Recognizes the rounds of a run that only poll (decision 0085). A round begins when the clock advances with nothing else
+ * to do, and lasts until the next such advance.
+ *
+ *     claim, handle, finish | poll | poll | poll | clean up | poll | claim, handle, finish | poll | poll
+ *     significant             new    idle   idle   new        idle   significant             new    idle
+ *
+ * A round is significant if it has a fault or changes data. It is idle if each of its steps has occurred since the last
+ * significant round. Timestamps are ignored, so a heartbeat is idle. So is the housekeeping of a package: a request that
+ * no timer of the user's has started, and that changes the same parts of a server's data as in an earlier round.
+ */
+import { wireProtocols } from "../../databases/index.ts";
+import type { ColumnValue, NodeColumn } from "../node-column.ts";
+import { columns, faultsIn } from "../rows.ts";
+import { bytesOf } from "../servers/index.ts";
+import { withoutTimes } from "../stores/index.ts";
+import type { System } from "../system.ts";
+import { changedPaths, replyOf, type Step } from "./step-changes.ts";
+
+/** What a run has done up to the end of a round. It is immutable. */
+export interface Stretch {
+  /** Whether that round was idle. */
+  readonly isIdle: boolean;
+  /** The signatures of all steps of the run that have changed data, and the number of steps in its idle rounds. */
+  readonly writes: ReadonlySet<string>;
+  readonly idleSteps: number;
+  /** The time of the last significant round. All fields below start again there. */
+  readonly since: number;
+  readonly signatures: ReadonlySet<string>;
+  readonly idleRounds: number;
+  /** By `timerKey`, how often a timer has polled, and how often one was cleared, in idle rounds. */
+  readonly polled: ReadonlyMap<string, number>;
+  readonly cleared: ReadonlyMap<string, number>;
+  /** The time before which no polls are skipped. */
+  readonly skipsFrom: number;
+}
+
+export const firstStretch: Stretch = {
+  isIdle: false,
+  writes: new Set(),
+  idleSteps: 0,
+  since: 0,
+  signatures: new Set(),
+  idleRounds: 0,
+  polled: new Map(),
+  cleared: new Map(),
+  skipsFrom: 0,
+};
+
+export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>
+  state.timers.find((one) => one.timer === timer)?.site.isInPackage ?? true;
+
+/** Equal for the timers that one line sets with about the same delay, which allows for jitter. */
+export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: number): string {
+  const { file, line } = state.timers.find((one) => one.timer === timer)?.site ?? {};
+  const delay = loop.timers.find((one) => one.timer === timer)?.delay ?? 0;
+  return `${node.index} ${file}:${line} ${Math.round(Math.log2(delay + 1))}`;
+}
+
+/** The stretch after a round with these steps. */
+export function stretchAfter(system: System, stretch: Stretch, steps: readonly Step[]): Stretch {
+  const isUsers = steps.some(
+    ({ before, move }) => move.kind === "timer" && !isPackageTimer(system.valueOf(before, move.owner!), move.argument),
+  );
+  const signatures: string[] = [];
+  const newWrites: string[] = [];
+  let isSignificant = false;
+  for (const step of steps) {
+    const paths = changedPaths(system, step);
+    const signature = `${signatureOf(system, step, isUsers)} ${paths}`;
+    signatures.push(signature);
+    if (paths.length > 0 && !stretch.writes.has(signature)) newWrites.push(signature);
+    const mayBeHousekeeping = !isUsers && (!step.storeStep || replyOf(step));
+    isSignificant ||= (paths.length > 0 && !mayBeHousekeeping) || isDisturbed(step) || changesResult(system, step);
+  }
+  if (isSignificant || newWrites.length > 0) {
+    const writes = new Set([...stretch.writes, ...newWrites]);
+    return { ...firstStretch, writes, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
+  }
+  if (signatures.some((signature) => !stretch.signatures.has(signature)))
+    return { ...stretch, isIdle: false, signatures: new Set([...stretch.signatures, ...signatures]) };
+  return {
+    ...stretch,
+    ...timerCountsAfter(system, stretch, steps),
+    isIdle: true,
+    idleRounds: stretch.idleRounds + 1,
+    idleSteps: stretch.idleSteps + steps.length,
+  };
+}
+
+const isDisturbed = ({ before, after }: Step): boolean =>
+  faultsIn(before) !== faultsIn(after) || before[columns.paused] !== after[columns.paused];
+
+const changesResult = (system: System, { before, after }: Step): boolean =>
+  system.nodes.some((node) => {
+    const [old, value] = [system.valueOf(before, node), system.valueOf(after, node)];
+    return old.state.status !== value.state.status || !node.table.showsSameData(old.local, value.local);
+  });
+
+/** Equal for steps that do the same. Packages number their requests and measure themselves, so their numbers are ignored. */
+function signatureOf(system: System, step: Step, isUsers: boolean): string {
+  const { kind, owner, call, argument } = step.move;
+  if (!owner) return kind;
+  if (kind === "timer") return timerKey(owner, system.valueOf(step.before, owner), argument);
+  const head = `${owner.index} ${kind} ${call?.target} ${call?.request.method}`;
+  if (!call?.request.connection) return `${head} ${withoutTimes(`${call?.request.args} ${call?.answer?.value}`)}`;
+  const reply = replyOf(step);
+  if (!reply || call.request.method !== "send") return head;
+  const { text, parameters } = wireProtocols[system.servers[call.target]!.search.server.kind].describe(
+    bytesOf(call.request),
+    [],
+  );
+  const exchange = withoutTimes(`${text} ${parameters} ${reply.summary}`);
+  return `${head} ${reply.isBlocked} ${isUsers ? exchange : exchange.replace(/\d[\d.]*/g, "0")}`;
+}
+
+/** A timer of the user's polls only if it makes a call. One that does not probably counts something in memory. */
+function timerCountsAfter(
+  system: System,
+  stretch: Stretch,
+  steps: readonly Step[],
+): Pick<Stretch, "polled" | "cleared"> {
+  const [polled, cleared] = [new Map(stretch.polled), new Map(stretch.cleared)];
+  const count = (counts: Map<string, number>, key: string) => counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const { before, move, effects } of steps) {
+    const node = (move.kind === "arrive" && system.nodeAt(move.call!.target)) || move.owner;
+    if (!node) continue;
+    const value = system.valueOf(before, node);
+    if (move.kind === "timer" && (isPackageTimer(value, move.argument) || effects.some(({ kind }) => kind === "call")))
+      count(polled, timerKey(node, value, move.argument));
+    for (const effect of effects) if (effect.kind === "clearTimer") count(cleared, timerKey(node, value, effect.timer));
+  }
+  return { polled, cleared };
+}

@@ -1,0 +1,121 @@
+/**
+ * Skips polls in a long idle stretch, by postponing their timers for whole periods (decision 0085). A skip lasts at most a
+ * minute, and ends before any other timer, timeout or expiry. The polls after it are run ahead of time, and the skip is
+ * used only if they are idle too. So the poll that finds a job runs at the same time as without skips.
+ */
+import type { CheckedSystem } from "../checked-system.ts";
+import { isRefusal } from "../findings.ts";
+import { Move, type TimerShift } from "../moves.ts";
+import type { NodeColumn, NodeMove } from "../node-column.ts";
+import type { Settings } from "../options.ts";
+import type { Row } from "../rows.ts";
+import { isPackageTimer, type Stretch, stretchAfter, timerKey } from "./idle-rounds.ts";
+import { lastStepOf, type Step } from "./step-changes.ts";
+
+/**
+ * Skips begin after this many idle rounds. Those of a package's timers begin earlier, once the stretch has lasted longer
+ * than a loop that counts its retries usually does.
+ */
+const skipsAfter = { rounds: 500, packageRounds: 50, packageMs: 120_000 };
+const maxSkipMs = 60_000;
+/** A timer is known to poll, or to be a timeout that each poll clears, after it has done so this often. */
+const minRepeats = 3;
+const maxStepsAfterSkip = 500;
+
+export interface Skip {
+  /** The skip, and the rounds after it. It is empty if no polls are skipped. */
+  readonly moves: readonly NodeMove[];
+  /** The stretch with which the run goes on. */
+  readonly stretch: Stretch;
+}
+
+export const skipMove = (shifts: readonly TimerShift[]): NodeMove =>
+  Object.assign(new Move<NodeColumn>("skip"), { shifts });
+
+/** The time up to which a run is known to go on: `until`, or the end of a pause. It may be infinite. */
+const horizonOf = ({ system }: CheckedSystem, { until }: Settings, row: Row): number =>
+  Math.min(until, system.pauses.endIn(row));
+
+/** The default depth limit stops runs without an end. Idle rounds do not count towards it if `until` ends them. */
+export const uncountedSteps = ({ maxDepth, until }: Settings, { idleSteps }: Stretch): number =>
+  maxDepth === undefined && Number.isFinite(until) ? idleSteps : 0;
+
+/** Call it between two rounds. It overwrites `system.enabled`. */
+export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, stretch: Stretch): Skip {
+  const { system, plan } = checked;
+  const now = system.timeOf(row);
+  const horizon = horizonOf(checked, settings, row);
+  const isLong = stretch.idleRounds >= skipsAfter.rounds;
+  const mayBegin =
+    isLong || (stretch.idleRounds >= skipsAfter.packageRounds && now - stretch.since >= skipsAfter.packageMs);
+  if (!mayBegin || !stretch.isIdle || now < stretch.skipsFrom || !Number.isFinite(horizon))
+    return { moves: [], stretch };
+  const timers = system.nodes.flatMap((node) => {
+    const value = system.valueOf(row, node);
+    const isPaused = system.pauses.startOf(row, node.index) !== undefined;
+    return value.loop.timers.flatMap(({ timer, due, delay }) => {
+      if (due <= now) return [];
+      const key = timerKey(node, value, timer);
+      const isUsers = !isPackageTimer(value, timer);
+      const mayMove = !isPaused && delay > 0 && (!isUsers || (isLong && plan.skipsUserPolls));
+      const polls = mayMove && (stretch.polled.get(key) ?? 0) >= minRepeats;
+      const isTimeout = mayMove && !stretch.polled.has(key) && (stretch.cleared.get(key) ?? 0) >= minRepeats;
+      return { node: node.index, timer, due, delay, isUsers, polls, isTimeout };
+    });
+  });
+  const end = Math.min(
+    horizon,
+    now + Math.min(maxSkipMs, now - stretch.since),
+    system.scheduling?.dueAfter(row, now) ?? horizon,
+    system.scheduling?.expiryAfter(row, now) ?? horizon,
+    ...timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due)),
+  );
+  const moved = timers
+    .map((timer) => ({ ...timer, by: (Math.ceil((end - timer.due) / timer.delay) - 1) * timer.delay }))
+    .filter(({ polls, by }) => polls && by > 0);
+  if (moved.length === 0) return { moves: [], stretch };
+  const longest = Math.max(...moved.map(({ by }) => by));
+  const timeouts = timers.filter(({ isTimeout }) => isTimeout).map((timer) => ({ ...timer, by: longest }));
+  const skip = skipMove([...moved, ...timeouts].map(({ node, timer, due, by }) => ({ node, timer, due, by })));
+  const after = idleMovesAfter(checked, row, skip, stretch, Math.max(...moved.map(({ due, by }) => due + by)));
+  // Running ahead in vain costs a replay of the whole run, so the next try waits until the stretch has doubled.
+  if (!after) return { moves: [], stretch: { ...stretch, skipsFrom: 2 * end - stretch.since } };
+  checked.polling.hasSkipped = true;
+  checked.polling.hasSkippedUserPolls ||= moved.some(({ isUsers }) => isUsers);
+  return after;
+}
+
+/** Takes a skip, and the rounds up to the time `end`. Undefined if one of them is not idle, or fails. */
+function idleMovesAfter(
+  checked: CheckedSystem,
+  start: Row,
+  skip: NodeMove,
+  first: Stretch,
+  end: number,
+): Skip | undefined {
+  const { system } = checked;
+  const moves: NodeMove[] = [];
+  let [row, stretch, round] = [start, first, [] as Step[]];
+  try {
+    for (let move: NodeMove | undefined = skip; moves.length < maxStepsAfterSkip; ) {
+      const after = system.newRow();
+      checked.apply(row, move!, 0, after);
+      moves.push(move!);
+      if (move !== skip) round.push(lastStepOf(system, row, move!, after));
+      row = after;
+      if (checked.examine(row)) return undefined;
+      const enabled = system.enabled.moves.slice(0, system.enabled.regularCount);
+      move =
+        enabled.find(({ owner, kind }) => owner && kind !== "timer") ?? enabled.find(({ kind }) => kind !== "resume");
+      if ((move && move !== system.clock.advance) || round.length === 0) continue;
+      stretch = stretchAfter(system, stretch, round);
+      round = [];
+      if (!stretch.isIdle) return undefined;
+      if (!move || system.timeOf(row) >= end) return { moves, stretch };
+    }
+  } catch (problem) {
+    // If the run without the skip has the same problem, the search meets it there.
+    if (!isRefusal(problem)) throw problem;
+  }
+  return undefined;
+}

@@ -1,0 +1,79 @@
+/** Tells what a step has changed in the stores, and whose code has asked for it. */
+import { packageOf } from "../../interception/index.ts";
+import type { NodeMove } from "../node-column.ts";
+import type { TraceChange } from "../outcome.ts";
+import { columns, type Row } from "../rows.ts";
+import type { NodeEffect } from "../runtime/index.ts";
+import type { ServerTable, ServerTableStep } from "../servers/index.ts";
+import { type StoreStep, withoutTimes } from "../stores/index.ts";
+import type { System } from "../system.ts";
+import { changesOf, maxChanges } from "../value-changes.ts";
+
+/** A move that has been taken. */
+export interface Step {
+  readonly before: Row;
+  readonly move: NodeMove;
+  readonly after: Row;
+  /** The store's step, if a call has arrived at one. */
+  readonly storeStep: StoreStep | undefined;
+  /** What the node has done, if one has run. */
+  readonly effects: readonly NodeEffect[];
+}
+
+/** Describes the move that the system has just applied. */
+export const lastStepOf = ({ lastStep, lastStoreStep }: System, before: Row, move: NodeMove, after: Row): Step => ({
+  before,
+  move,
+  after,
+  storeStep: lastStoreStep,
+  effects: lastStep?.effects ?? [],
+});
+
+export const replyOf = ({ storeStep }: Step): ServerTableStep["reply"] | undefined =>
+  (storeStep as ServerTableStep | undefined)?.reply;
+
+/** Whether a step has changed the data of a store. It runs no code and asks no server. */
+function writesTo(system: System, step: Step, store: number): boolean {
+  const changes = step.move.call?.target === store ? replyOf(step)?.changes : undefined;
+  return changes ? changes.length > 0 : system.viewIdOf(step.before, store) !== system.viewIdOf(step.after, store);
+}
+
+/** What a step does to others: a write by the user's own code, a write by a package, or neither. */
+export function effectOf(system: System, step: Step): "user" | "package" | "none" {
+  const { kind, owner, call } = step.move;
+  if (kind !== "arrive") return "none";
+  if (!system.nodeAt(call!.target) && !writesTo(system, step, call!.target)) return "none";
+  if (!call!.request.connection) return "user";
+  const file = system.valueOf(step.before, owner!).state.calls.find((one) => one.call === call!.call)?.site.file;
+  return file !== undefined && packageOf(file) === undefined ? "user" : "package";
+}
+
+/** The parts of the stores that a step has changed. Parts in which only a timestamp has changed are left out. */
+export function changedPaths(system: System, step: Step): readonly string[] {
+  return system.stores.flatMap(({ name }, store) => {
+    if (!writesTo(system, step, store)) return [];
+    const server = system.servers[store];
+    if (server) return pathsOf(replyOf(step)?.changes ?? entryChanges(system, server, step, store));
+    const changes = changesOf(name, system.viewOf(step.before, store), system.viewOf(step.after, store), undefined);
+    // The list leaves out private fields, and has a limit.
+    return changes.length === 0 || changes.length >= maxChanges ? name : pathsOf(changes);
+  });
+}
+
+/** A part that holds nothing but a timestamp counts like an absent one, so that a marker with an expiry is no change. */
+const timeless = (text = ""): string => withoutTimes(text).replace(/^"?T"?$/, "");
+
+const pathsOf = (changes: readonly TraceChange[]): readonly string[] =>
+  changes.flatMap(({ path, before, after }) => (timeless(before) === timeless(after) ? [] : path));
+
+function entryChanges(system: System, server: ServerTable, step: Step, store: number): readonly TraceChange[] {
+  const [before, after] = [step.before, step.after].map((row) => {
+    const entries = server.search.entries(server.stateOf(row[columns.actors + store]!), system.timeOf(row));
+    return new Map(entries.map(({ name, json }) => [name, json]));
+  });
+  return Array.from(new Set([...before!.keys(), ...after!.keys()]), (path) => ({
+    path,
+    before: before!.get(path) ?? "",
+    after: after!.get(path) ?? "",
+  }));
+}
