@@ -1,25 +1,47 @@
 /** The schedules that a delay-bounded search has yet to run, in the order in which it runs them. */
 import { cached } from "../../base/source/index.ts";
-import { effectOf, type Step } from "./polling/step-changes.ts";
+import { packageOf } from "../interception/index.ts";
+import { isWrite, type Step } from "./step-changes.ts";
 import type { System } from "./system.ts";
 
 /** Faults are tried first around the writes of the user's own code, then around other writes, and then elsewhere. */
-const ranks = { user: 0, package: 1, none: 2 };
+const ranks = { user: 0, package: 2, none: 3 };
+export const userRank = ranks.user;
+/** What is left of the schedules without delays and faults, in code that polls. */
+export const restRank = 1;
 export const delayRank = ranks.package;
 
-/** `neighbours` are the steps before and after the fault in the schedule without it. */
-export const faultRank = (system: System, neighbours: readonly (Step | undefined)[]): number =>
-  Math.min(...neighbours.map((step) => ranks[step ? effectOf(system, step) : "none"]));
+/** A line that leads to more statements than this in one round, such as `queue.start()`, runs a package's own work. */
+const maxStatementsPerLine = 4;
+
+/** The user's line that has led to the statement of a step. These lines are known only early in a search. */
+function lineOf(system: System, { before, move: { kind, owner, call }, storeStep }: Step): string | undefined {
+  if (kind !== "arrive" || !storeStep) return undefined;
+  const { file, line } = system.valueOf(before, owner!).state.calls.find((one) => one.call === call!.call)?.site ?? {};
+  return file === undefined || packageOf(file) !== undefined ? undefined : `${file}:${line}`;
+}
+
+function rankOf(system: System, step: Step | undefined, round: readonly Step[]): number {
+  if (!step || !isWrite(system, step)) return ranks.none;
+  if (!step.move.call!.request.connection) return ranks.user;
+  const line = lineOf(system, step);
+  const count = line && round.filter((other) => !other.storeStep?.isBlocked && lineOf(system, other) === line).length;
+  return line && Number(count) <= maxStatementsPerLine ? ranks.user : ranks.package;
+}
+
+/** The rank of a fault that follows the first `taken` steps of a round. */
+export const faultRank = (system: System, round: readonly Step[], taken: number): number =>
+  Math.min(rankOf(system, round[taken - 1], round), rankOf(system, round[taken], round));
 
 /**
  * The priority of a schedule whose last delay or fault has this rank. `level` is its sum of delays and faults, and lower
  * levels run first. A row includes its faults, so each state is then first reached with its fewest delays, and a schedule
  * that reaches it again can stop there.
  */
-export const priorityByLevel = (level: number, rank: number): number => 3 * level + rank;
+export const priorityByLevel = (level: number, rank: number): number => 4 * level + rank;
 
 /** Without delays any order is complete, so two faults at the user's writes precede one that is elsewhere. */
-export const priorityByRank = (parent: number, rank: number): number => parent + 3 ** rank;
+export const priorityByRank = (parent: number, rank: number): number => parent + [1, 2, 3, 9][rank]!;
 
 /** The order 0, 1/2, 1/4, 3/4, 1/8, …, in which each prefix is spread over the whole list. */
 function spread<Item>(items: readonly Item[]): Item[] {
@@ -35,6 +57,10 @@ export class Agenda<Item extends { readonly priority: number }> {
   /** The item's priority must not be lower than that of the item that `drain` has yielded last. */
   add(item: Item): void {
     cached(this.#items, item.priority, () => []).push(item);
+  }
+
+  has(priority: number): boolean {
+    return this.#items.has(priority);
   }
 
   /** Also yields the items that are added in the meantime. Those of one priority come in order, unless `isSpread`. */

@@ -5,9 +5,9 @@
 import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";
+import type { LongPolling } from "./long-polling.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
-import type { LongPolling } from "./polling/long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 import type { Run } from "./run.ts";
 

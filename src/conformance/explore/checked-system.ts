@@ -19,7 +19,7 @@ export class CheckedSystem {
   readonly system: System;
   readonly seed: number;
   readonly plan: SearchPlan;
-  /** What the searches have seen of idle polls, and what they have left out (see `polling/`). */
+  /** What the searches have seen of idle polls, and what they have left out (see `idle-rounds.ts`). */
   readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
   /** The first failure of `atEnd` in a row that `until` has cut. */
   unfinished: Failure | undefined;

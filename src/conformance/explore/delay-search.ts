@@ -4,21 +4,22 @@
  *
  * Each schedule is followed to its end before the next one begins, so a node is started at most once for each. The
  * alternatives to its steps are kept back until their round has ended, and are dropped if that round was idle (see
- * `polling/idle-rounds.ts`).
+ * `idle-rounds.ts`).
  */
 import { Interner, IntList, type Pausable, VisitedRows } from "../search/index.ts";
-import { Agenda, delayRank, faultRank, priorityByLevel, priorityByRank } from "./agenda.ts";
+import { Agenda, delayRank, faultRank, priorityByLevel, priorityByRank, restRank, userRank } from "./agenda.ts";
 import type { CheckedSystem } from "./checked-system.ts";
+import { CrashPoints } from "./crash-points.ts";
 import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
+import { firstStretch, pollingRounds, type Stretch, stretchAfter } from "./idle-rounds.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
-import { firstStretch, type Stretch, stretchAfter } from "./polling/idle-rounds.ts";
-import { skipFrom, uncountedSteps } from "./polling/poll-skips.ts";
-import { lastStepOf, type Step } from "./polling/step-changes.ts";
+import { skipFrom, uncountedSteps } from "./poll-skips.ts";
 import { faultsIn, type Row } from "./rows.ts";
 import { Run } from "./run.ts";
 import { StateLimit } from "./state-limit.ts";
+import { lastStepOf, type Step } from "./step-changes.ts";
 import {
   type BaseOrder,
   baseOrders,
@@ -82,6 +83,7 @@ export class DelaySearch implements Search {
   readonly #outcomes = new IntList();
   readonly #queues = new Interner<undefined>();
   readonly #agenda = new Agenda<Schedule>();
+  readonly #crashes: CrashPoints;
   /** By number of delays: how many schedules are known, and how many of them have passed. */
   readonly #tally: { known: number; passed: number }[] = [];
   /** The state that is being checked or left. */
@@ -96,6 +98,7 @@ export class DelaySearch implements Search {
     this.#sample = sample;
     this.#maxDepth = settings.maxDepth ?? endlessDepth;
     this.#limit = new StateLimit(checked.system, settings);
+    this.#crashes = new CrashPoints(checked.system);
     this.#states = new VisitedRows(checked.system.width + 1);
     for (const order of sample === undefined && Number.isFinite(bound) ? baseOrders : [baseOrders[0]]) {
       const branch = { order, parent: -1, move: undefined, outcome: 0, queue: [], delays: 0, faults: 0, depth: 0 };
@@ -117,6 +120,7 @@ export class DelaySearch implements Search {
       // A later schedule may still fail, but endless ones are too slow to try them all.
       if (tooLong && schedule.branch.move && this.#settings.maxDepth === undefined) break;
       if (this.counts.runs === this.#sample) break;
+      if (this.#folds && this.#checked.polling.mostIdleRounds >= pollingRounds && this.#isPutOff(schedule)) continue;
       this.counts.runs++;
       // The instances are at the end of the last schedule. Keeping them would only slow down the garbage collector.
       for (const { table } of this.#checked.system.nodes) table.dropInstances();
@@ -145,6 +149,23 @@ export class DelaySearch implements Search {
     this.#tally[delays]!.known++;
   }
 
+  /** In code that polls, each schedule is long. So the other base orders wait, and a crash that is not new is left out. */
+  #isPutOff(schedule: Schedule): boolean {
+    const { branch, priority, round, taken } = schedule;
+    const { order, parent, move, delays } = branch;
+    if (!move && order !== baseOrders[0] && priority === 0) {
+      this.#agenda.add({ ...schedule, priority: this.#priorityAfter(0, 1, restRank) });
+      return true;
+    }
+    if (move?.kind !== "crash") return false;
+    // The order `turns` has no delays, so its crashes cannot stand in for those of the others.
+    const group = String(order === "turns" && this.#bound > 0);
+    if (this.#crashes.add(group, this.#rowAt(parent), move, round[taken])) return false;
+    this.#checked.polling.hasFolded = true;
+    this.#tally[delays]!.known--;
+    return true;
+  }
+
   /** Runs one schedule from its branch to its end, or to a known state. */
   *#follow(schedule: Schedule): Pausable<Finding | undefined> {
     const { system, polling } = this.#checked;
@@ -153,8 +174,11 @@ export class DelaySearch implements Search {
     const kept: Schedule[] = [];
     const keep = (branches: readonly Branch[]) =>
       kept.push(...branches.map((branch) => ({ ...schedule, branch, stretch, round, taken: round.length })));
-    const release = () => {
-      for (const other of kept.splice(0)) this.#postpone({ ...other, priority: this.#priorityOf(other, schedule) });
+    const release = (ended?: Stretch["last"]) => {
+      for (const other of kept.splice(0))
+        if (this.#folds && (ended === "idle" || (ended === "quiet" && other.branch.move!.kind === "crash")))
+          polling.hasFolded = true;
+        else this.#postpone({ ...other, priority: this.#priorityOf(other, schedule) });
     };
     let end: Finding | "known" | undefined;
     for (let branch: Branch | undefined = schedule.branch; branch; ) {
@@ -171,8 +195,7 @@ export class DelaySearch implements Search {
         stretch = stretchAfter(system, stretch, round);
         round = [];
         polling.mostIdleRounds = Math.max(polling.mostIdleRounds, stretch.idleRounds);
-        if (this.#folds && stretch.isIdle && kept.splice(0).length > 0) polling.hasFolded = true;
-        release();
+        release(stretch.last);
       }
       for (let at = row; endsRound && next && this.#folds; ) {
         const skip = skipFrom(this.#checked, this.#settings, at, stretch);
@@ -188,9 +211,15 @@ export class DelaySearch implements Search {
         [next, ...others] = this.#branchOut(at, branch);
       }
       keep(others);
-      // A state between two rounds keeps its alternatives unless both are idle.
-      if (endsRound && !stretch.isIdle) release();
+      // The state after a round that did something keeps its alternatives, even if the next round is idle.
+      if (endsRound && stretch.last !== "idle") release(stretch.last);
       branch = next;
+      // The faults around the user's writes need not wait for the long rest of a run that has none.
+      const isWaiting = this.#folds && schedule.priority === 0 && endsRound && stretch.idleRounds === pollingRounds;
+      if (branch && isWaiting && this.#agenda.has(this.#priorityAfter(0, 1, userRank))) {
+        this.#postpone({ branch, priority: this.#priorityAfter(0, 1, restRank), stretch, round, taken: 0 });
+        return undefined;
+      }
     }
     release();
     return end === "known" ? undefined : end;
@@ -202,8 +231,12 @@ export class DelaySearch implements Search {
     const level = branch.delays + branch.faults;
     if (level === parent.branch.delays + parent.branch.faults) return parent.priority;
     const isFault = branch.faults > parent.branch.faults;
-    const rank = isFault ? faultRank(this.#checked.system, [round[taken - 1], round[taken]]) : delayRank;
-    return this.#bound === 0 ? priorityByRank(parent.priority, rank) : priorityByLevel(level, rank);
+    const rank = isFault ? faultRank(this.#checked.system, round, taken) : delayRank;
+    return this.#priorityAfter(parent.priority, level, rank);
+  }
+
+  #priorityAfter(parent: number, level: number, rank: number): number {
+    return this.#bound === 0 ? priorityByRank(parent, rank) : Math.max(parent, priorityByLevel(level, rank));
   }
 
   /** Returns the row after a branch, and the number of outcomes of its move. */

@@ -5,6 +5,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
 import { abandoned } from "./runtime/index.ts";
+import { timerKey } from "./timer-keys.ts";
 
 /** What a node's timers will do, if it gets no other input. */
 export type TimerOutlook = "nothing" | "closes" | "work";
@@ -15,7 +16,19 @@ export const idleRounds = 40;
 export class IdleTimers {
   /** The nodes whose periodic timers were assumed to stay idle. */
   readonly assumed = new Set<string>();
+  /**
+   * Set once polls have been skipped. Firing a timer ahead of a skip would cost a replay of its node, so from then on a timer
+   * counts as work if its line has caused work before. That can only make a run go on until `until`.
+   */
+  expectsPolls = false;
+  readonly #workingTimers = new Set<string>();
   readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
+
+  isKnownToPoll(node: NodeColumn, value: ColumnValue): boolean {
+    return (
+      this.expectsPolls && value.loop.timers.some(({ timer }) => this.#workingTimers.has(timerKey(node, value, timer)))
+    );
+  }
 
   outlookOf(node: NodeColumn, value: ColumnValue): TimerOutlook {
     return cached(this.#outlooks, value, () => this.#lookAhead(node, value));
@@ -39,8 +52,9 @@ export class IdleTimers {
       if (immediates.length === 0) now = Math.max(now, untested!.due);
       const [step, ...others] = node.stepsOf(value, immediate[0] ?? timer[0]!, now);
       const effects = step!.effects.filter(({ kind }) => kind !== "setTimer" && kind !== "clearTimer");
-      value = node.values[step!.value]!;
       const isIdle = effects.every((effect) => effect.kind === "call" && effect.call === abandoned);
+      if (!isIdle && immediates.length === 0) this.#workingTimers.add(timerKey(node, value, timer[0]!.argument));
+      value = node.values[step!.value]!;
       if (!isIdle || others.length > 0 || !node.table.showsSameData(start.local, value.local)) return "work";
       if (effects.length > 0) outlook = "closes";
     }

@@ -75,6 +75,9 @@ export class Move<Owner> {
   }
 }
 
+export const skipMove = <Owner>(shifts: readonly TimerShift[]): Move<Owner> =>
+  Object.assign(new Move<Owner>("skip"), { shifts });
+
 /** A change that a node's step or crash makes to the calls that others have made to it. */
 export interface CallerEdit {
   readonly id: number;

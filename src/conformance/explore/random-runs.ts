@@ -16,8 +16,8 @@ import {
   type Search,
   type Violated,
 } from "./findings.ts";
+import { IdleWatch } from "./idle-watch.ts";
 import type { Settings } from "./options.ts";
-import { IdleWatch } from "./polling/idle-watch.ts";
 import { Run } from "./run.ts";
 import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
 import { shrink } from "./shortening.ts";

@@ -4,12 +4,10 @@
  */
 import { assert } from "../../base/source/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
-import type { NodeStep } from "./moves.ts";
+import { type NodeStep, skipMove } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "./outcome.ts";
 import type { PendingCall } from "./pending-calls.ts";
-import { skipMove } from "./polling/poll-skips.ts";
-import { lastStepOf, type Step } from "./polling/step-changes.ts";
 import type { Row } from "./rows.ts";
 import {
   abandoned,
@@ -21,6 +19,7 @@ import {
   type NodeEffect,
 } from "./runtime/index.ts";
 import { arrivalOf, elapseLabel, isPause, shiftsIn, skipLabel } from "./saved-failure.ts";
+import { lastStepOf, type Step } from "./step-changes.ts";
 import type { Answer } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { type Failure, sourceOf } from "./violations.ts";

@@ -15,10 +15,10 @@ import {
   smallerSearchAdvice,
   type Violated,
 } from "./findings.ts";
+import { LongPolling } from "./long-polling.ts";
 import { type ModelFollower, modelAdvice, SlowModelSearch } from "./model/follower.ts";
 import { conditionNames, type Settings } from "./options.ts";
 import type { CoveredBound, ExploreOutcome, SavedFailure, TraceStep } from "./outcome.ts";
-import { LongPolling } from "./polling/long-polling.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { repetitionIn } from "./repetition.ts";
 import { Replay } from "./replay.ts";

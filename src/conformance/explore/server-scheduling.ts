@@ -56,6 +56,7 @@ export class ServerScheduling {
 
   /** Whether time would only let pools close connections for which no request waits. */
   hasOnlyIdleTimers(row: Row): boolean {
+    if (this.#nodes.some((node) => this.idleTimers.isKnownToPoll(node, valueIn(row, node)))) return false;
     const isBlocked = this.#servers.some((server, at) =>
       server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
     );

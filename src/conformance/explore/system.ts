@@ -33,6 +33,9 @@ interface StoreEntry extends StoreStep {
 /** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
 const maxDeadline = 3_600_000;
 
+/** The number of a node's steps in which a search with faults finds the lines of statements. */
+const rankedSteps = 300;
+
 const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
   kind === "timer" && loop.timers[0]!.isPrompt;
 
@@ -150,12 +153,12 @@ export class System {
       afterStep,
       hasOutages: Boolean(settings.faults.outage),
     };
-    // The order in which faults are tried depends on whose statements they hit. The first run of a node tells that.
+    // The order in which faults are tried depends on whose statements they hit. The first steps of a node tell that.
     const ranksFaults = this.hasServers && !options.isTested && Object.values(settings.faults).some(Boolean);
     this.nodes = [...nodes.keys()].map((name) => {
       const table: NodeTable = new NodeTable(code.runtime, {
         name,
-        findsLines: () => options.findsLines || (ranksFaults && table.statistics.steps === 0),
+        findsLines: () => options.findsLines || (ranksFaults && table.statistics.steps < rankedSteps),
         ...common,
         ...code.optionsOf(name),
         ...reductions.nodeOptions(),
@@ -346,6 +349,7 @@ export class System {
         this.pauses.apply(row, move, this.timeOf(row));
         break;
       case "skip":
+        if (this.scheduling) this.scheduling.idleTimers.expectsPolls = true;
         for (const { node: index, timer, by } of move.shifts!) {
           const node = this.nodeAt(index)!;
           row[columns.actors + index] = node.postponed(this.valueOf(row, node), timer, by);

@@ -153,7 +153,7 @@ export interface NodeOptions extends ProcessOptions {
   readonly routes?: ReadonlyMap<number, Route> | undefined;
   /** Whether the servers may refuse and end connections (default false). */
   readonly hasOutages?: boolean | undefined;
-  /** Whether an instance that starts now finds the user's line for each statement, which is slow. */
+  /** Whether a step that is taken now finds the user's line for each statement, which is slow. */
   readonly findsLines?: (() => boolean) | undefined;
   /** Evaluates the module that defines the node. Its result replaces `main` and `show`. */
   readonly loadCode?: ((process: NodeProcess) => NodeCode | Promise<NodeCode>) | undefined;

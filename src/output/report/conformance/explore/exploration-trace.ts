@@ -107,7 +107,7 @@ function traceOf(steps: readonly ShownStep[], message: string, source: SourceLin
       who: statement?.who ?? actor,
       what: statement?.what ?? eventText(event, step.time, namesCallers),
       actions: [...new Set(lines.map(({ file, line }) => `${nameOf(file)}:${line}`))],
-      changes: [...(statement?.results ?? []), ...changes.map(changeText)],
+      changes: [...(statement?.results ?? []), ...changes.map(changeText), ...hiddenChanges(event)],
       sent: effects.flatMap((effect) => effectText(effect, event) ?? []),
     };
   });
@@ -120,6 +120,14 @@ function traceOf(steps: readonly ShownStep[], message: string, source: SourceLin
     differences: [],
     servers,
   };
+}
+
+const maxHiddenChanges = 3;
+
+function hiddenChanges(event: ShownEvent): readonly string[] {
+  if (event.kind !== "idle" || event.changed.length === 0) return [];
+  const more = event.changed.length > maxHiddenChanges ? ", …" : "";
+  return [`writes to ${event.changed.slice(0, maxHiddenChanges).join(", ")}${more}`];
 }
 
 /** Leaves out the timers that one step both sets and clears, as HTTP clients and frameworks often do. */
@@ -279,7 +287,9 @@ function eventText(event: ShownEvent, time: number, namesCallers: boolean): stri
     case "skip":
       return `skips idle polls for ${milliseconds(event.ms)}`;
     case "idle":
-      return `${event.ms > 0 ? `advances to ${milliseconds(time)} in ` : ""}${count(event.steps)} idle steps`;
+      return event.ms > 0
+        ? `advances to ${milliseconds(time)}, during ${count(event.steps)} steps of polling`
+        : `stands still during ${count(event.steps)} routine steps`;
     case "crash":
       return "crashes";
     default:

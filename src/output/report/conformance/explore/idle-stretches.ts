@@ -1,13 +1,125 @@
-/** Replaces each stretch of a trace in which nodes only poll with one step. The outcome and its JSON keep every step. */
-import { type TraceEvent, type TraceStep, withoutTimes } from "../../../../conformance/explore/index.ts";
+/**
+ * Replaces each stretch of a long trace in which nodes only poll with one step. The outcome and its JSON keep every step.
+ *
+ * A step of the user's code is left out if it repeats an earlier one and changes only timestamps. A statement of a package is
+ * left out unless it runs the user's code, or changes a row or a key that the user's code is concerned with, such as a job.
+ */
+import { cached } from "../../../../base/source/index.ts";
+import {
+  type SourceLine,
+  type TraceChange,
+  type TraceEvent,
+  type TraceStep,
+  withoutTimes,
+} from "../../../../conformance/explore/index.ts";
 
-/** `idle` stands for this many steps, during which `ms` milliseconds pass. */
-export type ShownEvent = TraceEvent | { readonly kind: "idle"; readonly ms: number; readonly steps: number };
+/** Stands for this many steps, during which `ms` milliseconds pass. `changed` names the tables and keys that they write. */
+interface IdleEvent {
+  readonly kind: "idle";
+  readonly ms: number;
+  readonly steps: number;
+  readonly changed: readonly string[];
+}
+
+export type ShownEvent = TraceEvent | IdleEvent;
 
 export interface ShownStep extends Omit<TraceStep, "event"> {
   readonly event: ShownEvent;
 }
 
+/** A trace is folded only if it has this many steps, and the clock advances this often. */
+const minTrace = { steps: 30, advances: 5 };
+const minStretch = 2;
+/** A line that leads to more different statements than this, such as `queue.start()`, runs a package's own work. */
+const maxStatementsPerLine = 4;
+
 export function withIdleStretches(steps: readonly TraceStep[]): readonly ShownStep[] {
-  return steps.filter(({ event }) => withoutTimes(event.kind) !== "skip");
+  const advances = steps.filter(({ event }) => event.kind === "time").length;
+  if (steps.length < minTrace.steps || advances < minTrace.advances) return steps;
+  const isShown = withWholeCalls(steps, landmarksOf(steps));
+  const shown: ShownStep[] = [];
+  for (let start = 0; start < steps.length; ) {
+    const end = isShown.indexOf(true, start);
+    const stretch = steps.slice(start, end);
+    shown.push(
+      ...(stretch.length < minStretch ? stretch : [idleStep(stretch, steps[start - 1]?.time ?? 0)]),
+      steps[end]!,
+    );
+    start = end + 1;
+  }
+  return shown;
+}
+
+function idleStep(stretch: readonly TraceStep[], start: number): ShownStep {
+  const { time } = stretch.at(-1)!;
+  const paths = stretch.flatMap((step) => changesOf(step).map(({ path }) => path.replace(/\[(?!").*|(?<=\]).+/, "")));
+  const event = { kind: "idle", ms: time - start, steps: stretch.length, changed: [...new Set(paths)] } as const;
+  return { time, event, effects: [], changes: [] };
+}
+
+/** A value that is only a timestamp counts like an absent one. */
+const timeless = (text = ""): string => withoutTimes(text).replace(/^"?T"?$/, "");
+
+const changesOf = ({ changes }: TraceStep): readonly TraceChange[] =>
+  changes.filter(({ before, after }) => timeless(before) !== timeless(after));
+
+/** The rows and keys that a step changes, such as `jobs[id 7]`. */
+const entriesOf = (step: TraceStep): readonly string[] => changesOf(step).map(({ path }) => path.replace(/\].*/, "]"));
+
+const isInPackage = (source: SourceLine | undefined): boolean =>
+  !source || /(?:^|[\\/])node_modules[\\/]/.test(source.file);
+
+/** For each step, whether only a package or the clock takes it. */
+function packageStepsOf(steps: readonly TraceStep[]): readonly boolean[] {
+  const statements = new Map<string, Set<string>>();
+  const statementsAt = (source: SourceLine | undefined) => cached(statements, JSON.stringify(source), () => new Set());
+  for (const { event } of steps)
+    if (event.kind === "arrive" && event.call.statement) statementsAt(event.call.source).add(event.call.statement.text);
+  return steps.map(({ event, effects }) => {
+    if (effects.some(({ kind }) => kind !== "return")) return false;
+    if (event.kind === "time") return !event.isLate;
+    if (event.kind === "timer" || event.kind === "skip") return true;
+    if ((event.kind !== "arrive" && event.kind !== "answer") || !event.call.statement) return false;
+    return isInPackage(event.call.source) || statementsAt(event.call.source).size > maxStatementsPerLine;
+  });
+}
+
+/** For each step, whether the trace needs it. */
+function landmarksOf(steps: readonly TraceStep[]): boolean[] {
+  const isPackages = packageStepsOf(steps);
+  // The last write before the user's code runs has probably handed it its work.
+  const writesOfUser = steps.flatMap((step, at) => {
+    if (isPackages[at] || step.event.kind !== "arrive") return [];
+    const previous = steps
+      .slice(Math.max(0, at - maxStatementsPerLine), at)
+      .findLast((one) => changesOf(one).length > 0);
+    return changesOf(step).length > 0 && step.effects.length > 0 ? step : [step, previous ?? step];
+  });
+  const concerned = new Set(writesOfUser.flatMap(entriesOf));
+  let seen = new Set<string>();
+  return steps.map((step, at) => {
+    const { event, actor, effects } = step;
+    if (at === steps.length - 1) return true;
+    if (isPackages[at]) return entriesOf(step).some((entry) => concerned.has(entry));
+    const isPoll = ["timer", "arrive", "answer", "time"].includes(event.kind) && changesOf(step).length === 0;
+    if (!isPoll) seen = new Set();
+    const signature = JSON.stringify([actor, event, effects], (key, value) =>
+      key === "id" || key === "ms" ? 0 : value,
+    );
+    return seen.size < seen.add(withoutTimes(signature)).size;
+  });
+}
+
+/** A call is shown with all of its steps, or not at all. */
+function withWholeCalls(steps: readonly TraceStep[], isShown: boolean[]): readonly boolean[] {
+  const callsOf = ({ event, effects }: TraceStep) =>
+    [event, ...effects].flatMap((part) => ("call" in part && !part.call.statement ? part.call.id : []));
+  const shownCalls = new Set<number>();
+  const indexes = [...steps.keys()];
+  for (const at of [...indexes, ...indexes.toReversed()]) {
+    const calls = callsOf(steps[at]!);
+    isShown[at] ||= calls.some((id) => shownCalls.has(id));
+    if (isShown[at]) for (const id of calls) shownCalls.add(id);
+  }
+  return isShown;
 }

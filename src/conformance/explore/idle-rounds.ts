@@ -5,24 +5,24 @@
  *     claim, handle, finish | poll | poll | poll | clean up | poll | claim, handle, finish | poll | poll
  *     significant             new    idle   idle   new        idle   significant             new    idle
  *
- * A round is significant if it has a fault or changes data. It is idle if each of its steps has occurred since the last
- * significant round. Timestamps are ignored, so a heartbeat is idle. So is the housekeeping of a package: a request that
- * no timer of the user's has started, and that changes the same parts of a server's data as in an earlier round.
+ * A round is significant if it has a fault, or changes a node's result or data other than a server's, or if a timer of the
+ * user's leads to a change in a server. It is idle if each of its steps has occurred since the last significant round, with
+ * the same answer and with changes in the same places. So the housekeeping of a package is new once, and then idle.
+ * Timestamps are ignored throughout, so a heartbeat is idle too.
  */
-import { wireProtocols } from "../../databases/index.ts";
-import type { ColumnValue, NodeColumn } from "../node-column.ts";
-import { columns, faultsIn } from "../rows.ts";
-import { bytesOf } from "../servers/index.ts";
-import { withoutTimes } from "../stores/index.ts";
-import type { System } from "../system.ts";
+import { wireProtocols } from "../databases/index.ts";
+import { columns, faultsIn } from "./rows.ts";
+import { bytesOf } from "./servers/index.ts";
 import { changedPaths, replyOf, type Step } from "./step-changes.ts";
+import { withoutTimes } from "./stores/index.ts";
+import type { System } from "./system.ts";
+import { isPackageTimer, timerKey } from "./timer-keys.ts";
 
 /** What a run has done up to the end of a round. It is immutable. */
 export interface Stretch {
-  /** Whether that round was idle. */
-  readonly isIdle: boolean;
-  /** The signatures of all steps of the run that have changed data, and the number of steps in its idle rounds. */
-  readonly writes: ReadonlySet<string>;
+  /** What that round was. A new one is `quiet` if only packages have run in it, and have changed nothing. */
+  readonly last: "significant" | "new" | "quiet" | "idle";
+  /** The number of steps in all idle rounds of the run. */
   readonly idleSteps: number;
   /** The time of the last significant round. All fields below start again there. */
   readonly since: number;
@@ -31,31 +31,25 @@ export interface Stretch {
   /** By `timerKey`, how often a timer has polled, and how often one was cleared, in idle rounds. */
   readonly polled: ReadonlyMap<string, number>;
   readonly cleared: ReadonlyMap<string, number>;
-  /** The time before which no polls are skipped. */
+  /** How many skips have turned out not to be idle, and the time before which no further one is tried. */
+  readonly failedSkips: number;
   readonly skipsFrom: number;
 }
 
+/** Code polls if one of its stretches has this many idle rounds. */
+export const pollingRounds = 10;
+
 export const firstStretch: Stretch = {
-  isIdle: false,
-  writes: new Set(),
+  last: "significant",
   idleSteps: 0,
   since: 0,
   signatures: new Set(),
   idleRounds: 0,
   polled: new Map(),
   cleared: new Map(),
+  failedSkips: 0,
   skipsFrom: 0,
 };
-
-export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>
-  state.timers.find((one) => one.timer === timer)?.site.isInPackage ?? true;
-
-/** Equal for the timers that one line sets with about the same delay, which allows for jitter. */
-export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: number): string {
-  const { file, line } = state.timers.find((one) => one.timer === timer)?.site ?? {};
-  const delay = loop.timers.find((one) => one.timer === timer)?.delay ?? 0;
-  return `${node.index} ${file}:${line} ${Math.round(Math.log2(delay + 1))}`;
-}
 
 /** The stretch after a round with these steps. */
 export function stretchAfter(system: System, stretch: Stretch, steps: readonly Step[]): Stretch {
@@ -63,30 +57,32 @@ export function stretchAfter(system: System, stretch: Stretch, steps: readonly S
     ({ before, move }) => move.kind === "timer" && !isPackageTimer(system.valueOf(before, move.owner!), move.argument),
   );
   const signatures: string[] = [];
-  const newWrites: string[] = [];
-  let isSignificant = false;
+  let [isSignificant, hasChanges] = [false, false];
   for (const step of steps) {
     const paths = changedPaths(system, step);
-    const signature = `${signatureOf(system, step, isUsers)} ${paths}`;
-    signatures.push(signature);
-    if (paths.length > 0 && !stretch.writes.has(signature)) newWrites.push(signature);
+    signatures.push(`${signatureOf(system, step, isUsers)} ${paths}`);
     const mayBeHousekeeping = !isUsers && (!step.storeStep || replyOf(step));
+    hasChanges ||= paths.length > 0;
     isSignificant ||= (paths.length > 0 && !mayBeHousekeeping) || isDisturbed(step) || changesResult(system, step);
   }
-  if (isSignificant || newWrites.length > 0) {
-    const writes = new Set([...stretch.writes, ...newWrites]);
-    return { ...firstStretch, writes, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
+  if (isSignificant)
+    return { ...firstStretch, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
+  if (signatures.some((signature) => !stretch.signatures.has(signature))) {
+    const isQuiet = !isUsers && !hasChanges && steps.every((step) => isInternal(system, step));
+    return { ...stretch, last: isQuiet ? "quiet" : "new", signatures: new Set([...stretch.signatures, ...signatures]) };
   }
-  if (signatures.some((signature) => !stretch.signatures.has(signature)))
-    return { ...stretch, isIdle: false, signatures: new Set([...stretch.signatures, ...signatures]) };
   return {
     ...stretch,
     ...timerCountsAfter(system, stretch, steps),
-    isIdle: true,
+    last: "idle",
     idleRounds: stretch.idleRounds + 1,
     idleSteps: stretch.idleSteps + steps.length,
   };
 }
+
+/** Whether a step involves no other node, and no store but a server. */
+const isInternal = (system: System, { move: { kind, call } }: Step): boolean =>
+  kind !== "start" && (!call || system.servers[call.target] !== undefined);
 
 const isDisturbed = ({ before, after }: Step): boolean =>
   faultsIn(before) !== faultsIn(after) || before[columns.paused] !== after[columns.paused];

@@ -2,18 +2,18 @@
  * Notices that an exhaustive search is mostly polls. It would try each fault and order in each of them, so it starts again
  * as a delay-bounded search without a bound, which folds idle rounds. Small searches end first, and need no assumption.
  */
-import type { Pausable } from "../../search/index.ts";
-import type { CheckedSystem } from "../checked-system.ts";
-import { effortOf } from "../effort.ts";
-import type { Finding, Search } from "../findings.ts";
-import type { Settings } from "../options.ts";
-import { Restart } from "../runtime/index.ts";
-import { firstStretch, stretchAfter } from "./idle-rounds.ts";
+import type { Pausable } from "../search/index.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import { effortOf } from "./effort.ts";
+import type { Finding, Search } from "./findings.ts";
+import { firstStretch, pollingRounds, stretchAfter } from "./idle-rounds.ts";
+import type { Settings } from "./options.ts";
+import { Restart } from "./runtime/index.ts";
 
 /** The effort after which the search is first looked at, by default and with `reduce: true`. It doubles after each look. */
 const firstLook = { usual: 2000, eager: 10 };
-/** A run polls if it has this many idle rounds, and would have that many by `until`. */
-const minIdleRounds = { seen: 10, forecast: 200 };
+/** An unfinished run counts only if it would have this many idle rounds by `until`. */
+const minForecast = 200;
 
 export class LongPolling {
   readonly #checked: CheckedSystem;
@@ -38,7 +38,7 @@ export class LongPolling {
     const isTooDeep = finding && "cause" in finding && finding.cause === "maxDepth" && maxDepth === undefined;
     if (finding ? !isTooDeep : effort - this.#start < this.#budget) return;
     this.#budget *= 2;
-    if (polling.mostIdleRounds < minIdleRounds.seen && !(yield* this.#isPolling(search))) return;
+    if (polling.mostIdleRounds < pollingRounds && !(yield* this.#isPolling(search))) return;
     Object.assign(plan, { foldsPolls: true, makesWholeRuns: true, mergesRequests: "never" });
     throw new Restart();
   }
@@ -55,6 +55,6 @@ export class LongPolling {
     }
     const { idleRounds, since } = stretch;
     const forecast = (idleRounds * (this.#settings.until - since)) / (system.timeOf(row) - since);
-    return idleRounds >= minIdleRounds.seen && forecast >= minIdleRounds.forecast;
+    return idleRounds >= pollingRounds && forecast >= minForecast;
   }
 }

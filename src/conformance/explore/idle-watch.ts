@@ -1,10 +1,10 @@
 /** Lets a random run outlast a long idle stretch. Up to the default depth limit, it changes no step that a seed selects. */
-import { defaultMaxDepth } from "../findings.ts";
-import type { NodeMove } from "../node-column.ts";
-import type { Settings } from "../options.ts";
-import type { Run } from "../run.ts";
+import { defaultMaxDepth } from "./findings.ts";
 import { firstStretch, stretchAfter } from "./idle-rounds.ts";
+import type { NodeMove } from "./node-column.ts";
+import type { Settings } from "./options.ts";
 import { skipFrom, uncountedSteps } from "./poll-skips.ts";
+import type { Run } from "./run.ts";
 
 /** Rounds are examined only from this step on, since most runs are much shorter. */
 const firstWatchedStep = defaultMaxDepth / 2;

@@ -3,14 +3,15 @@
  * minute, and ends before any other timer, timeout or expiry. The polls after it are run ahead of time, and the skip is
  * used only if they are idle too. So the poll that finds a job runs at the same time as without skips.
  */
-import type { CheckedSystem } from "../checked-system.ts";
-import { isRefusal } from "../findings.ts";
-import { Move, type TimerShift } from "../moves.ts";
-import type { NodeColumn, NodeMove } from "../node-column.ts";
-import type { Settings } from "../options.ts";
-import type { Row } from "../rows.ts";
-import { isPackageTimer, type Stretch, stretchAfter, timerKey } from "./idle-rounds.ts";
+import type { CheckedSystem } from "./checked-system.ts";
+import { isRefusal } from "./findings.ts";
+import { type Stretch, stretchAfter } from "./idle-rounds.ts";
+import { skipMove } from "./moves.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
+import type { Settings } from "./options.ts";
+import type { Row } from "./rows.ts";
 import { lastStepOf, type Step } from "./step-changes.ts";
+import { isPackageTimer, timerKey } from "./timer-keys.ts";
 
 /**
  * Skips begin after this many idle rounds. Those of a package's timers begin earlier, once the stretch has lasted longer
@@ -20,6 +21,8 @@ const skipsAfter = { rounds: 500, packageRounds: 50, packageMs: 120_000 };
 const maxSkipMs = 60_000;
 /** A timer is known to poll, or to be a timeout that each poll clears, after it has done so this often. */
 const minRepeats = 3;
+/** A timer that would not fire this often during a skip is not worth postponing, and ends the skip instead. */
+const minPeriods = 4;
 const maxStepsAfterSkip = 500;
 
 export interface Skip {
@@ -28,9 +31,6 @@ export interface Skip {
   /** The stretch with which the run goes on. */
   readonly stretch: Stretch;
 }
-
-export const skipMove = (shifts: readonly TimerShift[]): NodeMove =>
-  Object.assign(new Move<NodeColumn>("skip"), { shifts });
 
 /** The time up to which a run is known to go on: `until`, or the end of a pause. It may be infinite. */
 const horizonOf = ({ system }: CheckedSystem, { until }: Settings, row: Row): number =>
@@ -48,8 +48,9 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
   const isLong = stretch.idleRounds >= skipsAfter.rounds;
   const mayBegin =
     isLong || (stretch.idleRounds >= skipsAfter.packageRounds && now - stretch.since >= skipsAfter.packageMs);
-  if (!mayBegin || !stretch.isIdle || now < stretch.skipsFrom || !Number.isFinite(horizon))
+  if (!mayBegin || stretch.last !== "idle" || now < stretch.skipsFrom || !Number.isFinite(horizon))
     return { moves: [], stretch };
+  const span = Math.min(maxSkipMs, now - stretch.since);
   const timers = system.nodes.flatMap((node) => {
     const value = system.valueOf(row, node);
     const isPaused = system.pauses.startOf(row, node.index) !== undefined;
@@ -58,14 +59,15 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
       const key = timerKey(node, value, timer);
       const isUsers = !isPackageTimer(value, timer);
       const mayMove = !isPaused && delay > 0 && (!isUsers || (isLong && plan.skipsUserPolls));
-      const polls = mayMove && (stretch.polled.get(key) ?? 0) >= minRepeats;
-      const isTimeout = mayMove && !stretch.polled.has(key) && (stretch.cleared.get(key) ?? 0) >= minRepeats;
+      const [polled, cleared] = [stretch.polled.get(key) ?? 0, stretch.cleared.get(key) ?? 0];
+      const polls = mayMove && polled >= Math.max(minRepeats, cleared) && delay * minPeriods <= span;
+      const isTimeout = mayMove && cleared >= Math.max(minRepeats, polled + 1);
       return { node: node.index, timer, due, delay, isUsers, polls, isTimeout };
     });
   });
   const end = Math.min(
     horizon,
-    now + Math.min(maxSkipMs, now - stretch.since),
+    now + span,
     system.scheduling?.dueAfter(row, now) ?? horizon,
     system.scheduling?.expiryAfter(row, now) ?? horizon,
     ...timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due)),
@@ -76,10 +78,16 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
   if (moved.length === 0) return { moves: [], stretch };
   const longest = Math.max(...moved.map(({ by }) => by));
   const timeouts = timers.filter(({ isTimeout }) => isTimeout).map((timer) => ({ ...timer, by: longest }));
-  const skip = skipMove([...moved, ...timeouts].map(({ node, timer, due, by }) => ({ node, timer, due, by })));
+  const skip = skipMove<NodeColumn>(
+    [...moved, ...timeouts].map(({ node, timer, due, by }) => ({ node, timer, due, by })),
+  );
   const after = idleMovesAfter(checked, row, skip, stretch, Math.max(...moved.map(({ due, by }) => due + by)));
-  // Running ahead in vain costs a replay of the whole run, so the next try waits until the stretch has doubled.
-  if (!after) return { moves: [], stretch: { ...stretch, skipsFrom: 2 * end - stretch.since } };
+  // Running ahead in vain costs a replay of the whole run, so each further try waits twice as long.
+  if (!after) {
+    const { failedSkips } = stretch;
+    const skipsFrom = now + (end - now) * 2 ** failedSkips;
+    return { moves: [], stretch: { ...stretch, failedSkips: failedSkips + 1, skipsFrom } };
+  }
   checked.polling.hasSkipped = true;
   checked.polling.hasSkippedUserPolls ||= moved.some(({ isUsers }) => isUsers);
   return after;
@@ -110,7 +118,7 @@ function idleMovesAfter(
       if ((move && move !== system.clock.advance) || round.length === 0) continue;
       stretch = stretchAfter(system, stretch, round);
       round = [];
-      if (!stretch.isIdle) return undefined;
+      if (stretch.last !== "idle") return undefined;
       if (!move || system.timeOf(row) >= end) return { moves, stretch };
     }
   } catch (problem) {

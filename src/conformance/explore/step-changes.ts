@@ -1,13 +1,12 @@
-/** Tells what a step has changed in the stores, and whose code has asked for it. */
-import { packageOf } from "../../interception/index.ts";
-import type { NodeMove } from "../node-column.ts";
-import type { TraceChange } from "../outcome.ts";
-import { columns, type Row } from "../rows.ts";
-import type { NodeEffect } from "../runtime/index.ts";
-import type { ServerTable, ServerTableStep } from "../servers/index.ts";
-import { type StoreStep, withoutTimes } from "../stores/index.ts";
-import type { System } from "../system.ts";
-import { changesOf, maxChanges } from "../value-changes.ts";
+/** Tells what a step has changed in the stores. */
+import type { NodeMove } from "./node-column.ts";
+import type { TraceChange } from "./outcome.ts";
+import { columns, type Row } from "./rows.ts";
+import type { NodeEffect } from "./runtime/index.ts";
+import type { ServerTable, ServerTableStep } from "./servers/index.ts";
+import { type StoreStep, withoutTimes } from "./stores/index.ts";
+import type { System } from "./system.ts";
+import { changesOf, maxChanges } from "./value-changes.ts";
 
 /** A move that has been taken. */
 export interface Step {
@@ -32,20 +31,16 @@ export const lastStepOf = ({ lastStep, lastStoreStep }: System, before: Row, mov
 export const replyOf = ({ storeStep }: Step): ServerTableStep["reply"] | undefined =>
   (storeStep as ServerTableStep | undefined)?.reply;
 
-/** Whether a step has changed the data of a store. It runs no code and asks no server. */
+/** Whether a step has changed the data of a store, committed or not. It runs no code and asks no server. */
 function writesTo(system: System, step: Step, store: number): boolean {
-  const changes = step.move.call?.target === store ? replyOf(step)?.changes : undefined;
-  return changes ? changes.length > 0 : system.viewIdOf(step.before, store) !== system.viewIdOf(step.after, store);
+  if (step.move.call?.target === store && replyOf(step)?.changes?.length) return true;
+  return system.viewIdOf(step.before, store) !== system.viewIdOf(step.after, store);
 }
 
-/** What a step does to others: a write by the user's own code, a write by a package, or neither. */
-export function effectOf(system: System, step: Step): "user" | "package" | "none" {
-  const { kind, owner, call } = step.move;
-  if (kind !== "arrive") return "none";
-  if (!system.nodeAt(call!.target) && !writesTo(system, step, call!.target)) return "none";
-  if (!call!.request.connection) return "user";
-  const file = system.valueOf(step.before, owner!).state.calls.find((one) => one.call === call!.call)?.site.file;
-  return file !== undefined && packageOf(file) === undefined ? "user" : "package";
+/** Whether a step is a call that changes a store or reaches a node. */
+export function isWrite(system: System, step: Step): boolean {
+  const { kind, call } = step.move;
+  return kind === "arrive" && (system.nodeAt(call!.target) !== undefined || writesTo(system, step, call!.target));
 }
 
 /** The parts of the stores that a step has changed. Parts in which only a timestamp has changed are left out. */

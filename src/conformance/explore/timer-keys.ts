@@ -1,0 +1,12 @@
+/** Tells which of a node's running timers belong together across rounds. */
+import type { ColumnValue, NodeColumn } from "./node-column.ts";
+
+export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>
+  state.timers.find((one) => one.timer === timer)?.site.isInPackage ?? true;
+
+/** Equal for the timers that one line sets with about the same delay, which allows for jitter. */
+export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: number): string {
+  const { file, line } = state.timers.find((one) => one.timer === timer)?.site ?? {};
+  const delay = loop.timers.find((one) => one.timer === timer)?.delay ?? 0;
+  return `${node.index} ${file}:${line} ${Math.round(Math.log2(delay + 1))}`;
+}
