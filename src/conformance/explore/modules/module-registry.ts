@@ -34,6 +34,7 @@ import {
 } from "./module-object.ts";
 import type { Export, ModuleRecord } from "./module-record.ts";
 import { defaultVariable, importingConstructor } from "./module-syntax.ts";
+import { NodeArguments } from "./node-arguments.ts";
 import { NodeGlobals } from "./node-globals.ts";
 
 /** What the registries of one search have in common. */
@@ -82,6 +83,8 @@ export class ModuleRegistry implements NodeModules {
   #extensions: ExtensionHandlers | undefined;
   /** The module that was loaded with `main: true`. */
   #main: ModuleRecord | undefined;
+  /** Undefined without a main module. */
+  #arguments: NodeArguments | undefined;
   /** The `parent` of the modules that no CommonJS module has required. It stands for the scenario. */
   #root: CommonJsModule | undefined;
   /** The modules that are being evaluated. */
@@ -131,7 +134,10 @@ export class ModuleRegistry implements NodeModules {
     this.#host.packages.stop();
     if (this.#main !== record && (this.#main || this.#copyOf(record).status !== "new"))
       throw new Error("A node has one main module, which must not have been loaded before");
+    if (this.#main) return;
     this.#main = record;
+    this.#arguments = new NodeArguments(record.file);
+    this.#arguments.swap();
   }
 
   /** Evaluates a module. Returns a promise if it has top-level `await`. */
@@ -159,7 +165,7 @@ export class ModuleRegistry implements NodeModules {
   }
 
   get globals(): readonly unknown[] {
-    return this.#globals.values;
+    return [...this.#globals.values, ...(this.#arguments?.values ?? [])];
   }
 
   readonly allExports = (): readonly unknown[] => [
@@ -182,9 +188,11 @@ export class ModuleRegistry implements NodeModules {
 
   enter(): void {
     this.#globals.enter();
+    this.#arguments?.swap();
   }
 
   leave(): void {
+    this.#arguments?.swap();
     this.#globals.leave();
   }
 

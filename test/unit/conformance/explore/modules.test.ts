@@ -231,12 +231,28 @@ it.each([
   ["a.cjs", 'exports.isMain = require("./b.cjs") === module'],
   ["a.ts", "export const isMain: boolean = require.main === module"],
   ["a.mjs", "export const isMain = import.meta.main"],
+  ["a.mjs", "export const isMain = process.argv[1] === import.meta.filename"],
+  ["a.mjs", 'import { argv } from "node:process"; export const isMain = argv[1] === import.meta.filename'],
 ])("makes %s the entry point only with `main`: %s", async (name, text) => {
   const file = project({ [name]: text, "b.cjs": "module.exports = module.parent && require.main" });
   const nodes = { a: ({ load }) => load(file, { main: true }).isMain, b: ({ load }) => load(file).isMain };
   expect(await endsOf({ nodes }, ({ a, b }) => [a, b])).toEqual(["[true,false]"]);
   const late = ({ load }) => load(file) && load(file, { main: true });
   expect((await outcomeOf({ nodes: { late } })).message).toContain("must not have been loaded before");
+});
+
+it("gives a node with a main module its own `process.argv`, in every step", async () => {
+  const file = project({
+    "a.mjs": `export async function run(name) {
+      process.argv.push(name);
+      await new Promise((done) => setTimeout(done, 1));
+      return process.argv.slice(2);
+    }`,
+  });
+  const real = [...process.argv];
+  const node = ({ load }, name) => load(file, { main: true }).run(name);
+  expect(await endsOf({ nodes: { a: node, b: node } }, ({ a, b }) => [a, b])).toEqual(['[["a"],["b"]]']);
+  expect(process.argv).toEqual(real);
 });
 
 it("runs top-level code in the node, with its clock, random values and `env`", async () => {
