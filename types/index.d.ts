@@ -1704,6 +1704,8 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "checkReadsNothing"
 /** With `strict`: every HTTP request was rejected before it reached a store. */
  | "allRejected"
+/** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
+ | "neverListened"
 /** The saved failure does not fit the code any more. */
  | "staleReplay"
 /** `mergeIdle` merged states that behave differently. */

@@ -6,6 +6,7 @@ import { idleRounds } from "./idle-timers.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
 import type { Settings } from "./options.ts";
 import type { ExploreOutcome, Omission } from "./outcome.ts";
+import type { HttpHosts } from "./runtime/index.ts";
 import type { UserCode } from "./user-code.ts";
 import { type Failure, messageOf, sourceOf } from "./violations.ts";
 
@@ -22,6 +23,7 @@ const overlapAssumptions = {
 export class ActivitySummary {
   nodeStates = 0;
   readonly #settings: Settings;
+  readonly #hosts: HttpHosts;
   readonly #made = new Set<string>();
   readonly #merged = new Set<string>();
   readonly #reordered = new Set<string>();
@@ -37,6 +39,8 @@ export class ActivitySummary {
   readonly #awaitedHosts = new Set<string>();
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
+  /** For each database server, whether a node other than the absent HTTP servers has used it. */
+  readonly #isReached = new Map<string, boolean>();
   #hasRequestReachedStore = false;
   #hasFailedRequest = false;
   #hasSeenResult = false;
@@ -46,8 +50,9 @@ export class ActivitySummary {
   #unfinished: Failure | undefined;
   #cutDelay = Number.POSITIVE_INFINITY;
 
-  constructor(settings: Settings) {
+  constructor(settings: Settings, hosts: HttpHosts) {
     this.#settings = settings;
+    this.#hosts = hosts;
   }
 
   add({ system, observers, polling, unfinished }: CheckedSystem): void {
@@ -70,7 +75,12 @@ export class ActivitySummary {
     for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
     for (const status of system.traffic.statuses) this.#statuses.add(status);
-    for (const name of system.traffic.usedStores) this.#usedStores.add(name);
+    for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
+    for (const { name } of system.servers.flatMap((server) => server ?? [])) {
+      const users = [...(system.traffic.storeUsers.get(name) ?? [])];
+      const isReached = users.some((node) => !this.#hosts.absentServers.includes(node));
+      this.#isReached.set(name, isReached || this.#isReached.get(name) === true);
+    }
     this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
     this.#hasFailedRequest ||= system.traffic.hasFailedRequest;
     this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
@@ -108,6 +118,24 @@ export class ActivitySummary {
     };
   }
 
+  /** Set if `http` got the requests for a node. That is a mistake unless the node only shares its name with a host. */
+  #absence(): Inconclusive | undefined {
+    const nodes = this.#hosts.absentServers;
+    if (nodes.length === 0) return undefined;
+    return {
+      cause: "neverListened",
+      reason: `\`http\` got the requests for ${nodes.join(", ")}, which never listened`,
+      advice:
+        "if a server starts only as the entry point, use `load(path, { main: true })`; if the requests are meant for `http`, rename the node",
+    };
+  }
+
+  /** Why the requests have probably missed the code under test. */
+  #miss(): Inconclusive | undefined {
+    const hasMissedDatabase = [...this.#isReached.values()].includes(false);
+    return (hasMissedDatabase ? this.#absence() : undefined) ?? this.#rejection();
+  }
+
   /** Why a search that found no violation has not decided anything. */
   vacuity({ ends }: Counts): Inconclusive | undefined {
     const { atEnd, until, strict, faults } = this.#settings;
@@ -133,7 +161,7 @@ export class ActivitySummary {
         advice: `if it must be true by then, rename it to \`atUntil\` to see that run; otherwise raise \`until\`${faults.pause ? ", and set a lower `maxPause`" : ""}`,
       };
     const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
-    if (blind === undefined) return strict ? this.#rejection() : undefined;
+    if (blind === undefined) return strict ? this.#miss() : undefined;
     return {
       cause: "checkReadsNothing",
       reason: `\`${blind}\` never read a store or a node from its argument, so it has seen none of the explored states`,
@@ -221,6 +249,8 @@ export class ActivitySummary {
   warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): string[] {
     const { faults, stalls } = this.#settings;
     const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
+    const absence = verdict === "inconclusive" ? undefined : this.#absence();
+    if (absence) warnings.push(`${absence.reason}; ${absence.advice}`);
     if (verdict !== "holds") return warnings;
     const rejection = this.#rejection();
     if (rejection) warnings.push(`${rejection.reason}; ${rejection.advice}`);

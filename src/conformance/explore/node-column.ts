@@ -291,7 +291,7 @@ export class NodeColumn {
   ): NodeStep {
     const setting = this.#setting;
     const { effects } = transition;
-    setting.traffic.add(value.state, move, effects, this.table.state(transition.state));
+    setting.traffic.add(this.name, value.state, move, effects, this.table.state(transition.state));
     const { isAlive, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
     const fired = move.call || move.kind === "start" || move.kind === "disconnect" ? undefined : move.argument;

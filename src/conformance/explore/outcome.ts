@@ -238,6 +238,8 @@ export type InconclusiveCause =
   | "checkReadsNothing"
   /** With `strict`: every HTTP request was rejected before it reached a store. */
   | "allRejected"
+  /** With `strict`: `http` got the requests for a node that never listened, and no other node used a database. */
+  | "neverListened"
   /** The saved failure does not fit the code any more. */
   | "staleReplay"
   /** `mergeIdle` merged states that behave differently. */

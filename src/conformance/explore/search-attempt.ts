@@ -75,7 +75,7 @@ export class SearchAttempt {
     this.#follower = input.follower;
     this.#runtime.hosts.usesPlainCalls = hasPlainHttpCalls(input.saved);
     if (input.saved) this.#runtime.hosts.noteSavedSteps(input.saved.steps, input.settings.nodes.keys());
-    this.activity = new ActivitySummary(input.settings);
+    this.activity = new ActivitySummary(input.settings, this.#runtime.hosts);
   }
 
   async decide(runner: Runner): Promise<Verdict> {

@@ -88,6 +88,17 @@ it("lists a server that was never used", async () => {
   expect((await outcomeOf(systemOf(db, [sale]))).unusedServers).toBeUndefined();
 });
 
+it("is inconclusive if the only user of a database never listens, and `http` answers for it", async () => {
+  const system = systemOf(db, [["select 1"]], { delays: 1, strict: true });
+  const stores = { db, http: { fetch: () => ({ status: 200 }) } };
+  const nodes = { ...system.nodes, client: async () => (await fetch("http://a/")).status };
+  expect(await outcomeOf({ ...system, stores, nodes })).toMatchObject({
+    verdict: "inconclusive",
+    cause: "neverListened",
+  });
+  expect(await outcomeOf({ ...system, stores, nodes: { ...nodes, b: nodes.a } })).toMatchObject({ verdict: "holds" });
+});
+
 const tables = "select count(*) from pg_tables t, pg_namespace n";
 it.each([
   [

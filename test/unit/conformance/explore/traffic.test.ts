@@ -64,3 +64,16 @@ it.each([
       verdict,
     });
 });
+
+it.each([{}, { delays: 1 }, { seeds: 2 }])(
+  "warns if `http` answers for a node that never listens, with %j",
+  async (search) => {
+    const { stores, nodes } = systemOf(["200"]);
+    const system = { stores: { ...stores, http: { fetch: () => ({ status: 200 }) } }, strict: true, ...search };
+    expect(await outcomeOf({ ...system, nodes })).toMatchObject({ verdict: "holds", warnings: [] });
+    expect(await outcomeOf({ ...system, nodes: { ...nodes, app() {} } })).toMatchObject({
+      verdict: "holds",
+      warnings: [expect.stringContaining("`http` got the requests for app, which never listened")],
+    });
+  },
+);

@@ -20,6 +20,11 @@ export class HttpHosts {
   usesPlainCalls = false;
   readonly #roles = new Map<string, "assumed" | "server" | "other">();
 
+  /** The nodes whose requests go to `http`, because they never listen. */
+  get absentServers(): readonly string[] {
+    return [...this.#roles].flatMap(([node, role]) => (role === "other" ? node : []));
+  }
+
   isServer(node: string): boolean {
     return this.#roles.get(node) === "server";
   }
