@@ -6,6 +6,7 @@ import { EventEmitter } from "node:events";
 import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { attempt, currentActivity, defaultTarget, numberedFilesOf } from "../runtime/index.ts";
+import { withLibcProbes } from "./libc-probes.ts";
 import { noop, noopWith } from "./noop-module.ts";
 import { readOnlyDatabase } from "./sqlite.ts";
 
@@ -136,6 +137,7 @@ export const companions: readonly Companion[] = [
       DatabaseSync: readOnlyDatabase(loadReal().DatabaseSync, "node:sqlite", "readOnly"),
     }),
   },
+  { specifier: /^(?:node:)?child_process$/, importer: "detect-libc", create: (loadReal) => withLibcProbes(loadReal()) },
   { specifier: /^next\/headers(?:\.js)?$/, create: (loadReal) => withRequestScopeAdvice(loadReal()) },
   {
     specifier: /^thread-stream$/,

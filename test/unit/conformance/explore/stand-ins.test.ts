@@ -1,4 +1,5 @@
 /** The option `standIns`, and the refusals that suggest it. */
+import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
@@ -30,6 +31,21 @@ it.each([
   expect(message).toContain(origin);
   const { assumptions } = await explore(scenario(file, JSON.parse(/standIns: (.*),/.exec(message)[1])));
   expect(assumptions).toEqual([expect.stringContaining("is replaced by a stand-in that does nothing")]);
+});
+
+it("lets detect-libc ask for the C library, and refuses other commands and packages", async () => {
+  const systemOf = (name: string, call: string) =>
+    scenario(
+      project({
+        "a.cjs": `exports.run = () => require("${name}")`,
+        [`node_modules/${name}/index.js`]: `module.exports = String(require("child_process").spawnSync(${call}, { encoding: "utf8" }).stdout)`,
+      }),
+    );
+  const getconf = '"getconf", ["GNU_LIBC_VERSION"]';
+  const { stdout } = spawnSync("getconf", ["GNU_LIBC_VERSION"], { encoding: "utf8" });
+  expect(await logOf(systemOf("detect-libc", getconf))).toEqual([JSON.stringify([String(stdout)])]);
+  for (const system of [systemOf("detect-libc", '"true", []'), systemOf("other", getconf)])
+    expect((await outcomeOf(system)).message).toContain("starts a process");
 });
 
 it("calls a function with the node's handles and name, also for a package that is not installed", async () => {
