@@ -42,7 +42,8 @@ class PostgresFramer implements Framer {
     const opening = openingIn(bytes);
     if (!opening) return undefined;
     const { length, kind } = opening;
-    if (kind === "encrypt") return { length, reply: "N" };
+    // The client then calls `tls.connect`, which leaves a virtual socket unencrypted.
+    if (kind === "encrypt") return { length, reply: "S" };
     if (kind === "cancel")
       return { length, refusal: ["cancels a PostgreSQL query", "Use `statement_timeout` or `lock_timeout` instead."] };
     this.settings = bytes.slice(8, length);

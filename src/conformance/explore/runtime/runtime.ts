@@ -23,6 +23,7 @@ import { hookFetch, virtualFetch } from "./http/fetch.ts";
 import { HttpHosts } from "./http/hosts.ts";
 import { hookHttpServers } from "./http/server-hooks.ts";
 import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
+import { hookTlsClients } from "./sockets/tls-clients.ts";
 import { hookSockets } from "./sockets/virtual-socket.ts";
 import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
@@ -155,6 +156,7 @@ export class Runtime {
     const patches = new Patches();
     this.#patches = patches;
     hookSockets(patches);
+    hookTlsClients(patches);
     hookHttpServers(patches);
     hookHttpClients(patches);
     hookFiles(patches, this.disk);

@@ -1,7 +1,7 @@
 /** Each PostgreSQL client runs unchanged, with its pool at module level. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf, outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
+import { counterexampleOf, endsOf, outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
 import { clientFile, startPostgres } from "./servers.ts";
 
 const db = await startPostgres(
@@ -37,4 +37,16 @@ describe.each([...drivers.map((name) => `drivers/${name}`), "prisma-6/prisma.js"
   });
 
   it("holds with a lock", async () => expect(await outcomeOf(systemOf(true))).toMatchObject({ verdict: "holds" }));
+});
+
+it.each([
+  ["pg", "ECONNRESET"],
+  ["postgres", "CONNECTION_CLOSED"],
+])("lets %s insist on TLS, and reports a reset once", async (name, reset) => {
+  const a = ({ load }) =>
+    load(clientFile("tls.js"))
+      .clients[name]()
+      .catch(({ code }) => code);
+  const system = { stores: { db }, env: { DATABASE_URL: db.url }, nodes: { a }, faults: { fail: 1 } };
+  expect(await endsOf(system, ({ a }) => a)).toEqual([`"${reset}"`, "100"]);
 });

@@ -103,3 +103,8 @@ test("BullMQ runs a job", () => {
     atEnd: ({ cache }) => cache["bull:mail:1"].returnvalue === '"sent to ada"',
   });
 });
+
+test.each(["ioredis", "redis"])("%s may insist on TLS", async (name) => {
+  const a = ({ load }) => load(clientFile("tls.js")).clients[name]();
+  expect(await search({ nodes: { a }, atEnd: ({ a }) => a === "0" })).toMatchObject({ verdict: "holds" });
+});

@@ -7,7 +7,7 @@ import type { Patches } from "../globals/patches.ts";
 import { realNextTick, realQueueMicrotask } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
 import { currentActivity, type NodeServices } from "../step/activity.ts";
-import type { ConnectionAnswer, NodeConnection, Route } from "../step/connections.ts";
+import type { ConnectionAnswer, NodeConnection, NodeConnections, Route } from "../step/connections.ts";
 import type { VirtualTimer } from "../step/virtual-timers.ts";
 
 type Done = (error?: Error | null) => void;
@@ -18,7 +18,7 @@ interface Slot {
 }
 
 /** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
-const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
+export const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
 
 /** Node marks an error that it throws because an `error` event has no listener. Only a hint depends on this. */
 const isUnhandledEvent = (thrown: unknown): boolean =>
@@ -41,6 +41,10 @@ function explainIfUnhandled(socket: Socket, error?: Error): void {
   };
 }
 
+const virtualSockets = new WeakSet<Socket>();
+
+export const isVirtual = (socket: Socket): boolean => virtualSockets.has(socket);
+
 class VirtualSocket {
   readonly #socket: Socket;
   readonly #node: NodeServices;
@@ -56,6 +60,7 @@ class VirtualSocket {
   #idleTimer: VirtualTimer | undefined;
 
   constructor(socket: Socket, node: NodeServices, route: Route) {
+    virtualSockets.add(socket);
     this.#socket = socket;
     this.#node = node;
     this.#framer = route.createFramer();
@@ -219,6 +224,12 @@ class VirtualSocket {
   }
 }
 
+/** A default port leads to the only store of its kind. */
+export function routeTo({ routes }: NodeConnections, localPort: number | undefined): Route | undefined {
+  const ofKind = [...routes.values()].filter(({ defaultPort }) => defaultPort === localPort);
+  return routes.get(localPort!) ?? (ofKind.length === 1 ? ofKind[0] : undefined);
+}
+
 /** Must precede the hooks that refuse I/O. */
 export function hookSockets(patches: Patches): void {
   // node-redis resolves its host name itself.
@@ -233,12 +244,12 @@ export function hookSockets(patches: Patches): void {
     const { localPort, text } = destinationOf(given);
     if (!node?.connections) throw refuseIo(activity, "opens a network connection", `The address is ${text}.`);
     const { routes } = node.connections;
-    const ofKind = [...routes.values()].filter(({ defaultPort }) => defaultPort === localPort);
-    const route = routes.get(localPort!) ?? (ofKind.length === 1 ? ofKind[0] : undefined);
+    const route = routeTo(node.connections, localPort);
     const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
     const advice = `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`;
     if (!route) throw refuseIo(activity, `connects to ${text}`, advice);
-    if ("encrypted" in socket) throw activity.refuse("io", "connects with TLS", "Turn TLS off for the search.");
+    if ("encrypted" in socket)
+      throw activity.refuse("io", "connects with TLS", "Use `tls.connect`, or turn TLS off for the search.");
     const listener = given.flat().at(-1);
     if (typeof listener === "function") socket.once("connect", listener as () => void);
     new VirtualSocket(socket, node, route).connect(localPort!);
