@@ -190,7 +190,7 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
    */
   readonly delays?: number | "all";
-  /** Samples random runs instead of exploring all: this many, or those with these seeds. */
+  /** Samples random runs instead of exploring all: this many, or those with these seeds. With faults, as many runs with placed faults come first. */
   readonly seeds?: number | readonly number[];
   /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
   readonly replay?: SavedFailure | string | URL;

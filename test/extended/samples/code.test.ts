@@ -9,6 +9,7 @@ import { redisConcurrencyTests } from "../../integration/conformance/databases/r
 import { redisMergingTests } from "../../integration/conformance/databases/redis-merging.suite.ts";
 import { replicatedServiceTests } from "../../integration/conformance/explore/adapter/timed-services.suite.ts";
 import { modelRuleTests } from "../../integration/conformance/explore/model-rule.suite.ts";
+import { pollingTests } from "../../integration/conformance/explore/polling.suite.ts";
 import { realNodeTests } from "../../integration/conformance/explore/real-node.suite.ts";
 import { reductionTests } from "../../integration/conformance/explore/reductions.suite.ts";
 import { exploreReferenceTests } from "../../integration/conformance/explore/reference.suite.ts";
@@ -23,6 +24,7 @@ describe("lockstep/matching-reference", () => stepMatchingTests(extendedSample))
 describe("lockstep/view", () => nodeViewTests(extendedSample));
 describe("async/reference", () => exploreReferenceTests(extendedSample));
 describe("async/model-rule", () => modelRuleTests(extendedSample));
+describe("async/polling", () => pollingTests(extendedSample));
 describe("async/real-node", () => realNodeTests(extendedSample));
 describe("async/reductions", () => reductionTests(extendedSample));
 describe("async/respelling", () => respellingTests(extendedSample));

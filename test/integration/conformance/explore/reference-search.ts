@@ -18,7 +18,8 @@ export interface Program {
   /** A client finishes with data. */
   readonly clients: Record<string, (io: Io, finish: (result: unknown) => void) => void>;
   readonly services: Record<string, (io: Io) => Service>;
-  readonly faults: { crash: number; fail: number; late: number };
+  readonly faults: { crash: number; fail: number; late: number; pause: number };
+  readonly maxPause: number;
   readonly stalls: readonly number[];
   readonly until: number;
   readonly ordered: boolean;
@@ -46,6 +47,8 @@ class Execution {
   readonly services: Record<string, Service | undefined> = {};
   readonly left: Program["faults"];
   readonly delayedStarts = new Set<string>();
+  /** The paused node, and the time at which its pause began. The programs have at most one pause. */
+  paused: { node: string; start: number } | undefined;
   calls: Call[] = [];
   timers: { node: string; due: number; resume: () => void }[] = [];
   now = 0;
@@ -58,16 +61,19 @@ class Execution {
   }
 
   options(): { regular: (() => void)[]; faults: (() => void)[] } {
-    const { clients, services, ordered, until, stalls } = this.program;
+    const { clients, services, ordered, until, stalls, maxPause } = this.program;
     const nodes = [...Object.keys(clients), ...Object.keys(services)];
     const regular: (() => void)[] = [];
     const faults: (() => void)[] = [];
+    const frozen = this.paused?.node;
+    /** The nodes that take part in a regular option. */
+    const active = new Set<string>();
     let delayedOptions = 0;
-    for (const node of nodes) {
+    for (const node of nodes.filter((one) => one !== frozen)) {
       if (this.delayedStarts.has(node)) delayedOptions++;
       if (!this.started.has(node)) regular.push(() => this.start(node));
       const [timer] = this.timers.filter((one) => one.node === node).sort((one, other) => one.due - other.due);
-      if (timer && timer.due <= this.now)
+      if (timer && timer.due <= this.now && active.add(node))
         regular.push(() => {
           this.timers = this.timers.filter((other) => other !== timer);
           timer.resume();
@@ -83,10 +89,16 @@ class Execution {
         (other) => !other.hasArrived && other.sentAt < call.sentAt && call.sentAt < (other.abandonedAt ?? Infinity),
       );
       if (!call.hasArrived && !isHeldUp) {
-        if (call.to in this.stores || this.services[call.to]) regular.push(() => this.arrive(call));
+        const parties = call.abandonedAt === undefined ? [call.from, call.to] : [call.to];
+        if ((call.to in this.stores || this.services[call.to]) && !parties.includes(frozen!)) {
+          regular.push(() => this.arrive(call));
+          for (const party of parties) active.add(party);
+        }
         if (call.abandonedAt !== undefined) regular.push(() => this.remove(call));
       }
-      if (call.answeredAt !== undefined && !rivals.some((other) => other.answeredAt! < call.answeredAt!))
+      if (call.from === frozen) continue;
+      const isFirstAnswer = !rivals.some((other) => other.answeredAt! < call.answeredAt!);
+      if (call.answeredAt !== undefined && isFirstAnswer && active.add(call.from))
         regular.push(() => {
           this.remove(call);
           call.resume(call.result);
@@ -99,8 +111,9 @@ class Execution {
           call.resume("failed");
         });
     }
-    const due = Math.min(...this.timers.map((timer) => timer.due));
-    const next = this.timers.length > 0 && due > this.now ? [due] : [];
+    const dues = this.timers.flatMap(({ node, due }) => (node === frozen && due <= this.now ? [] : due));
+    const due = Math.min(...dues, ...(this.paused ? [Math.min(this.paused.start + maxPause, until)] : []));
+    const next = due < Infinity && due > this.now ? [due] : [];
     const isBusy = regular.length > 0;
     // Work that the clock has passed once can be passed again for free.
     const isFree = delayedOptions === regular.length;
@@ -116,6 +129,16 @@ class Execution {
         for (const node of nodes) if (!this.started.has(node)) this.delayedStarts.add(node);
         for (const call of this.calls) call.isDelayed ||= !call.hasArrived || call.answeredAt !== undefined;
       });
+    if (this.paused && this.paused.start < this.now)
+      regular.push(() => {
+        this.paused = undefined;
+      });
+    for (const node of nodes)
+      if (this.left.pause > 0 && this.now < until && this.started.has(node) && active.has(node))
+        faults.push(() => {
+          this.left.pause--;
+          this.paused = { node, start: this.now };
+        });
     return { regular, faults };
   }
 
@@ -172,12 +195,13 @@ class Execution {
 }
 
 /**
- * Returns the fewest steps to each observation, in any state and in the states that end a run. Undefined if the
- * schedules have more than `maxPrefixes` prefixes.
+ * Returns the fewest steps to each observation: in any state, in the states that end a run, and in those that end it or are
+ * cut by `until`. Undefined if the schedules have more than `maxPrefixes` prefixes.
  */
 export function referenceSearch(program: Program, observe: (world: object) => string, maxPrefixes: number) {
   const all = new Map<string, number>();
   const ends = new Map<string, number>();
+  const lasts = new Map<string, number>();
   const prefixes: number[][] = [[]];
   for (const prefix of prefixes) {
     if (prefixes.length > maxPrefixes) return undefined;
@@ -190,7 +214,8 @@ export function referenceSearch(program: Program, observe: (world: object) => st
     const seen = observe({ ...execution.stores, ...execution.results });
     if (!all.has(seen)) all.set(seen, prefix.length);
     if (regular.length === 0 && execution.timers.length === 0 && !ends.has(seen)) ends.set(seen, prefix.length);
+    if (regular.length === 0 && !lasts.has(seen)) lasts.set(seen, prefix.length);
     for (let choice = 0; choice < regular.length + faults.length; choice++) prefixes.push([...prefix, choice]);
   }
-  return { all, ends };
+  return { all, ends, lasts };
 }

@@ -92,12 +92,15 @@ function randomProgram(seed: number): Program {
     { fail: 2 },
     { crash: 1, fail: 1 },
     { fail: 1, late: 1 },
+    { pause: 1 },
+    { pause: 1, crash: 1 },
   );
   return {
     stores: () => ({ x: new Register(), y: new Register() }),
     clients: pick(true, false, false) ? { a: client(1), b: client(1) } : { a: client(pick(1, 2, 2, 3)) },
     services: hasService ? { service } : {},
-    faults: { crash: 0, fail: 0, late: 0, ...faults },
+    faults: { crash: 0, fail: 0, late: 0, pause: 0, ...faults },
+    maxPause: pick(7, 30),
     stalls: "late" in faults ? pick([], [15]) : [],
     until: pick(Infinity, Infinity, Infinity, 15),
     ordered: pick(true, false),
@@ -157,11 +160,12 @@ export function exploreReferenceTests(sample: Sample): void {
             expected.ends.size > 0 ? /^holds$/ : /^(noEnd|nothingHappened)$/,
           );
           expect([...all].sort(), name).toEqual([...expected.all.keys()].sort());
-          expect([...ends].sort(), name).toEqual([...expected.ends.keys()].sort());
+          expect([...ends].sort(), name).toEqual([...expected.lasts.keys()].sort());
         }
 
-        const [check, depths] =
+        let [check, depths] =
           seed % 2 === 0 && expected.ends.size > 0 ? ["atEnd", expected.ends] : ["always", expected.all];
+        if (seed % 3 === 0 && Number.isFinite(program.until)) [check, depths] = ["atUntil", expected.lasts];
         const [deepest, depth] = [...depths].at(-1)!;
         const failing = { ...options, [check]: (world: unknown) => observe(world) !== deepest };
         const { steps, replay } = await counterexampleOf(failing);

@@ -96,7 +96,7 @@ function traceOf(steps: readonly ShownStep[], message: string, source: SourceLin
   const nameOf = shortNames(steps.flatMap(sourcesOf), showPath);
   const servers = new Set(steps.flatMap(({ event }) => ("call" in event && event.call.statement ? event.call.to : [])));
   const rows = steps.map((step, at) => {
-    const { actor = "clock", event, changes } = step;
+    const { event, changes, actor = event.kind === "idle" ? "…" : "clock" } = step;
     const effects = withoutClearedTimers(step.effects);
     // The lines at which the step left off matter more than the line at which it resumed.
     const issued = effects.flatMap(sourceOfEffect);
@@ -288,8 +288,8 @@ function eventText(event: ShownEvent, time: number, namesCallers: boolean): stri
       return `skips idle polls for ${milliseconds(event.ms)}`;
     case "idle":
       return event.ms > 0
-        ? `advances to ${milliseconds(time)}, during ${count(event.steps)} steps of polling`
-        : `stands still during ${count(event.steps)} routine steps`;
+        ? `${count(event.steps)} idle steps, to ${milliseconds(time)}`
+        : `${count(event.steps)} routine steps`;
     case "crash":
       return "crashes";
     default:

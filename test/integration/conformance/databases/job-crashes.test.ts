@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { jobCrashTests } from "./job-crashes.suite.ts";
+
+jobCrashTests(standardSample);

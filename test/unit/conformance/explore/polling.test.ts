@@ -1,0 +1,114 @@
+/** Idle polls. `test/integration/conformance/explore/polling.suite.ts` compares folded with unfolded searches. */
+import { describe, expect, it } from "vitest";
+import { explore } from "../../../../src/index.ts";
+import { counterexampleOf, Log, outcomeOf, sleep } from "./outcomes.ts";
+import { bank, queueOf, workerOf } from "./workers.mjs";
+
+const hour = 3_600_000;
+const folding = expect.stringContaining("a poll that repeats");
+const skipping = expect.stringContaining("polled only about once a minute");
+
+const system = (handler: string, lease: number) => ({
+  stores: { queue: queueOf({ lease }), bank },
+  nodes: { worker: workerOf({ handler }) },
+  faults: { crash: 1 },
+  until: lease + 5000,
+  always: ({ bank }) => bank.charges <= 1,
+  atUntil: ({ queue }) => queue.isDone,
+});
+
+describe("recovery after four hours", () => {
+  it("fails at its exact time, in a short trace that can be replayed", async () => {
+    const options = system("checksFirst", 4 * hour + 17_000);
+    const { outcome, message, replay } = await explore(options).catch((error) => error);
+    const { steps, violation } = outcome.counterexample;
+    expect([violation.kind, steps.at(-1).time]).toEqual(["always", 4 * hour + 17_000]);
+    expect(message.match(/^ {2}\d+ /gm).length).toBeLessThan(30);
+    expect(message).toMatch(/[\d,]+ idle steps/);
+    expect(replay.steps).toContainEqual(expect.stringMatching(/^skip timer/));
+    expect((await counterexampleOf({ ...options, replay })).steps).toEqual(steps);
+  });
+
+  it("passes within the default limits, and names its assumptions", async () => {
+    const { assumptions } = await explore({ ...system("idempotent", 4 * hour), delays: 0 });
+    expect(assumptions).toEqual(expect.arrayContaining([folding, skipping]));
+  });
+
+  it("fits into a random run", async () => {
+    const { statistics } = await explore({ ...system("idempotent", 4 * hour), faults: {}, seeds: [1] });
+    expect(statistics.cut).toBe(1);
+  });
+});
+
+describe("folding", () => {
+  it("makes the number of schedules independent of the number of polls", async () => {
+    const schedules = async (lease: number, reduce: boolean) =>
+      (await explore({ ...system("idempotent", lease), delays: 1, reduce })).statistics.schedules;
+    expect(await schedules(80_000, true)).toBe(await schedules(20_000, true));
+    expect(await schedules(20_000, false)).toBeGreaterThan(await schedules(20_000, true));
+  });
+
+  it("is not assumed by a small search, which finds a bug in one particular poll", async () => {
+    async function worker({ log, queue }) {
+      if ((await log.add("start")) > 1 && Date.now() % 60_000 === 15_000) await log.add("bug");
+      for (;;) await queue.has("job").then(() => sleep(1000));
+    }
+    const options = { stores: { log: new Log(), queue: new Set() }, nodes: { worker }, faults: { crash: 1 } };
+    const bounded = { ...options, until: 30_000, delays: 0 };
+    expect((await explore(bounded)).assumptions).toEqual([]);
+    const always = ({ log }) => !log.entries.includes("bug");
+    await counterexampleOf({ ...bounded, always });
+    expect((await explore({ ...bounded, always, reduce: true })).assumptions).toEqual([folding]);
+  });
+
+  it("does not apply to a timer that changes data", async () => {
+    async function worker({ log, counter }) {
+      await log.add(await counter.get("n"));
+      for (let n = 1; ; n++) await counter.set("n", n).then(() => sleep(1000));
+    }
+    const stores = { log: new Log(), counter: new Map([["n", 0]]) };
+    const always = ({ log }) => !log.entries.includes(20);
+    await counterexampleOf({
+      stores,
+      nodes: { worker },
+      faults: { crash: 1 },
+      until: 30_000,
+      delays: 0,
+      reduce: true,
+      always,
+    });
+  });
+});
+
+describe("a skip", () => {
+  const options = { until: hour / 2, delays: 0, reduce: true };
+
+  it("does not make code late that counts its polls", async () => {
+    async function worker({ log, queue }) {
+      for (let polls = 0; polls < 1500; polls++) await queue.has("job").then(() => sleep(1000));
+      await log.add("gave up");
+    }
+    const stores = { log: new Log(), queue: new Set() };
+    const atUntil = ({ log }) => log.entries.length === 1;
+    expect(await outcomeOf({ ...options, stores, nodes: { worker }, atUntil })).toMatchObject({ verdict: "holds" });
+  });
+
+  it("does not let a heartbeat grow stale", async () => {
+    const worker = ({ db }) => void setInterval(() => db.set("beat", Date.now()), 1000);
+    const always = ({ db }) => !db.has("beat") || Date.now() - db.get("beat") <= 1000;
+    const outcome = await explore({ ...options, stores: { db: new Map() }, nodes: { worker }, always });
+    expect(outcome.assumptions).not.toContainEqual(skipping);
+  });
+
+  it("ends before another timer", async () => {
+    const poller = async ({ queue, log }) => {
+      while (!(await queue.has("job"))) await sleep(1000);
+      await log.add(performance.now());
+    };
+    const producer = ({ queue }) => sleep(1_000_500).then(() => void queue.add("job"));
+    const stores = { log: new Log(), queue: new Set() };
+    const atUntil = ({ log }) => expect(log.entries).toEqual([1_001_000]);
+    const outcome = await explore({ ...options, stores, nodes: { poller, producer }, atUntil });
+    expect(outcome.assumptions).toContainEqual(skipping);
+  });
+});
