@@ -1,8 +1,9 @@
 /** Tells which of a node's running timers belong together across rounds. */
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
 
+/** Only a search with servers finds out whose a timer is. In any other, all timers count as the user's. */
 export const isPackageTimer = ({ state }: ColumnValue, timer: number): boolean =>
-  state.timers.find((one) => one.timer === timer)?.site.isInPackage ?? true;
+  state.timers.find((one) => one.timer === timer)?.site.isInPackage === true;
 
 /** Equal for the timers that one line sets with about the same delay, which allows for jitter. */
 export function timerKey(node: NodeColumn, { state, loop }: ColumnValue, timer: number): string {

@@ -1,6 +1,8 @@
 /** A shop that stores an order, and charges for it in a job. */
 import pg from "pg";
-import * as queues from "./queues.js";
+import { bullmq, graphileWorker, pgBoss } from "./queues.js";
+
+const queues = { bullmq, graphileWorker, pgBoss };
 
 const handlers = {
   /** Charges twice if the job is delivered again between the last two calls. */

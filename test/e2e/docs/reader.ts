@@ -22,7 +22,7 @@ export interface Session {
   run(words: readonly string[]): Promise<CallResult>;
 }
 
-const libraries = ["ts-morph", "async-mutex", "cockatiel", "p-queue", "redlock"];
+const libraries = ["ts-morph", "async-mutex", "bullmq", "cockatiel", "p-queue", "redlock"];
 const clients = ["express", "ioredis", "pg"];
 
 export async function createReader(): Promise<Reader> {

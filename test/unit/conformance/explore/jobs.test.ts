@@ -72,7 +72,7 @@ describe("pause", () => {
   it.each([{}, { delays: 0 }, { seeds: 30 }])("lets two workers run one job, with %o", async (mode) => {
     const options = { ...system("checksFirst", { pause: 1 }), ...mode };
     const failure = await counterexampleOf(options);
-    expect(kindsOf(failure)).toEqual(expect.arrayContaining(["pause", "resume"]));
+    expect(kindsOf(failure)).toContain("pause");
     expect(failure.replay.format).toBe("lockstep/explore/3");
     expect((await counterexampleOf({ ...options, replay: failure.replay })).steps).toEqual(failure.steps);
   });
@@ -89,6 +89,9 @@ describe("pause", () => {
     const orders = (faults: object) => endsOf({ ...options, faults }, ({ log }) => log.entries.join(""));
     expect(await orders({})).toEqual(['"ab"']);
     expect(await orders({ pause: 1 })).toEqual(['"ab"', '"ba"']);
+    const atEnd = ({ log }) => log.entries[0] === "a";
+    const { steps } = await counterexampleOf({ ...options, faults: { pause: 1 }, atEnd });
+    expect(steps).toContainEqual(expect.objectContaining({ actor: "a", event: { kind: "resume", ms: 200 } }));
   });
 
   it("keeps a service from answering, and its memory", async () => {
