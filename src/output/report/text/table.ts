@@ -19,6 +19,7 @@ export type Line = readonly Cell[];
 
 const gap = 2;
 const separator = " · ";
+const hangingIndent = "  ";
 
 /** Chooses column widths so that a line fits in `available` columns, if possible. */
 export function columnWidths(lines: readonly Line[], available: number): readonly number[] {
@@ -56,6 +57,18 @@ function naturalWidth(cell: Cell | undefined): number {
 const longestWord = (cell: Cell | undefined) =>
   Math.max(0, ...(cell?.pieces ?? []).flatMap((piece) => piece.split(" ").map(displayWidth)));
 
+/** Where `table` would have to break the pieces of these lines. */
+export function breaksIn(lines: readonly Line[], available: number): "nowhere" | "between words" | "within words" {
+  const widths = columnWidths(lines, available);
+  const pieces = lines.flatMap((line) =>
+    line.flatMap((cell, column) => cell.pieces.map((piece) => ({ piece, width: widths[column] ?? 0 }))),
+  );
+  const wrapped = pieces.filter(({ piece, width }) => displayWidth(piece) > width);
+  const splitsWord = ({ piece, width }: (typeof pieces)[number]) =>
+    piece.split(" ").some((word, at) => displayWidth(word) > width - (at > 0 ? hangingIndent.length : 0));
+  return wrapped.some(splitsWord) ? "within words" : wrapped.length > 0 ? "between words" : "nowhere";
+}
+
 /** Renders one table row, which may take several lines. */
 export function rowLines(line: Line, widths: readonly number[]): readonly string[] {
   const cells = line.map((cell, column) => fill(cell, widths[column] ?? 0));
@@ -79,7 +92,7 @@ export function fill(cell: Cell, width: number): readonly string[] {
     const before = lines.at(-1);
     if (before !== undefined && !cell.stacked && displayWidth(before + separator + piece) <= width) {
       lines[lines.length - 1] = before + separator + piece;
-    } else lines.push(...wrap(piece, Math.max(8, width), lines.length === 0 || cell.pieces.length > 0 ? "  " : ""));
+    } else lines.push(...wrap(piece, Math.max(8, width), hangingIndent));
   }
   return lines;
 }

@@ -67,14 +67,15 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
 }
 
 /**
- * Splits a word that is longer than a line, preferably after an opening bracket and otherwise between characters.
- * Brackets and commas stay with the text before them.
+ * Splits a word that is longer than a line, preferably after an opening bracket, then after a comma or an ampersand, and
+ * otherwise between characters. Brackets and commas stay with the text before them.
  */
 function piecesOf(word: string, available: number): readonly string[] {
   const fits = (piece: string) => displayWidth(piece.trimEnd()) <= available;
   const split = (piece: string, at: RegExp): readonly string[] => (fits(piece) ? [piece] : piece.split(at));
   return word
     .split(/(?<=[([{])(?![)\]}])/u)
+    .flatMap((piece) => split(piece, /(?<=[,&])(?! )/u))
     .flatMap((piece) => split(piece, /(?![()[\]{}, ])/u))
     .flatMap((piece) => split(piece, /(?! )/u));
 }

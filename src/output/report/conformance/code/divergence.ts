@@ -5,7 +5,7 @@
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { type Line, labelled, table } from "../../text/table.ts";
+import { breaksIn, columnWidths, fill, type Line, labelled, rowLines, table } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 
 type Row = DivergenceExplanation["rows"][number];
@@ -25,6 +25,8 @@ interface DivergenceOptions {
   readonly actionsHeading?: string;
   /** The maximum width of the column that says what happens. */
   readonly eventWidth?: number | undefined;
+  /** Moves each step's changes below it, instead of breaking text in the columns at such a place. By default, they stay. */
+  readonly avoidsBreaks?: "between words" | "within words" | undefined;
 }
 
 export const divergenceExtent = ({ rows, calm }: PrintedTrace, origin = "shortest"): string =>
@@ -36,7 +38,7 @@ export const repairSuggestions = ({ repairs }: PrintedTrace): Readonly<Record<st
 
 export function formatDivergence(
   explanation: PrintedTrace,
-  { again, origin, isUndecided, actionsHeading = "model", eventWidth }: DivergenceOptions,
+  { again, origin, isUndecided, actionsHeading = "model", eventWidth, avoidsBreaks }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -48,7 +50,7 @@ export function formatDivergence(
     ),
     ...(rows.length === 0
       ? [`  ${paint.faint("in the initial state")}`]
-      : stepTable(rows, { actionsHeading, eventWidth, isLastBad: !calm }, paint, width)),
+      : stepTable(rows, { actionsHeading, eventWidth, avoidsBreaks, isLastBad: !calm }, paint, width)),
     ...(calm
       ? [
           ...note("then", calm.start),
@@ -64,18 +66,16 @@ export function formatDivergence(
   ];
 }
 
-interface StepTableOptions {
+interface StepTableOptions extends Pick<DivergenceOptions, "eventWidth" | "avoidsBreaks"> {
   readonly numberHeading?: string;
   /** Without it, the table has no column for the rows' `actions`. */
   readonly actionsHeading?: string;
-  /** The maximum width of the column that says what happens. */
-  readonly eventWidth?: number | undefined;
   readonly isLastBad?: boolean;
 }
 
 export function stepTable(
   rows: readonly (Pick<Row, "who" | "what" | "actions" | "changes" | "sent"> & { readonly number: number | string })[],
-  { numberHeading = "#", actionsHeading, isLastBad, eventWidth }: StepTableOptions,
+  { numberHeading = "#", actionsHeading, isLastBad, eventWidth, avoidsBreaks }: StepTableOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
@@ -99,7 +99,24 @@ export function stepTable(
       { pieces: [...row.changes, ...row.sent], stacked: true },
     ];
   });
-  return table([header, ...lines], width, "  ");
+  const breaks = avoidsBreaks ? breaksIn([header, ...lines], width - 2) : "nowhere";
+  return breaks === "within words" || breaks === avoidsBreaks
+    ? withChangesBelow(header, lines, width)
+    : table([header, ...lines], width, "  ");
+}
+
+/** Renders the last cell of each line below the third, so that both can use most of the width. */
+function withChangesBelow(header: Line, lines: readonly Line[], width: number): readonly string[] {
+  const headOf = (line: Line): Line =>
+    line.slice(0, -1).map((cell) => ({ ...cell, stacked: true, maxWidth: undefined }));
+  const widths = columnWidths([header, ...lines].map(headOf), width - 2);
+  const headLines = (line: Line) => rowLines(headOf(line), widths).map((text) => `  ${text}`);
+  const indent = " ".repeat(widths[0]! + widths[1]! + 6);
+  const changeLines = (line: Line) =>
+    fill({ pieces: line.at(-1)!.pieces }, width - indent.length - 2).map(
+      (text) => `${indent}${/^[ →]/.test(text) ? text : `↳ ${text}`}`,
+    );
+  return [...headLines(header), ...lines.flatMap((line) => [...headLines(line), ...changeLines(line)])];
 }
 
 export function differenceLines(

@@ -99,6 +99,8 @@ export function traceRemarks({ end, reasons, source }: ExploredTrace, { showPath
 
 /** A statement needs a long line. */
 const statementTableWidth = 130;
+/** In a narrower table, statements and their changes are hard to read side by side if they wrap. */
+const minStatementColumnsWidth = 110;
 
 /** Unless `isTerminal`, a table of statements may exceed `width`. */
 export function explorationText(exploration: Exploration, paint: Paint, width: number, isTerminal = false): string {
@@ -123,7 +125,8 @@ function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint
     isUndecided: exploration.outcome.verdict !== "violated",
     actionsHeading: "source",
     eventWidth: trace.servers.size > 0 ? Math.floor(width / 2.2) : undefined,
-  };
+    avoidsBreaks: trace.servers.size > 0 && width < minStatementColumnsWidth ? "between words" : "within words",
+  } as const;
   const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>
     lines.flatMap((line, at) =>
       labelled(at === 0 ? label : "", line, width, label === "again" ? paint.faint : paint.strong),
