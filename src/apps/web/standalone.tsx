@@ -20,6 +20,7 @@ const { results, files, colours }: PageData = JSON.parse(document.getElementById
 const paths = Object.keys(files);
 /** The name of the source pane. The files of `explore` are code. */
 const source = paths.some((path) => /\.[cm]?[jt]sx?$/.test(path)) ? "Code" : "Model";
+const hasStatements = results.some(({ runs }) => runs.some(({ layout }) => layout === "statements"));
 const reader = createReader();
 const shown = signal<Pane>("result");
 /** The lines in view. They also determine the file shown, since a model may span several files. */
@@ -77,7 +78,7 @@ const Page = () => (
     <main data-shown={shown.value}>
       {shown.value === "model" && <h1 class="hidden phone-only">{source}</h1>}
       <Model />
-      {visibleLines.value && <Splitter />}
+      {visibleLines.value && <Splitter startsNarrow={hasStatements} />}
       <Result reader={reader} onLocation={paths.length > 0 ? showLines : undefined} />
     </main>
     {paths.length > 0 && <PaneSwitch shown={shown} source={source} />}

@@ -3,22 +3,24 @@ import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
 /** The editor's share of the width, in percent. */
-const share = { initial: 38, min: 20, max: 75, keyStep: 2 };
+const share = { initial: 38, narrow: 26, min: 20, max: 75, keyStep: 2 };
 const storageKey = "lockstep editor width";
 
 const clamped = (percent: number): number => Math.round(Math.min(share.max, Math.max(share.min, percent)) * 10) / 10;
 
-function storedShare(): number {
+function storedShare(initial: number): number {
   try {
-    return clamped(Number(localStorage.getItem(storageKey)) || share.initial);
+    return clamped(Number(localStorage.getItem(storageKey)) || initial);
   } catch {
-    return share.initial;
+    return initial;
   }
 }
 
-export function Splitter() {
+/** If `startsNarrow`, the result gets more of the width until the user moves the divider. */
+export function Splitter({ startsNarrow = false }: { readonly startsNarrow?: boolean }) {
+  const initial = startsNarrow ? share.narrow : share.initial;
   const handle = useRef<HTMLDivElement>(null);
-  const percent = useSignal(storedShare());
+  const percent = useSignal(storedShare(initial));
   useLayoutEffect(
     () => handle.current?.parentElement?.style.setProperty("--editor-width", `${percent.value}%`),
     [percent.value],
@@ -64,7 +66,7 @@ export function Splitter() {
       tabIndex={0}
       onPointerDown={grab}
       onPointerMove={drag}
-      onDblClick={() => resize(share.initial)}
+      onDblClick={() => resize(initial)}
       onKeyDown={press}
     />
   );

@@ -41,7 +41,7 @@ function Body({ reader, states, levels, onTakeOver }: Props) {
   return (
     <>
       <Steps reader={reader} run={run} />
-      <div class="dock">
+      <div class={run.layout === "statements" ? "dock low" : "dock"}>
         <StatePanel run={run} step={reader.step} onTakeOver={onTakeOver} />
         <Why reader={reader} run={run} />
       </div>

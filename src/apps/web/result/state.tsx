@@ -2,7 +2,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { RunData } from "../../../output/view/run/index.ts";
 import { useIsPhone } from "../controls/screen.ts";
-import { Listed } from "./components.tsx";
+import { Listed, LocationLink } from "./components.tsx";
 import { lastStep, stepAfter } from "./reader.ts";
 import { StateTables } from "./state-tables.tsx";
 
@@ -16,7 +16,7 @@ interface Props {
 
 export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Props) {
   const [at, last] = [step.value, lastStep(run)];
-  const { label, process, action, changes, messages, state, fails } = run.steps[at]!;
+  const { label, process, action, statement, source, places, changes, messages, state, fails } = run.steps[at]!;
   const isLarge = useSignal(false);
   const isPhone = useIsPhone();
   const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
@@ -52,7 +52,12 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
           ↕
         </button>
       </h2>
-      {at > 0 && (isPhone || listsChanges) && (
+      {statement !== undefined && (
+        <p class="mono">
+          <b>{process}</b> {source && <LocationLink place={places[0]}>{source}</LocationLink>} {statement}
+        </p>
+      )}
+      {at > 0 && statement === undefined && (isPhone || listsChanges) && (
         <p class="mono">
           <b>{`${process} ${action}`}</b>
         </p>

@@ -7,7 +7,7 @@ import { Marked } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
-import { headHeight, measure, type Sheet } from "./diagram/sheet.ts";
+import { headHeight, laneOf, measure, type Sheet } from "./diagram/sheet.ts";
 import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
@@ -52,6 +52,9 @@ function useStepKeys(run: RunData, step: Signal<number>): void {
   }, [run, step]);
 }
 
+/** The other cells of a row flow around this one. */
+const lanesCell = ({ lanesAt }: Sheet) => ({ gridArea: `1 / ${lanesAt + 1}` });
+
 interface RowProps {
   readonly index: number;
   readonly data: StepData;
@@ -68,6 +71,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
   const { top, height, cells } = sheet.rows[index]!;
   const screenReaderText = [
     ...(isPhone ? [data.process, ...data.changes] : []),
+    data.lane && `on the lane ${data.lane}`,
     ...data.messages,
     isOnLoop && "in the loop",
     data.fails && "fails",
@@ -89,7 +93,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
           {lines.join("\n")}
         </span>
       ))}
-      <span>
+      <span style={lanesCell(sheet)}>
         <span class="hidden">{screenReaderText.filter(Boolean).join(", ")}</span>
       </span>
       {watched?.map(({ expression, values }) => (
@@ -114,7 +118,7 @@ function Head({
           {name}
         </span>
       ))}
-      <span aria-hidden="true">
+      <span aria-hidden="true" style={lanesCell(sheet)}>
         {[...sheet.lanes].map(([name, x]) => (
           <code key={name} style={{ left: `${x}px` }}>
             {name}
@@ -165,7 +169,7 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
     const { y, height } = sheet.rows[step]!;
     // Scroll to the row's last line and then its first, which must not end up under the header.
     for (const part of [y + height - 28, y - headHeight])
-      keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
+      keepInView(pane.current!, sheet.lanes.get(laneOf(run.steps[step]!)), part);
     noteScroll(pane.current!);
   }, [step, sheet, inView]);
   const height = sheet.bottom + 12;

@@ -24,7 +24,7 @@ export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample =
   const withLane = new Set(lanes.flatMap(({ members }) => members));
   const others = state.groups
     .filter(({ owner }) => !withLane.has(owner))
-    .map(({ owner }) => ({ kind: "model", members: [owner] }));
+    .map(({ owner }) => ({ kind: owner === "" ? "model" : "owner", members: [owner] }));
   return [...lanes, ...others].flatMap(({ kind, members }) => {
     const values = members.flatMap((member) => ownedBy(state, member));
     if (values.length === 0) return [];

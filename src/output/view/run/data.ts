@@ -90,6 +90,11 @@ export interface RunData {
   /** Processes grouped by type, in lane order. Empty if the model has no processes. */
   readonly lanes: readonly { readonly kind: string; readonly members: readonly string[] }[];
   /**
+   * Set for a run of code, whose texts wrap instead of being cut off. With `statements`, the lanes are narrow and precede
+   * the texts.
+   */
+  readonly layout?: "calls" | "statements";
+  /**
    * The initial state followed by the steps, so that `steps[n]` is step n. Empty if there is no trace, as for an
    * unreached state.
    */
@@ -120,7 +125,13 @@ export interface StepData {
   readonly label?: string;
   /** A lane, or one of `network`, `clock`, `everyone` and `–`. Empty for the initial state. */
   readonly process: string;
+  /** The lane on which it is drawn, if that is not `process`. */
+  readonly lane?: string;
   readonly action: string;
+  /** The whole text of the SQL statement or Redis command that `action` abbreviates. */
+  readonly statement?: string;
+  /** The line of code that has issued the statement, such as `orders.ts:12`. It is the first of `places`. */
+  readonly source?: string;
   /** What is drawn on the lane. `reboot` is a crash and its restart in one step. */
   readonly kind: "start" | "step" | "crash" | "restart" | "reboot" | "pause" | "resume" | "partition" | "heal";
   /** For a partition, the processes on each side. */
@@ -181,6 +192,10 @@ export interface MessageData {
 
 /** A client operation, drawn as an interval on the client's lane. */
 export interface OperationData {
+  /** Set for the nested intervals of a run with statements. These have no label, since their steps describe them. */
+  readonly kind?: "request" | "transaction" | "wait";
+  /** For a wait, the lanes that hold the locks. */
+  readonly waitsFor?: readonly string[];
   readonly client: string;
   /** For example, `read() → 0`. */
   readonly text: string;

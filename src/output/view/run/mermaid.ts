@@ -47,9 +47,10 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
     return `  ${id(from)}${line}${id(to)}: ${lines([words.length > 0 ? `${text} (${words.join(", ")})` : text])}`;
   }
 
-  const blocks = run.steps.map(({ process, action, changes, fails }, step) => {
-    const isOnLane = members.includes(process);
-    const title = [fails && "✗", step > 0 && numberOf(step), !isOnLane && process !== "–" && process, action];
+  const blocks = run.steps.map(({ process, lane = process, action, changes, fails }, step) => {
+    const isOnLane = members.includes(lane);
+    const namesProcess = lane !== process || (!isOnLane && process !== "–");
+    const title = [fails && "✗", step > 0 && numberOf(step), namesProcess && process, action];
     const here = run.messages.filter(({ begin, end = begin }) => end === step);
     const isCause = ({ begin, origin }: MessageData) => begin < step || origin === "forged";
     const bars = (word: string, side: "begin" | "end") =>
@@ -59,9 +60,9 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
       ...bars("activate", "begin").map(({ bar }) => bar),
       ...(step === 0 && changes.length === 0
         ? []
-        : [note([title.filter(Boolean).join(" "), ...changes], isOnLane ? id(process) : allLanes)]),
-      ...bars("deactivate", "end").flatMap(({ bar, client, text, fails }) =>
-        action.includes(text) ? [bar] : [note([fails ? `✗ ${text}` : text], id(client)), bar],
+        : [note([title.filter(Boolean).join(" "), ...changes], isOnLane ? id(lane) : allLanes)]),
+      ...bars("deactivate", "end").flatMap(({ bar, kind, client, text, fails }) =>
+        kind || action.includes(text) ? [bar] : [note([fails ? `✗ ${text}` : text], id(client)), bar],
       ),
       ...here.filter((message) => !isCause(message)).map(arrow),
     ];

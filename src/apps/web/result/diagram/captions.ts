@@ -24,7 +24,7 @@ const letterWidth = ({ ch }: Sheet): number => (ch * 11) / 12;
 /**
  * Creates a label that extends from a point to the right (`side` 1), to the left (-1), or equally to both sides (0).
  */
-function caption(kind: Caption["kind"], text: string, [x, y]: Pixel, side: number, sheet: Sheet): Caption {
+export function caption(kind: Caption["kind"], text: string, [x, y]: Pixel, side: number, sheet: Sheet): Caption {
   const width = text.length * letterWidth(sheet) + 6;
   return { kind, text, x: x + (side * width) / 2, y, width };
 }
@@ -115,7 +115,7 @@ export function captionsOf(run: RunData, bundles: readonly (readonly Route[])[],
   const candidateLists = [
     ...sidesOf(run, sheet),
     ...bundles.flatMap((bundle) => faultsOf(bundle, sheet)),
-    ...run.operations.map((operation) => operationOf(operation, sheet)),
+    ...run.operations.filter(({ kind }) => !kind).map((operation) => operationOf(operation, sheet)),
     ...bundles.filter((bundle) => !bundle.some(isOwnCopy)).map((bundle) => nameOf(bundle, sheet)),
   ];
   const bands = new Map<number, Caption[]>();

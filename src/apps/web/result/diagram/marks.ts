@@ -1,8 +1,8 @@
 /** Computes the sequence diagram of a run as SVG paths and labels. The result does not depend on the selected step. */
 import type { OperationData, RunData, StepData } from "../../../../output/view/run/index.ts";
-import { type Caption, captionsOf } from "./captions.ts";
+import { type Caption, caption, captionsOf } from "./captions.ts";
 import { type Pixel, type Route, routesOf } from "./routes.ts";
-import { headHeight, type Sheet } from "./sheet.ts";
+import { headHeight, laneOf, type Sheet } from "./sheet.ts";
 
 export interface Stroke {
   /** The mark's CSS classes in diagram.css. */
@@ -148,6 +148,41 @@ function interval({ client, begin, end, fails }: OperationData, { lanes, rows, b
   };
 }
 
+/** The half width of each kind of span, and how far it extends beyond the dots of its first and last steps. */
+const spanSizes = { request: [1.5, 0], transaction: [9, 9], wait: [5, 0] } as const;
+
+function bar(kind: keyof typeof spanSizes, x: number, top: number, bottom: number, isOpen: boolean): Stroke {
+  const [half] = spanSizes[kind];
+  const path = `M${x - half} ${bottom}V${top}h${2 * half}V${bottom}${isOpen ? "" : "z"}`;
+  return { kind: `span ${kind}`, path, top, bottom };
+}
+
+/** Draws a request, a transaction or a wait. A wait has an arrow to each lane that holds its lock. */
+function span({ kind, client, begin, end, waitsFor = [] }: OperationData, { lanes, rows, bottom }: Sheet): Stroke[] {
+  const [, margin] = spanSizes[kind!];
+  const [x, y] = [lanes.get(client)!, rows[begin]!.y];
+  const foot = end === undefined ? bottom : rows[end]!.y + margin;
+  const arrows = waitsFor.flatMap((holder) => {
+    const direction = Math.sign(lanes.get(holder)! - x);
+    const tip: Pixel = [lanes.get(holder)! - direction * 9, y];
+    return direction === 0 ? [] : [line("waits-for", [x, y], tip), arrowhead("waits-for-tip", [x, y], tip)];
+  });
+  return [{ ...bar(kind!, x, y - margin, foot, end === undefined), steps: [begin, end] }, ...arrows];
+}
+
+/** Explains the kinds of spans that the run has, below its last step. */
+function legend(run: RunData, sheet: Sheet): Pick<Marks, "symbols" | "captions"> {
+  const names = { request: "request", transaction: "transaction", wait: "wait, with an arrow to the lock's holder" };
+  const kinds = (["request", "transaction", "wait"] as const).filter((kind) =>
+    run.operations.some((operation) => operation.kind === kind),
+  );
+  const [xOf, y] = [(at: number) => sheet.right + 20.5 + at * 120, sheet.bottom - 12];
+  return {
+    symbols: kinds.map((kind, at) => bar(kind, xOf(at), y - 7, y + 7, false)),
+    captions: kinds.map((kind, at) => caption("name", names[kind], [xOf(at) + 12, y], 1, sheet)),
+  };
+}
+
 /** Draws the arrow from the last step of a lasso back to the first step of its loop. */
 function loop({ loop }: RunData, { rows }: Sheet): Stroke[] {
   const [first, last] = [rows[(loop ?? Infinity) + 1], rows.at(-1)!];
@@ -168,19 +203,20 @@ export function marks(run: RunData, sheet: Sheet): Marks {
         strokes(course).map((stroke) => ({ ...stroke, steps: [course.message.begin, course.message.end] })),
       );
   const dots = run.steps.flatMap((step, index) => {
-    const x = sheet.lanes.get(step.process);
+    const x = sheet.lanes.get(laneOf(step));
     return x === undefined
       ? []
       : symbolsOfStep(step, [x, sheet.rows[index]!.y]).map((stroke) => ({ ...stroke, steps: [index] }));
   });
+  const key = legend(run, sheet);
   return {
     lines: [
       ...[...sheet.lanes].flatMap(([name, x]) => lane(run, name, x, sheet)),
       ...partitions(run, sheet),
-      ...run.operations.map((operation) => interval(operation, sheet)),
+      ...run.operations.flatMap((operation) => (operation.kind ? span : interval)(operation, sheet)),
       ...ofRoutes(linesOfRoute),
     ],
-    symbols: [...ofRoutes(symbolsOfRoute), ...dots, ...loop(run, sheet)],
-    captions: captionsOf(run, bundles, sheet),
+    symbols: [...ofRoutes(symbolsOfRoute), ...dots, ...loop(run, sheet), ...key.symbols],
+    captions: [...captionsOf(run, bundles, sheet), ...key.captions],
   };
 }

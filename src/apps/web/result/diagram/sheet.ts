@@ -1,6 +1,7 @@
 /** Lays out the columns, lanes and rows of a run, in pixels. */
 import type { RunData, StepData } from "../../../../output/view/run/index.ts";
 import { groupBy, maxLength, sum } from "./lists.ts";
+import { type Column, proseColumns, wrappedColumn } from "./prose-columns.ts";
 
 interface LayoutOptions {
   readonly width: number;
@@ -23,8 +24,10 @@ interface Row {
 export interface Sheet {
   readonly ch: number;
   readonly columns: readonly { readonly name: string; readonly x: number; readonly characters: number }[];
-  /** The widths of the text columns, of all lanes together, and of the watched columns. */
+  /** The widths of the text columns, of all lanes together, and of the watched columns, from left to right. */
   readonly widths: readonly number[];
+  /** The index of the lanes among `widths`. */
+  readonly lanesAt: number;
   readonly lanes: ReadonlyMap<string, number>;
   /** The horizontal extent of the lanes and their marks. */
   readonly left: number;
@@ -46,6 +49,12 @@ export const lineHeight = 18;
  * then cross lanes anyway.
  */
 const namedGap = 160;
+/** A run of code gets at least this many characters for its actions and changes, even if it then scrolls sideways. */
+const minProse = 48;
+/** Statements name their source in a column only if this many characters are left. */
+const roomyProse = 72;
+
+export const laneOf = ({ process, lane = process }: StepData): string => lane;
 
 /** Joins parts into lines of at most `maxCharacters`, without breaking any part. */
 export function wrapParts(parts: readonly string[], maxCharacters: number, separator: string): string[] {
@@ -60,12 +69,6 @@ export function wrapParts(parts: readonly string[], maxCharacters: number, separ
 
 export const ellipsized = (text: string, maxCharacters: number): string =>
   text.length > maxCharacters ? `${text.slice(0, maxCharacters - 1)}…` : text;
-
-interface Column {
-  readonly name: string;
-  readonly cells: readonly (readonly string[])[];
-  readonly characters: number;
-}
 
 /** Returns a column, or an empty list if all its cells would be empty. */
 function column(
@@ -108,17 +111,18 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
     }
     return row;
   });
-  return { rows, forever, bottom: top + 20 };
+  return { rows, forever, bottom: top + (run.layout === "statements" ? 28 : 20) };
 }
 
 /**
  * Computes the layout. The lanes get their minimum width first, then the column of changes gets up to 72 characters,
- * and the lanes get the rest.
+ * and the lanes get the rest. In a run with statements, the text gets the rest.
  */
 export function measure(run: RunData, { width, ch, isPhone, watched = [] }: LayoutOptions): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
-  const needs = names.map((name) => Math.max(30, name.length * ch + 10));
-  const hasWords = run.messages.length + run.operations.length > 0;
+  const hasStatements = run.layout === "statements";
+  const needs = names.map((name) => Math.max(hasStatements ? 36 : 30, name.length * ch + 10));
+  const hasWords = !hasStatements && run.messages.length + run.operations.length > 0;
   // Operations, and messages that a single process sends to itself, are labelled to the right of their lane.
   const gaps = run.operations.length > 0 || names.length === 1 ? names.length : Math.max(0, names.length - 1);
   const forNames = 40 + namedGap * (gaps <= 3 ? gaps : 2.4);
@@ -130,8 +134,17 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Layo
   const rest = () => width - 24 - sum(columns.map(widthOf)) - sum(watchedWidths);
   const charactersLeft = (pixels: number) => Math.floor((rest() - pixels - 15) / ch);
   if (isPhone) {
-    const maxCharacters = Math.max(11, charactersLeft(Math.max(sum(needs), wanted / 2)));
-    columns.push(...column(run, "action", maxCharacters, ({ action }) => [action.split(/ \S+ = /)[0]!]));
+    const maxCharacters = Math.max(run.layout ? 24 : 11, charactersLeft(Math.max(sum(needs), wanted / 2)));
+    const actions = run.steps.map(({ action }) => [action]);
+    if (run.layout) columns.push(wrappedColumn("action", actions, maxCharacters));
+    else columns.push(...column(run, "action", maxCharacters, ({ action }) => [action.split(/ \S+ = /)[0]!]));
+  } else if (run.layout) {
+    columns.push(...column(run, "process", 24, ({ process }) => [process]));
+    const source = column(run, "source", 32, ({ source = "" }) => [source]).filter(
+      (one) => charactersLeft(wanted + widthOf(one)) >= roomyProse,
+    );
+    const characters = charactersLeft(wanted + sum(source.map(widthOf)) + 24);
+    columns.push(...proseColumns(run, Math.max(minProse, characters)), ...source);
   } else {
     columns.push(...column(run, "process", 24, ({ process }) => [process]));
     // Actions get almost half of the space for text, and at least 24 characters unless that would push lanes out of
@@ -144,20 +157,26 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Layo
   }
 
   const widths = columns.map(widthOf);
-  const left = 12 + sum(widths);
-  const all = Math.max(sum(needs), rest());
-  const spare = Math.min(hasWords ? 240 : 48, (all - sum(needs)) / Math.max(1, gaps));
+  const lanesAt = hasStatements ? 1 : columns.length;
+  const left = 12 + sum(widths.slice(0, lanesAt)) + (hasStatements ? 8 : 0);
+  const all = hasStatements ? sum(needs) + 8 : Math.max(sum(needs), rest());
+  const spare = hasStatements ? 0 : Math.min(hasWords ? 240 : 48, (all - sum(needs)) / Math.max(1, gaps));
   // Thin lines are sharp at half-pixel positions.
   const xs = needs.map((need, lane) => Math.floor(left + sum(needs.slice(0, lane)) + need / 2 + lane * spare) + 0.5);
   return {
     ch,
-    columns: columns.map(({ name, characters }, index) => ({ name, characters, x: 24 + sum(widths.slice(0, index)) })),
-    widths: [...widths, all, ...watchedWidths],
+    columns: columns.map(({ name, characters }, index) => ({
+      name,
+      characters,
+      x: 24 + sum(widths.slice(0, index)) + (index < lanesAt ? 0 : all),
+    })),
+    widths: [...widths.toSpliced(lanesAt, 0, all), ...watchedWidths],
+    lanesAt,
     lanes: new Map(names.map((name, lane) => [name, xs[lane]!])),
     left,
     right: left + all,
     gap: Math.min(all, ...xs.slice(1).map((x, lane) => x - xs[lane]!)),
     ...rowsOf(run, columns),
-    width: Math.ceil(left + all + sum(watchedWidths) + 12),
+    width: Math.max(hasStatements ? width : 0, Math.ceil(24 + sum(widths) + all + sum(watchedWidths))),
   };
 }
