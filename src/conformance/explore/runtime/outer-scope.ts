@@ -19,18 +19,25 @@ import {
 import { factsOf, sourceOf } from "../../javascript/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
+import { unannouncedWork } from "./globals/unannounced-work.ts";
 import { platformFilter } from "./platform-code.ts";
 import { type Change, ScopeChanges } from "./scope-changes.ts";
 import { handleNames } from "./values/encode.ts";
 import { heldValues } from "./values/held-values.ts";
+import { userRealm } from "./values/realm.ts";
 
 const maxFunctions = 5000;
 const maxNames = 5;
 /** The traversal is breadth first, so the functions beyond this number are mostly those of large libraries. */
 const nearFunctions = 200;
 
-/** HTTP clients often keep `fetch`. Like a clock, it can only be replaced where it is kept. */
-const fetchSource = { name: "fetch", kind: "clock", owner: globalThis, key: "fetch", substitute: () => {} } as const;
+/** The functions that, like a clock, can only be replaced where they are kept. HTTP clients often keep `fetch`. */
+const keptFunctions = (): readonly Source[] =>
+  [{ name: "fetch", owner: globalThis, key: "fetch" }, ...unannouncedWork(userRealm())].map((one) => ({
+    ...one,
+    kind: "clock",
+    substitute: () => {},
+  }));
 
 type WeakCollection = WeakMap<object, unknown> | WeakSet<object>;
 
@@ -74,7 +81,7 @@ export class OuterScope {
       internalsOf: (fn: AnyFunction) =>
         cached(internals, fn, () => knownInternals.get(fn) ?? inspector.internalsOf(fn)),
       maxFunctions,
-      sources: [fetchSource],
+      sources: keptFunctions(),
     };
     const isCovered = methodFilter();
     let reachable = new Reachable(inspector, roots, {

@@ -4,7 +4,7 @@ import { Inspector, syncImports } from "../../interception/index.ts";
 import { forgetSites } from "./errors/source-lines.ts";
 import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
-import { createResourceHook, hookPlatformListeners, hookUnannouncedWork } from "./globals/async-resources.ts";
+import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
 import { CryptoThread } from "./globals/crypto-thread.ts";
 import { hookAddons } from "./globals/native-addons.ts";
 import { hookOutput } from "./globals/output.ts";
@@ -15,8 +15,9 @@ import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals
 import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
 import { hookRealIo } from "./globals/real-io.ts";
 import { hookResourceUsage } from "./globals/resource-usage.ts";
-import { hookThreadPool, hookWebAssembly } from "./globals/thread-pool.ts";
+import { hookThreadPool } from "./globals/thread-pool.ts";
 import { hookTimers } from "./globals/timers.ts";
+import { hookUnannouncedWork, unannouncedWork } from "./globals/unannounced-work.ts";
 import { hookHttpClients } from "./http/client-hooks.ts";
 import { hookErrorStacks } from "./http/error-stacks.ts";
 import { hookFetch, virtualFetch } from "./http/fetch.ts";
@@ -29,7 +30,7 @@ import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setA
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
-import { type Realm, realmOf, setUserRealm } from "./values/realm.ts";
+import { type Realm, realmOf, setUserRealm, userRealm } from "./values/realm.ts";
 
 export interface RuntimeOptions {
   /** The real milliseconds after which a turn counts as an endless loop (default 10,000, and none under a debugger). */
@@ -168,20 +169,14 @@ export class Runtime {
     for (const realm of [...this.#realms].reverse()) {
       hookResourceUsage(patches, realm);
       hookProcess(patches, realm, this.signalListeners, this.assumptions);
-      for (const hook of [
-        hookReadings,
-        hookTimers,
-        hookFetch,
-        hookOutput,
-        hookWebAssembly,
-        hookUnannouncedWork,
-        hookErrorStacks,
-      ])
+      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookUnannouncedWork, hookErrorStacks])
         hook(patches, realm);
     }
     patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
     syncBuiltinESMExports();
-    for (const scope of this.#scopes) scope.hookCaptured(patches, { ...readingSubstitutes, fetch: virtualFetch });
+    const work = Object.fromEntries(unannouncedWork(userRealm()).map(({ name, substitute }) => [name, substitute]));
+    for (const scope of this.#scopes)
+      scope.hookCaptured(patches, { ...readingSubstitutes, ...work, fetch: virtualFetch });
     this.#resources.enable();
     this.#stopWatchingPromises = watchOutsidePromises(
       this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]),

@@ -66,3 +66,21 @@ it.each([
   const app = ({ load, log }) => void start(load(addonFile).addon, () => log.add("done"));
   expect((await outcomeOf(withLog(app))).message).toContain(message);
 });
+
+const { compile, instantiate } = WebAssembly;
+const kept = { wait: Atomics.waitAsync, compile: WebAssembly.compile.bind(WebAssembly) };
+const emptyModule = () => new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0]);
+const inBackground = (start) => withLog(({ log }) => void start().then(() => log.add("done")));
+
+it.each([
+  ["compile", () => compile(emptyModule())],
+  ["instantiate", () => instantiate(emptyModule())],
+  ["a bound compile", () => kept.compile(emptyModule())],
+])("controls %s of WebAssembly that was kept before the search", async (_, start) =>
+  expect(await endsOf(inBackground(start), ({ log }) => log.entries[0])).toEqual(['"done"']),
+);
+
+it("refuses `Atomics.waitAsync` that was kept before the search", async () => {
+  const system = inBackground(() => kept.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1).value);
+  expect((await outcomeOf(system)).message).toContain("calls `Atomics.waitAsync`");
+});

@@ -8,7 +8,6 @@ import { callerSite, callingPackages, currentFrames } from "../errors/source-lin
 import { type Activity, currentActivity, type NodeServices, outsideActivity } from "../step/activity.ts";
 import { standInAdvice } from "../step/stand-in-advice.ts";
 import { immediate } from "../step/steps.ts";
-import type { Realm } from "../values/realm.ts";
 import type { Patches } from "./patches.ts";
 import { fileBinding, noteImport, refuseIo } from "./real-io.ts";
 import { adopted } from "./timers.ts";
@@ -99,25 +98,6 @@ function noteNativeWork(activity: Activity, type: string): void {
       `starts the asynchronous work \`${type}\``,
       `${unknownWorkAdvice} ${standInAdvice(activity)}`,
     );
-}
-
-/** Refuses the asynchronous functions of the platform that create no async resource. */
-export function hookUnannouncedWork(patches: Patches, realm: Realm): void {
-  const functions: readonly (readonly [object | undefined, string])[] = [
-    [realm.Atomics, "Atomics.waitAsync"],
-    [realm.WebAssembly, "WebAssembly.compileStreaming"],
-    [realm.WebAssembly, "WebAssembly.instantiateStreaming"],
-    [process.getBuiltinModule("node:vm"), "vm.measureMemory"],
-    [Reflect.get(process.getBuiltinModule("node:worker_threads"), "locks"), "locks.request"],
-  ];
-  for (const [owner, name] of functions)
-    patches.hook(owner, name.split(".")[1]!, ({ activity }) => {
-      throw activity.refuse(
-        "io",
-        `calls \`${name}\``,
-        `The search cannot control when it ends. ${standInAdvice(activity)}`,
-      );
-    });
 }
 
 /** Handles the listeners that Node itself would call, outside any step. */

@@ -1,11 +1,10 @@
 /**
- * Runs the computations that Node hands to its thread pool: `zlib`, `crypto` and the compilation of WebAssembly. Each
- * becomes a task of the node, and the search decides when it completes.
+ * Runs the computations that Node hands to its thread pool: `zlib` and `crypto`. Each becomes a task of the node,
+ * and the search decides when it completes.
  */
-import { bindingOf, hasFrame, methodsOf } from "../../../interception/index.ts";
-import { currentFrames } from "../errors/source-lines.ts";
-import { type Activity, type Attempt, attempt } from "../step/activity.ts";
-import { type Realm, userRealm } from "../values/realm.ts";
+import { bindingOf, methodsOf } from "../../../interception/index.ts";
+import type { Activity, Attempt } from "../step/activity.ts";
+import { userRealm } from "../values/realm.ts";
 import type { CryptoThread } from "./crypto-thread.ts";
 import type { AnyFunction, Patches, Substitute } from "./patches.ts";
 
@@ -75,23 +74,3 @@ const compress: Substitute = ({ activity, self }, ...given) => {
   handle.onerror = onerror;
   startTask(activity, "zlib", () => (failure ? onerror.apply(handle, failure) : written.call(handle)));
 };
-
-export function hookWebAssembly(patches: Patches, { WebAssembly: api }: Realm): void {
-  const compile = (source: BufferSource) => new api.Module(source);
-  function instantiate(source: BufferSource | WebAssembly.Module, imports?: WebAssembly.Imports) {
-    if (source instanceof api.Module) return new api.Instance(source, imports);
-    const module = compile(source);
-    return { module, instance: new api.Instance(module, imports) };
-  }
-  for (const [key, run] of Object.entries({ compile, instantiate }))
-    patches.hook(api, key, ({ activity, original }, source, imports) =>
-      // Node compiles its HTTP parser when `Headers` or `Response` is first used, and nothing waits for that.
-      hasFrame(currentFrames(), /^node:internal\/deps\/undici/)
-        ? original()
-        : settleLater(
-            activity,
-            `WebAssembly.${key}`,
-            attempt(() => Reflect.apply(run, undefined, [source, imports])),
-          ),
-    );
-}
