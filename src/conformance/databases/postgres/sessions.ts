@@ -23,7 +23,7 @@ import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
 import { eventsIn, Session, type Spare } from "./session.ts";
-import { clockKeywordIn, refusalText, rewriteSettings } from "./sql-text.ts";
+import { clockKeywordIn, computesSql, refusalText, rewriteSettings } from "./sql-text.ts";
 import { sessionView, statisticsView } from "./statistics.ts";
 import { positionOf, type WorkingCopy } from "./working-copy.ts";
 
@@ -240,6 +240,8 @@ export class Sessions {
       const keyword = clockKeywordIn(sql);
       if (refusal || keyword)
         throw new ServerError(refusal ?? refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
+      if (computesSql(sql))
+        throw new ServerError(refusalText("dynamic SQL within dynamic SQL", "move the inner part into a function"));
       if (!running!.code.includes(all)) running!.code += `;${all}`;
     }
   }

@@ -61,6 +61,15 @@ function isTimeoutSetting(tokens: readonly Token[], at: number): boolean {
   return startsStatement(tokens, verb) || ["alter", "create"].includes(commandAt(tokens, verb));
 }
 
+/** Whether a name is called. A definition, such as `create function app.crosstab(text)`, has types in place of arguments. */
+function isCall(tokens: readonly Token[], at: number): boolean {
+  const before = syntaxOf(tokens[at - (syntaxOf(tokens[at - 1]) === "." ? 3 : 1)]);
+  const isDefined = ["function", "exists", "table", "into", "view", "with", "on", "references"].includes(before);
+  return syntaxOf(tokens[at + 1]) === "(" && !isDefined;
+}
+
+const startsBlock = (tokens: readonly Token[]): boolean => ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
+
 /**
  * If the expression that starts at a token computes SQL or the name of a setting, returns the function of
  * `dynamic-sql.ts` that must see its value, and the index after the expression.
@@ -76,9 +85,7 @@ function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): rea
   const called = previous === "(" ? nameOf(tokens[at - 2]) : "";
   const isQuery = queryFunctions.includes(called);
   if (!isQuery && called !== "current_setting") return undefined;
-  // A definition, such as `create function app.crosstab(text)`, has types in place of arguments.
-  const before = syntaxOf(tokens[at - (syntaxOf(tokens[at - 3]) === "." ? 5 : 3)]);
-  if (["function", "exists", "table", "into", "view", "with", "on", "references"].includes(before)) return undefined;
+  if (!isCall(tokens, at - 2)) return undefined;
   const end = endOfExpression(tokens, at, [","]);
   if (isQuery) return ["dynamic_sql", end];
   const isOther = end === at + 1 && token.kind === "string" && !redirectedSettings.includes(token.value.toLowerCase());
@@ -91,7 +98,7 @@ function filterAt(tokens: readonly Token[], at: number, isPlpgsql: boolean): rea
  */
 export function withVirtualClock(sql: string, kind: "request" | "body" | "fragment" = "request"): string {
   const tokens = tokensOf(sql);
-  const isPlpgsql = kind !== "request" && ["begin", "declare", "<", "#"].includes(syntaxOf(tokens[0]));
+  const isPlpgsql = kind !== "request" && startsBlock(tokens);
   const filterEnds: number[] = [];
   const parts = tokens.map(({ value, start, end }, at) => {
     let text = sql.slice(start, end);
@@ -132,6 +139,10 @@ function findAll<Found>(sql: string, find: (tokens: readonly Token[], at: number
 export const clockKeywordIn = (sql: string): string | undefined =>
   findAll(sql, (tokens, at) => (isClockKeyword(tokens, at) ? tokens[at]!.value.toUpperCase() : undefined))[0];
 
+/** Whether SQL that `withVirtualClock` has not seen computes further SQL, which nothing would then check. */
+export const computesSql = (sql: string): boolean =>
+  findAll(sql, (tokens, at) => filterAt(tokens, at, startsBlock(tokens))?.[0]).includes("dynamic_sql");
+
 /** Whether `sql` has a PREPARE or DECLARE, whose query a later request may run. */
 export const storesSql = (sql: string): boolean =>
   tokensOf(sql).some(
@@ -171,6 +182,20 @@ const serverStatistics =
 /** The first feature in `sql` that the search cannot control, as a message. */
 export const refusalOf = (sql: string): string | undefined => findAll(sql, refusalAt)[0];
 
+/**
+ * A direct call, such as `date_in('today')`, bypasses the input function of `dynamic-sql.ts`. An application's own function
+ * of that name is told apart by its schema or by the number of its arguments.
+ */
+function callsTimeInput(tokens: readonly Token[], at: number): boolean {
+  const name = nameOf(tokens[at]);
+  if (!Object.values(clockKeywords).some((type) => name === `${type}_in`) || !isCall(tokens, at)) return false;
+  if (syntaxOf(tokens[at - 1]) === "." && nameOf(tokens[at - 2]) !== "pg_catalog") return false;
+  let count = 0;
+  for (let end = at + 1; count === 0 || syntaxOf(tokens[end]) === ","; count++)
+    end = endOfExpression(tokens, end + 1, [","]);
+  return count === (name === "date_in" ? 1 : 3);
+}
+
 function refusalAt(tokens: readonly Token[], at: number): string | undefined {
   const [previous, first, second] = [syntaxOf(tokens[at - 1]), syntaxOf(tokens[at]), syntaxOf(tokens[at + 1])];
   const isCommand = at === 0 || previous === ";";
@@ -191,6 +216,7 @@ function refusalAt(tokens: readonly Token[], at: number): string | undefined {
       ? undefined
       : refusalText("`TABLESAMPLE`", "add REPEATABLE, or use ORDER BY random()");
   const name = nameOf(tokens[at]);
+  if (callsTimeInput(tokens, at)) return refusalText(`\`${name}()\``, "use a cast");
   return serverStatistics.test(name)
     ? refusalText(`\`${name}\``, "leave monitoring out of the explored code")
     : undefined;

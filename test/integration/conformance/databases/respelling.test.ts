@@ -71,6 +71,7 @@ it.each([
   ["'current_date' as current_date", "current_date"],
   ["$$; copy t from stdin; current_time$$", "; copy t from stdin; current_time"],
   [`'pg_stat_database' as "tablesample" /* /* */ ; create role x */`, "pg_stat_database"],
+  ["date_in from (select 'now' as date_in) time_in (date_in)", "now"],
   ["pg_stat_total from (select 'set lock_timeout = 1' as pg_stat_total) t", "set lock_timeout = 1"],
 ])("leaves %s alone", async (sql, value) =>
   expect(await resultOf(`select ${sql}`, computed(sql))).toEqual([value, value]),
@@ -123,3 +124,21 @@ it.each([
 ])("refuses %s where the lexer cannot see it", async (name, script) =>
   expect((await outcomeOf(systemOf(db, [script]))).message).toContain(name),
 );
+
+const inner = "do $x$ declare sql text := ''select current_date''; begin execute sql; end $x$";
+it.each([
+  ["dynamic SQL within dynamic SQL", `do $$ declare block text := '${inner}'; begin execute block; end $$`],
+  ["dynamic SQL within dynamic SQL", computed("query_to_xml('select current_' || 'date', true, true, '')")],
+  ["`date_in()`", "select date_in('today')"],
+  ["`timestamptz_in()`", `select pg_catalog."timestamptz_in"('now', 0, least(-1, 0))`],
+  ["`time_in()`", computed("TIME_IN('now', 0, -1)")],
+])("refuses %s, which could read the real clock", async (name, line) =>
+  expect((await outcomeOf(systemOf(db, [[line]]))).message).toContain(`cannot control ${name}`),
+);
+
+it("reads the virtual clock in nested dynamic SQL whose outer part is a literal", async () => {
+  const nested =
+    "declare day date; sql text := 'select current_date'; begin execute sql into day; update lease set until = day; end";
+  const block = `do $$ begin execute $y$ do $x$ ${nested} $x$ $y$ || ''; end $$`;
+  expect((await resultOf(block, "select until::date::text from lease")).at(-1)).toBe("2090-06-15");
+});
