@@ -96,9 +96,19 @@ const withoutGuards = (action: Action): Action => ({
   body: action.body.filter(({ kind }) => kind !== "require"),
 });
 
+const contains = (whole: PartDifference, { path }: PartDifference): boolean =>
+  path.startsWith(whole.path) && !/^\w/.test(path.slice(whole.path.length));
+
+const overlap = (one: PartDifference, other: PartDifference): boolean => contains(one, other) || contains(other, one);
+
+/** Compares lexicographically. */
+const precedes = (one: readonly number[], other: readonly number[]): boolean =>
+  (one.map((value, at) => value - other[at]!).find((difference) => difference !== 0) ?? 0) < 0;
+
 /**
  * The code does not name its action, as a log does. So each action runs without its guards, and the nearest is the one
- * whose result differs from the code's values in the fewest parts. In a tie, a false guard is the better explanation.
+ * whose result differs from the code's values in the fewest parts. In a tie, it is the one that makes more of the code's
+ * changes, then the one that assigns fewer wrong values, and then one with a false guard.
  */
 function* nearestAction(
   fitted: FittedMachine,
@@ -117,21 +127,31 @@ function* nearestAction(
     if (failure) return { lines: [failure.message], span };
   }
   if (writers.length === 0) return { lines: [`No action changes ${changed.map(variableName).join(" or ")}.`] };
-  let best: (Reason & { readonly rank: number }) | undefined;
+  let best: (Reason & { readonly rank: readonly number[] }) | undefined;
+  let hasSteps = false;
   for (const action of writers) {
     const unguarded = withoutGuards(action);
-    for (const state of states)
+    const written = targets.filter(({ variable }) => summaryOf(action).writes.has(variable));
+    for (const state of states) {
+      const changes = differencesOf(fitted, state, targets);
       for (const step of fitted.take(state, unguarded, targets, true).steps) {
         yield;
         const differences = differencesOf(fitted, step.target, targets);
-        if (best && best.rank <= differences.length) continue;
+        hasSteps = true;
+        const made = changes.filter((change) => !differences.some((other) => overlap(change, other))).length;
+        const distance = [differences.length, -made, written.filter((one) => !hasValues(step.target, [one])).length];
+        if (best && !precedes([...distance, 0], best.rank)) continue;
         const refusals = refusalsOf(fitted, state, action, step);
-        const rank = differences.length + (refusals.length > 0 ? 0 : 0.5);
-        if (best && best.rank <= rank) continue;
+        const isRefused = refusals.length > 0;
+        const hasOnlyWrongValues = !isRefused && changed.every((one) => written.includes(one));
+        const isRelated = made > 0 || differences.length === 0 || writers.length === 1 || hasOnlyWrongValues;
+        const rank = [...distance, isRefused ? 0 : 1];
+        if (!isRelated || (best && !precedes(rank, best.rank))) continue;
         best = { rank, ...(refusalReason(fitted, refusals) ?? mismatchReason(fitted, step, differences)) };
       }
+    }
   }
-  if (best) return best;
+  if (hasSteps) return best ?? { lines: ["No action makes a similar change."] };
   const refusals = writers.flatMap((action) => fitted.take(states[0]!, action, targets, true).refusals);
   return refusalReason(fitted, refusals);
 }

@@ -70,6 +70,17 @@ describe("a change", () => {
     expect(message).toContain('sequences: [["reopen", "submit", "approve", "pay"]]');
   });
 
+  it("is not explained by an unrelated action", async () => {
+    const text = `model Bill state status: New | Open | Paid = New state total: 0..3 = 0
+      action create(n in 1..3) when status = New { status := Open; total := n }
+      action pay when status = Open { status := Paid }`;
+    const bill = (status: string, total: number) => ({ status, total });
+    const reasonFor = async (...shown: object[]) => (await fails(text, [bill("New", 0), ...shown])).message;
+    expect(await reasonFor(bill("Open", 0))).toContain("can take create(1), but the values differ");
+    expect(await reasonFor(bill("Open", 2), bill("Paid", 3))).toContain("can take pay, but the values differ");
+    expect(await reasonFor(bill("Open", 2), bill("New", 0))).toContain("No action makes a similar change.");
+  });
+
   it("may be a declared sequence, but not a part of one", async () => {
     const options = { sequences: [["submit", "approve", "pay"]], strict: true };
     expect(await passes(payout, statuses("Draft Sent"), options)).toMatchObject({
