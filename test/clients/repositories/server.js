@@ -5,11 +5,11 @@ const { inTransaction, read, write } = await import(`./${process.env.REPOSITORY}
 
 express()
   .post("/withdraw", async (_request, response) => {
-    await read();
+    const [before] = await read();
     await inTransaction(async (tx) => {
       const [{ balance }] = await read(tx);
       await write(tx, balance - 10);
     });
-    response.end();
+    response.json(before.balance);
   })
   .listen(3000, "127.0.0.1");

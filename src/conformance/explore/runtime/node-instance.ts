@@ -211,8 +211,9 @@ export class NodeInstance {
     this.lane = this.#laneOf(input);
     const method = input.kind === "callback" ? input.prepare() : undefined;
     this.process.enter();
+    const statementSite = answered[0]?.connection ? answered[0].site : undefined;
     if (this.#lines && this.#options.findsLines!())
-      activity.deferred.push(this.#lines.watch(answered[0]?.connection ? answered[0].site : undefined));
+      activity.deferred.push(this.#lines.watch(statementSite, input.kind === "request"));
     setActivity(activity);
     const taken = attempt(() => this.#take(input, method));
     if (!taken.ok) this.#threw("callback", taken.error);

@@ -48,22 +48,36 @@ export class StatementLines {
 
   /** Watches a step until the result is called. If the step answers a statement, its `site` is corrected. */
   watch(site: CallSite | undefined, isRequest = false): () => void {
-    const older = new Set(site && this.#pending.keys());
+    const correct = site && this.#corrector(site);
     this.#stepOrigin = isRequest ? { request: ++this.#requests } : {};
     const creations = createHook({
       init: (_id, type, _trigger, resource) => this.#noteCreation(resource, type === "PROMISE"),
     }).enable();
     const stop = promiseHooks.onSettled((promise) => {
-      if (older.has(promise)) {
-        Object.assign(site!, this.#pending.get(promise));
-        older.clear();
-      }
+      correct?.(promise);
       this.#pending.delete(promise);
       this.#noteResolution(promise);
     });
     return () => {
       creations.disable();
       stop();
+    };
+  }
+
+  /**
+   * The statement belongs to the first pending promise that its answer settles. But a pool may first hand the connection to
+   * a caller that has come later, so an older promise wins if the driver settles it in the same callback.
+   */
+  #corrector(site: CallSite): (settled: object) => void {
+    const ranks = new Map(Array.from(this.#pending.keys(), (promise, rank) => [promise, rank]));
+    let best: { readonly rank: number; readonly callback: object } | undefined;
+    return (promise) => {
+      const rank = ranks.get(promise);
+      if (rank === undefined) return;
+      const callback = executionAsyncResource();
+      if (best && (rank > best.rank || callback !== best.callback || this.#origins.get(callback)?.file)) return;
+      best = { rank, callback };
+      Object.assign(site, this.#pending.get(promise));
     };
   }
 
