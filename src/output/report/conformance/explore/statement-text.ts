@@ -1,9 +1,12 @@
 /** The wording of SQL statements and Redis commands in a trace. */
 import type { TraceEvent, TraceStatement } from "../../../../conformance/explore/index.ts";
-import { crop } from "../../text/width.ts";
+import { crop, displayWidth } from "../../text/width.ts";
 
 const maxStatementWidth = 200;
 const maxReferenceWidth = 40;
+/** Such as `Order.id AS Order_id`. */
+const generatedAlias = /\b(\w+)\.(\w+) AS \1[_.]\2\b/gi;
+const longColumnList = /\b((?:select|returning) [\w.]+)(?:, ?[\w.:]+){3,}(?= from\b|;?$)/gi;
 
 /** Shortens a value. */
 type Shorten = (value: string) => string;
@@ -14,9 +17,26 @@ function compact(sql: string): string {
     text.replace(/'[^']*'|[^']+/g, (part) => (part.startsWith("'") ? part : part.replace(pattern, replacement)));
   if (!/^(?:select|insert|update|delete|with)\b/i.test(sql)) return sql;
   let text = outsideStrings(sql, /"public"\.|"(\w+)"/g, "$1");
-  if (text.length > maxStatementWidth / 2)
-    text = outsideStrings(text, /\b((?:select|returning) [\w.]+)(?:, [\w.:]+){3,}(?= from\b|$)/gi, "$1, …");
+  if (text.length > maxStatementWidth / 2) text = outsideStrings(text, generatedAlias, "$1.$2");
+  if (text.length > maxStatementWidth / 2) text = outsideStrings(text, longColumnList, "$1, …");
   return text;
+}
+
+/** Replaces whole words with an ellipsis. Up to `endWidth` columns of the end stay, since a condition or a lock is there. */
+function abridged(text: string, width: number, endWidth: number): string {
+  if (displayWidth(text) <= width) return crop(text, width);
+  const words = text.split(" ");
+  const take = (from: readonly string[], room: number) => {
+    let used = -1;
+    const beyond = from.findIndex((word) => {
+      used += displayWidth(word) + 1;
+      return used > room;
+    });
+    return from.slice(0, beyond);
+  };
+  const end = take(words.toReversed(), endWidth).reverse();
+  const start = take(words, width - displayWidth(["", "…", ...end].join(" ")));
+  return crop(start.length > 0 ? [...start, "…", ...end].join(" ") : text, width);
 }
 
 /** Puts each parameter in the place of its `$n`. */
@@ -31,7 +51,8 @@ export function statementText(
     unused.delete(at);
     return at in parameters ? shorten(parameters[at]!) : whole;
   });
-  return crop([filled, ...Array.from(unused, (at) => shorten(parameters[at]!))].join(" "), width);
+  const whole = [filled, ...Array.from(unused, (at) => shorten(parameters[at]!))].join(" ");
+  return abridged(whole, width, width > maxReferenceWidth ? width / 2 : 0);
 }
 
 export function connectionText({ store, number, status }: Extract<TraceEvent, { kind: "connection" }>): string {
