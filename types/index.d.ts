@@ -322,7 +322,7 @@ export interface Diagnostic {
 }
 /** @deprecated Use {@link Diagnostic}. */
 export type Mistake = Diagnostic;
-/** The argument of `always`, `atEnd` and `as`: each store, and what each node has returned since its last start. */
+/** The argument of `always`, `atEnd`, `atUntil` and `as`: each store, and what each node has returned since its last start. */
 export type ExploredWorld<Stores, Results, Shown = unknown> = {
   readonly [Name in keyof Stores]: ViewOf<Stores[Name]>;
 } & {
@@ -363,13 +363,19 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     readonly late?: number;
     /** A `postgres` or `redis` store ends all connections, idle ones too, and refuses new ones for a while. Committed data stays. */
     readonly outage?: number;
+    /** A node freezes while the clock and the other nodes go on. It keeps its memory and connections, and later continues. */
+    readonly pause?: number;
   };
+  /** The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it). */
+  readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
   readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
   readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
+  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
@@ -394,8 +400,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly now?: Date | number | string;
   /**
    * `false` turns off the automatic reductions: ignoring the order of a store's maps and sets, merging the orders of
-   * independent requests, and sharing stateless packages. By default, the last two start when a search gets large, and
-   * with `true` at once.
+   * independent requests, sharing stateless packages, and folding idle polls. By default, the last three start when a
+   * search gets large, and with `true` at once.
    */
   readonly reduce?: boolean;
   /** Jumps of the clock in milliseconds, for code that reads it without setting a timer. Each counts as `late`. */
@@ -793,7 +799,7 @@ export interface SavedFailure {
   /** The time in the initial data because of which the run started at the real time. */
   readonly dataTime?: number;
   /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
-  readonly predicates?: readonly ("always" | "atEnd")[];
+  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
   readonly steps: readonly string[];
 }
 /** An event that a mapping's `read` finds in a line. */
@@ -1700,7 +1706,9 @@ type InconclusiveCause = "maxStates" | "maxDepth" | "maxTime" | "maxMemory" | "i
  | "nothingHappened"
 /** No run came to an end, so `atEnd` was never evaluated. */
  | "noEnd"
-/** `always`, `atEnd` or `as` never read its argument, so it cannot have seen the explored states. */
+/** `atEnd` is false in a run that `until` has cut. */
+ | "unfinishedRun"
+/** A condition or `as` never read its argument, so it cannot have seen the explored states. */
  | "checkReadsNothing"
 /** With `strict`: every HTTP request was rejected before it reached a store. */
  | "allRejected"
@@ -1841,7 +1849,7 @@ interface ProcessFor<K extends Kind> {
 type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
-type ViolationKind = "always" | "atEnd" | "exception" | "unhandledRejection" | "deadlock" | "model" | "invariant";
+type ViolationKind = "always" | "atEnd" | "atUntil" | "exception" | "unhandledRejection" | "deadlock" | "model" | "invariant";
 /** What the explored runs did in the model. An action of a process is named as in `Server.timeout`. Faults are left out. */
 interface ExploredModel {
   readonly name: string;
@@ -1871,7 +1879,10 @@ interface ExploreBounds {
     readonly fail: number;
     readonly late: number;
     readonly outage?: number;
+    readonly pause?: number;
   };
+  /** The length of the longest pause in milliseconds. Absent without the fault `pause`. */
+  readonly maxPause?: number;
   /** The maximum number of delays in a schedule. Absent without `delays`. */
   readonly delays?: number;
   readonly stalls: readonly number[];
@@ -1898,7 +1909,7 @@ interface ExploreStatistics {
   readonly depth: number;
   /** The number of states in which nothing is left to do. `atEnd` is checked in these. */
   readonly ends: number;
-  /** The number of states that have nothing left to do but timers after `until`. */
+  /** The number of states that have nothing left to do but timers after `until`. `atUntil` is checked in these too. */
   readonly cut: number;
   /** The number of distinct states of single nodes. Each of them ran the code. */
   readonly nodeStates: number;
@@ -1985,6 +1996,18 @@ type TraceEvent = {
   readonly number: number;
   readonly status: "accepted" | "recovered" | "refused" | "ended" | "cut";
   readonly source?: SourceLine;
+}
+/** A node freezes, or continues after `ms` milliseconds. */
+ | {
+  readonly kind: "pause";
+} | {
+  readonly kind: "resume";
+  readonly ms: number;
+}
+/** A node's idle polls are left out for `ms` milliseconds. */
+ | {
+  readonly kind: "skip";
+  readonly ms: number;
 } | {
   readonly kind: "crash";
 };
@@ -2078,6 +2101,8 @@ interface StatementResult {
   readonly isResumed: boolean;
   /** Set if it waits for no lock, but is overtaken by the steps that follow. `text` then says how far it has got. */
   readonly isPaused?: boolean;
+  /** Set if the session has an open transaction after this step, which includes that of a paused statement. */
+  readonly inTransaction?: boolean;
   /** The sessions that hold the locks for which it waits. */
   readonly waitsFor: readonly string[];
 }
@@ -2095,5 +2120,9 @@ interface TraceStatement {
   readonly parameters: readonly string[];
   /** The node, with the number of the connection if it has several, as in `shop/2`. */
   readonly session: string;
+  /** Numbers the connections of one trace from 1. Unlike `session`, it differs between servers and after a restart. */
+  readonly connection: number;
+  /** The `id` of the call that the node was serving, such as an HTTP request. Only a counterexample has it, if it is known. */
+  readonly request?: number;
 }
 export {};

@@ -26,6 +26,10 @@ export interface TraceStatement {
   readonly parameters: readonly string[];
   /** The node, with the number of the connection if it has several, as in `shop/2`. */
   readonly session: string;
+  /** Numbers the connections of one trace from 1. Unlike `session`, it differs between servers and after a restart. */
+  readonly connection: number;
+  /** The `id` of the call that the node was serving, such as an HTTP request. Only a counterexample has it, if it is known. */
+  readonly request?: number;
 }
 
 /** What a server has done with a statement. */
@@ -38,6 +42,8 @@ export interface StatementResult {
   readonly isResumed: boolean;
   /** Set if it waits for no lock, but is overtaken by the steps that follow. `text` then says how far it has got. */
   readonly isPaused?: boolean;
+  /** Set if the session has an open transaction after this step, which includes that of a paused statement. */
+  readonly inTransaction?: boolean;
   /** The sessions that hold the locks for which it waits. */
   readonly waitsFor: readonly string[];
 }

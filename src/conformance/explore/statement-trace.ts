@@ -7,11 +7,13 @@ import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
 import { changesCatalogue, isCatalogueQuery, isConnectionSetup } from "./routine-statements.ts";
 import { columns } from "./rows.ts";
 import type { Run, RunStep } from "./run.ts";
-import { type PendingCall, partsOfConnection } from "./runtime/index.ts";
+import { type PendingCall, partsOfConnection, type StatementSite } from "./runtime/index.ts";
 import { bytesOf, isClose, type ServerTableStep, statementOf } from "./servers/index.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
+/** The start of PostgreSQL's `ReadyForQuery`. The next byte is `I` unless a transaction is open. */
+const readyMessage = "Z\0\0\0\x05";
 
 /**
  * Delivers the servers' answers that are still on their way at the end of a run, without adding steps to it. The line of a
@@ -44,6 +46,11 @@ export class StatementTrace {
   readonly #numbered = new Set<string>();
   /** The connections that have run a statement of the application. What follows on them is no set-up. */
   readonly #inUse = new Set<string>();
+  readonly #connectionNumbers = new Map<string, number>();
+  /** The connections that are between a `BEGIN` and the end of its transaction. */
+  readonly #inTransaction = new Set<string>();
+  /** The ids of the calls that have arrived, by node and incarnation. */
+  readonly #requests = new Map<string, number[]>();
   /** If the run changes the catalogue, reading it may be part of the race. */
   readonly #showsCatalogue: boolean;
 
@@ -67,6 +74,10 @@ export class StatementTrace {
     const effects = general.effects.filter(({ kind }) => !isServer || kind !== "return");
     const step = { ...general, effects };
     const { event, changes } = step;
+    if (node && event.kind === "arrive" && !event.isDisconnect) {
+      const { incarnation } = this.#system.valueOf(taken.after, node);
+      cached(this.#requests, `${node.name} ${incarnation}`, () => []).push(event.call.id);
+    }
     const isEmpty = effects.length + changes.length === 0;
     if (!("call" in event) || taken.call?.connection === undefined) {
       const isRoutine =
@@ -99,7 +110,9 @@ export class StatementTrace {
   ): void {
     const server = this.#system.servers[actor]!;
     const connection = call!.connection!;
-    const { summary, isError = false, isBlocked = false, isPaused, changes } = (storeStep as ServerTableStep).reply;
+    const { reply } = storeStep as ServerTableStep;
+    const { summary, isError = false, isBlocked = false, isPaused, changes } = reply;
+    if (server.search.server.kind === "postgres") this.#noteTransaction(call!, reply.bytes);
     const session = server.sessionOf(before[columns.actors + actor]!, connection);
     const isResumed = call!.method === "send" && session?.resumesAt !== undefined;
     const { text, isPreparation } = this.#texts.get(event.call.id)!;
@@ -117,6 +130,7 @@ export class StatementTrace {
       isBlocked,
       isResumed: start?.isResumed ?? isResumed,
       ...(isPaused && { isPaused }),
+      ...((isPaused || this.#inTransaction.has(connection)) && { inTransaction: true }),
       waitsFor,
     };
     this.steps.push({
@@ -125,6 +139,13 @@ export class StatementTrace {
       effects: [],
       changes: changes ? [...(start?.changes ?? []), ...changes].slice(0, maxChanges) : step.changes,
     });
+  }
+
+  #noteTransaction(call: PendingCall, answer: string): void {
+    const at = answer.lastIndexOf(readyMessage);
+    if (isClose(call) || (at >= 0 && answer[at + readyMessage.length] === "I"))
+      this.#inTransaction.delete(call.connection!);
+    else if (at >= 0) this.#inTransaction.add(call.connection!);
   }
 
   /** Removes the last step if it is a pause of this call, since the trace shows nothing that happens during that pause. */
@@ -144,7 +165,15 @@ export class StatementTrace {
       sent.push(bytesOf(call));
       return statementOf(this.#system.servers[this.#system.names.indexOf(call.target)]!, call, sent.slice(0, -1));
     });
-    const statement: TraceStatement = { text, parameters, session: this.#sessionName(call.connection!, call.target) };
+    const [node, incarnation] = partsOfConnection(call.connection!, call.target);
+    const request = this.#requests.get(`${node} ${incarnation}`)?.[((call.site as StatementSite).request ?? 0) - 1];
+    const statement: TraceStatement = {
+      text,
+      parameters,
+      session: this.#sessionName(call.connection!, call.target),
+      connection: cached(this.#connectionNumbers, call.connection!, () => this.#connectionNumbers.size + 1),
+      ...(request !== undefined && { request }),
+    };
     return { ...general, args: [JSON.stringify(text), ...parameters], statement };
   }
 

@@ -33,9 +33,9 @@ describe("the standalone report", () => {
     writeFileSync(file, pageAlone({ packageFolder: "." }, data));
     return file;
   }
-  async function open(file: string, address = "", width = 1440) {
+  async function open(file: string, address = "", width = 1440, height = 844) {
     await page.goto("about:blank");
-    await page.setViewportSize({ width, height: 844 });
+    await page.setViewportSize({ width, height });
     await page.goto(`${pathToFileURL(file)}#${address}`);
   }
   const press = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
@@ -64,6 +64,35 @@ describe("the standalone report", () => {
   afterAll(async () => {
     await browser?.close();
     rmSync(folder, { recursive: true });
+  });
+
+  it("shows whole statements beside their transactions and waits at 1366×768", async () => {
+    const sql = `select id, customer_id, status, captured_cents from orders where id = 1 and status in ('pending', 'paid') for update`;
+    const change = "payments[order_id 1].captured_cents: 0 → 4999";
+    const statement = (lane: string, action: string, ...changes: string[]) =>
+      step("shop/1", { lane, action, changes, statement: action, source: "orders.ts:12" });
+    const steps = [statement("ann", "begin"), statement("ann", sql, change), statement("bob", sql, "waits for shop/1")];
+    const race = run(["ann", "bob"], [...steps, statement("ann", "commit"), statement("bob", "resumes select")], {
+      layout: "statements",
+      operations: [
+        { kind: "transaction", client: "ann", text: "transaction", begin: 1, end: 4 },
+        { kind: "wait", client: "bob", text: "waits", waitsFor: ["ann"], begin: 3, end: 5 },
+      ],
+    });
+    await open(written({ results: [result([race])], files: { "orders.ts": "" } }), "2", 1366, 768);
+    const row = (await page.textContent("#step-2"))!.replace(/\s+/g, " ");
+    for (const text of [sql, change, "orders.ts:12"]) expect(row).toContain(text);
+    const cells = page.locator("#step-2 > span");
+    expect(await cells.evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length)).toBe(0);
+    const last = (await page.getByText("orders.ts:12").first().boundingBox())!;
+    expect(last.x + last.width).toBeLessThanOrEqual(1366);
+    const [transaction, wait] = [await box(".diagram .transaction"), await box(".diagram .wait")];
+    expect(transaction.x + transaction.width).toBeLessThan(wait.x);
+    const rowAt = async (y: number) =>
+      page.evaluate((top) => document.elementFromPoint(900, top)?.closest("[id^=step-]")?.id, y);
+    const ends = [transaction, wait].flatMap(({ y, height }) => [y + 2, y + height - 2]);
+    expect(await Promise.all(ends.map(rowAt))).toEqual(["step-1", "step-4", "step-3", "step-5"]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it("steps by keyboard, updating the highlighted lines, the state and the URL without moving any panel", async () => {

@@ -67,6 +67,8 @@ export {
   methodText,
   sourcesOf,
 } from "./explore/exploration-trace.ts";
+export { requestParts } from "./explore/http-text.ts";
+export type { ShownStep } from "./explore/idle-stretches.ts";
 export { anomalyContent, historyContent, historyText, objectTitle } from "./history/history.ts";
 export { historyChecks } from "./history/history-checks.ts";
 export { historyJson } from "./history/history-json.ts";

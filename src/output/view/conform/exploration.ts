@@ -1,8 +1,8 @@
 /**
  * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
- * messages, and the source listing shows the user's files.
+ * messages, and the source listing shows the user's files. In a trace with statements, requests have lanes too.
  */
-import type { SourceLine, TraceCall } from "../../../conformance/explore/index.ts";
+import type { SourceLine, TraceCall, TraceStatement } from "../../../conformance/explore/index.ts";
 import {
   answerText,
   divergenceExtent,
@@ -13,6 +13,8 @@ import {
   explorationContent,
   exploredTrace,
   methodText,
+  requestParts,
+  type ShownStep,
   sourcesOf,
   traceRemarks,
 } from "../../report/conformance/index.ts";
@@ -21,6 +23,8 @@ import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";
 import { markLate } from "../run/traffic.ts";
 import { codeVerdict, stepOf } from "./divergence.ts";
+import { type RequestLanes, requestLanes } from "./request-lanes.ts";
+import { statementSpans } from "./statement-spans.ts";
 
 /** `read` returns the text of a source file, if it can be shown. */
 export function explorationData(exploration: Exploration, read: (file: string) => string | undefined): LiveResult {
@@ -45,33 +49,37 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
   const rangeOf = ({ file, line }: SourceLine): LineRange => ({ path: showPath(file), first: line, last: line });
   const messages = messagesOf(trace.steps);
   const states = statesOf(trace.steps, [...outcome.nodes, ...outcome.stores], messages);
+  const lanes = trace.servers.size > 0 ? requestLanes(trace.steps, outcome.nodes) : undefined;
   const isViolation = outcome.verdict === "violated";
   const steps = trace.steps.map((step, at): StepData => {
     const row = trace.rows[at]!;
     const { event, effects } = step;
     // The diagram draws calls and answers. The other effects are listed with the changes.
     const undrawn = effects.flatMap((effect) => ("call" in effect ? [] : (effectText(effect, event) ?? [])));
-    // A statement is drawn on the lane of its node.
-    const who = "call" in event && event.call.statement ? event.call.from : row.who;
-    const what = who === row.who ? row.what : `${row.who}: ${row.what}`;
+    const statement = "call" in event ? event.call.statement : undefined;
+    const sources = sourcesOf(step);
     return {
-      ...stepOf({ ...row, who, what, actions: [], changes: [...row.changes, ...undrawn] }),
+      ...stepOf({ ...row, actions: [], changes: [...row.changes, ...undrawn] }),
+      // Narrow lanes have no room for the labels of calls and answers.
+      ...(lanes && { lane: lanes.ofSteps[at], changes: [...row.changes, ...row.sent], messages: [] }),
+      ...(statement && { statement: wholeText(statement), source: row.actions[0] }),
       kind: event.kind === "crash" ? "crash" : event.kind === "start" && event.isRestart ? "restart" : "step",
       fails: (isViolation && at === trace.steps.length - 1) || undefined,
-      places: sourcesOf(step).map(rangeOf),
+      places: (statement ? sources.toReversed() : sources).map(rangeOf),
       state: states[at + 1]!,
     };
   });
   const place = trace.source && rangeOf(trace.source);
-  return {
+  const run: RunData = {
     ...emptyRun,
+    layout: "calls",
     tone: isViolation ? "bad" : "open",
     title: trace.title,
     extent: divergenceExtent(trace, trace.origin),
     place,
     lanes: [
       { kind: "nodes", members: outcome.nodes },
-      { kind: "stores", members: outcome.stores.filter((name) => !trace.servers.has(name)) },
+      { kind: "stores", members: outcome.stores },
     ].filter(({ members }) => members.length > 0),
     steps: [{ ...startStep, state: states[0]! }, ...steps],
     messages,
@@ -79,9 +87,36 @@ function runOf(trace: ExploredTrace, exploration: Exploration): RunData {
       remark.label === "at" ? { ...remark, place } : remark,
     ),
   };
+  return lanes ? withRequestLanes(run, trace.steps, lanes) : run;
 }
 
-function messagesOf(steps: ExploredTrace["steps"]): readonly MessageData[] {
+const wholeText = ({ text, parameters }: TraceStatement): string =>
+  parameters.length > 0 ? `${text} with ${parameters.join(", ")}` : text;
+
+/** Keeps only the lanes on which something is drawn, so that the statements get the width. */
+function withRequestLanes(
+  run: RunData,
+  steps: readonly ShownStep[],
+  { ofSteps, endsOf, spans }: RequestLanes,
+): RunData {
+  const messages = messagesOf(steps, endsOf).filter(({ from, to }) => from !== to);
+  const used = new Set([...ofSteps.flatMap((lane) => lane ?? []), ...messages.flatMap(({ from, to }) => [from, to])]);
+  const owners = run.lanes.map(({ kind, members }) => ({ kind, members: members.filter((name) => used.has(name)) }));
+  const requests = [...used].filter((name) => !owners.some(({ members }) => members.includes(name)));
+  const lanes = owners.toSpliced(1, 0, { kind: "requests", members: requests });
+  return {
+    ...run,
+    layout: "statements",
+    lanes: lanes.filter(({ members }) => members.length > 0),
+    messages,
+    operations: [...spans, ...statementSpans(steps, ofSteps)],
+  };
+}
+
+function messagesOf(
+  steps: readonly ShownStep[],
+  endsOf: RequestLanes["endsOf"] = ({ from, to }) => [from, to],
+): readonly MessageData[] {
   // By the id of their call. An HTTP response can have several parts, which arrive in order.
   const requests = new Map<number, MessageData[]>();
   const answers = new Map<number, MessageData[]>();
@@ -114,10 +149,12 @@ function messagesOf(steps: ExploredTrace["steps"]): readonly MessageData[] {
     for (const effect of effects) {
       if (effect.kind === "abort") abandon(effect.call.id, step);
       if (effect.kind !== "call" && effect.kind !== "reply") continue;
-      const { id, from, to, method } = effect.call;
+      const { id, method } = effect.call;
+      const [from, to] = endsOf(effect.call);
       if (effect.kind === "call") {
         calls.push(effect.call);
-        requests.set(id, [{ ...sent, from, to, name: method, text: methodText(effect.call) }]);
+        const name = requestParts(effect.call)?.[0] ?? method;
+        requests.set(id, [{ ...sent, from, to, name, text: methodText(effect.call) }]);
       } else if (!abandoned.has(id)) {
         const name = "error" in effect.answer ? "error" : "result";
         const answer = { ...sent, from: to, to: from, name, text: answerText(effect.answer, effect.call) };
@@ -130,7 +167,7 @@ function messagesOf(steps: ExploredTrace["steps"]): readonly MessageData[] {
 
 /** The state before the first step and after each one. It has the values that change somewhere in the trace. */
 function statesOf(
-  steps: ExploredTrace["steps"],
+  steps: readonly ShownStep[],
   owners: readonly string[],
   messages: readonly MessageData[],
 ): readonly StateData[] {
