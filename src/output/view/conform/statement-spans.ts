@@ -26,7 +26,8 @@ export function statementSpans(
       open.delete(span);
     }
   }
-  for (const [at, { actor, event }] of steps.entries()) {
+  const unfolded = steps.flatMap((step, at) => (step.folded ?? [step]).map((one) => [at, one] as const));
+  for (const [at, { actor, event }] of unfolded) {
     const number = at + 1;
     if (event.kind === "outage") close(number, ({ call }) => call.to === actor);
     if (event.kind === "crash") for (const span of open) if (span.call.from === actor) span.lostAt ??= number;
@@ -42,8 +43,10 @@ export function statementSpans(
       spans.push({ data: { ...data, client, begin: number }, call });
       open.add(spans.at(-1)!);
     };
-    sessionLanes.set(`${call.to} ${session}`, client);
     close(number, (span) => isSame(span) && (span.data.kind === "wait" || !inTransaction));
+    // A statement in an idle stretch has no lane, so it can only end a span.
+    if (steps[at]!.folded) continue;
+    sessionLanes.set(`${call.to} ${session}`, client);
     if (inTransaction && ![...open].some(isSame)) begin({ kind: "transaction", text: `transaction of ${session}` });
     if (!isBlocked || isPaused) continue;
     const holders = waitsFor.flatMap((holder) => sessionLanes.get(`${call.to} ${holder}`) ?? []);

@@ -25,6 +25,8 @@ export type ShownEvent = TraceEvent | IdleEvent;
 
 export interface ShownStep extends Omit<TraceStep, "event"> {
   readonly event: ShownEvent;
+  /** The steps that an idle step stands for. */
+  readonly folded?: readonly TraceStep[];
 }
 
 /** A trace is folded only if it has this many steps, and the clock advances this often. */
@@ -54,7 +56,7 @@ function idleStep(stretch: readonly TraceStep[], start: number): ShownStep {
   const { time } = stretch.at(-1)!;
   const paths = stretch.flatMap((step) => changesOf(step).map(({ path }) => path.replace(/\[(?!").*|(?<=\]).+/, "")));
   const event = { kind: "idle", ms: time - start, steps: stretch.length, changed: [...new Set(paths)] } as const;
-  return { time, event, effects: [], changes: [] };
+  return { time, event, effects: [], changes: [], folded: stretch };
 }
 
 /** A value that is only a timestamp counts like an absent one. */
