@@ -238,7 +238,7 @@ it.each([
   [151, "is not a JavaScript or TypeScript file", ["models/raft.spec"]],
   [151, "is a test file", [write("a.test.mjs", 'import { test } from "vitest";\n')]],
   [151, "did you mean `two`?", [both, "--only", "twoo"]],
-  [151, "`crash=N`, `fail=N`, `late=N` or `outage=N`", [both, "--fault", "loss=1"]],
+  [151, "`crash=N`, `fail=N`, `late=N`, `outage=N` or `pause=N`", [both, "--fault", "loss=1"]],
   [150, "neither exports options for `explore` nor calls it", [write("empty.mjs", "export const a = 1;\n")]],
   [150, "`nodes`", [write("no-nodes.mjs", "export default { stores: {} };\n")]],
   [150, "cannot load", [write("throws.mjs", 'throw new Error("no");\n')]],
