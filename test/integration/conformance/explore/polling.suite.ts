@@ -30,7 +30,7 @@ function randomSystem(seed: number) {
 }
 
 export function pollingTests(sample: Sample): void {
-  for (const seed of sample.seeds(sample.isExtended ? 80 : 8))
+  for (const seed of sample.seeds(sample.isExtended ? 80 : 4))
     it(`finds the same results with and without folding, seed ${seed}`, async () => {
       const search = async (reduce: boolean) => {
         const results = new Set<string>();

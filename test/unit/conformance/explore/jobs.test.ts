@@ -110,10 +110,10 @@ describe("pause", () => {
 
 describe("faults", () => {
   const lateJob = {
-    stores: { queue: queueOf({ delay: 60_000, lease: 1000 }), bank },
+    stores: { queue: queueOf({ delay: 30_000, lease: 1000 }), bank },
     nodes: { worker: workerOf({ handler: "checksFirst" }) },
     faults: { crash: 1 },
-    until: 65_000,
+    until: 35_000,
     always: ({ bank }) => bank.charges <= 1,
   };
 

@@ -1,8 +1,8 @@
-/** Idle polls. `test/integration/conformance/explore/polling.suite.ts` compares folded with unfolded searches. */
+/** Idle polls. `polling.suite.ts` compares folded with unfolded searches. */
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
-import { counterexampleOf, Log, outcomeOf, sleep } from "./outcomes.ts";
-import { bank, queueOf, workerOf } from "./workers.mjs";
+import { counterexampleOf, Log, outcomeOf, sleep } from "../../../unit/conformance/explore/outcomes.ts";
+import { bank, queueOf, workerOf } from "../../../unit/conformance/explore/workers.mjs";
 
 const hour = 3_600_000;
 const folding = expect.stringContaining("a poll that repeats");
@@ -30,7 +30,7 @@ describe("recovery after four hours", () => {
   });
 
   it("passes within the default limits, and names its assumptions", async () => {
-    const { assumptions } = await explore({ ...system("idempotent", 4 * hour), delays: 0 });
+    const { assumptions } = await explore({ ...system("idempotent", 4 * hour), delays: 0, reduce: true });
     expect(assumptions).toEqual(expect.arrayContaining([folding, skipping]));
   });
 
