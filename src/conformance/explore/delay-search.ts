@@ -67,6 +67,15 @@ interface Schedule {
   readonly taken: number;
 }
 
+/** The step with which a schedule leaves a state, unless it ends there, and all other steps from that state. */
+interface Exits {
+  readonly next: Branch | undefined;
+  readonly others: readonly Branch[];
+}
+
+/** Why a schedule stops before its last state. A `known` state is one that another schedule has checked. */
+type End = Finding | "known";
+
 export class DelaySearch implements Search {
   readonly counts = new Counts();
   readonly #checked: CheckedSystem;
@@ -180,7 +189,7 @@ export class DelaySearch implements Search {
           polling.hasFolded = true;
         else this.#postpone({ ...other, priority: this.#priorityOf(other, schedule) });
     };
-    let end: Finding | "known" | undefined;
+    let end: End | undefined;
     for (let branch: Branch | undefined = schedule.branch; branch; ) {
       yield;
       const { row, step, outcomes } = this.#take(branch);
@@ -188,41 +197,58 @@ export class DelaySearch implements Search {
       if (step) round.push(step);
       end = yield* this.#enter(row, branch, stretch);
       if (end) break;
-      let [next, ...others] = this.#branchOut(row, branch);
+      let exits = this.#branchOut(row, branch);
       // Nothing depends on the last round of a run in which no time has passed.
-      const endsRound = next ? next.move === system.clock.advance : round[0]?.move === system.clock.advance;
+      const endsRound = (exits.next ?? round[0])?.move === system.clock.advance;
       if (endsRound) {
         stretch = stretchAfter(system, stretch, round);
         round = [];
         polling.mostIdleRounds = Math.max(polling.mostIdleRounds, stretch.idleRounds);
         release(stretch.last);
+        ({ exits, stretch, end } = yield* this.#skipPolls(row, exits, stretch));
+        if (end) break;
       }
-      for (let at = row; endsRound && next && this.#folds; ) {
-        const skip = skipFrom(this.#checked, this.#settings, at, stretch);
-        ({ stretch } = skip);
-        if (skip.moves.length === 0) break;
-        for (const move of skip.moves) {
-          yield;
-          branch = { ...branch, parent: this.#index, move, outcome: 0, depth: branch.depth + 1 };
-          at = this.#take(branch).row;
-          end = yield* this.#enter(at, branch, stretch);
-          if (end) return end === "known" ? undefined : end;
-        }
-        [next, ...others] = this.#branchOut(at, branch);
-      }
-      keep(others);
+      keep(exits.others);
       // The state after a round that did something keeps its alternatives, even if the next round is idle.
       if (endsRound && stretch.last !== "idle") release(stretch.last);
-      branch = next;
-      // The faults around the user's writes need not wait for the long rest of a run that has none.
-      const isWaiting = this.#folds && schedule.priority === 0 && endsRound && stretch.idleRounds === pollingRounds;
-      if (branch && isWaiting && this.#agenda.has(this.#priorityAfter(0, 1, userRank))) {
+      branch = exits.next;
+      if (branch && endsRound && this.#givesWay(schedule, stretch)) {
         this.#postpone({ branch, priority: this.#priorityAfter(0, 1, restRank), stretch, round, taken: 0 });
-        return undefined;
+        break;
       }
     }
     release();
     return end === "known" ? undefined : end;
+  }
+
+  /** The faults around the user's writes need not wait for the long rest of a run that has none. */
+  #givesWay({ priority }: Schedule, { idleRounds }: Stretch): boolean {
+    const isFirstPolling = this.#folds && priority === 0 && idleRounds === pollingRounds;
+    return isFirstPolling && this.#agenda.has(this.#priorityAfter(0, 1, userRank));
+  }
+
+  /** Takes all skips that are possible from a row between two rounds. They have no alternatives. */
+  *#skipPolls(
+    start: Row,
+    first: Exits,
+    before: Stretch,
+  ): Pausable<{ readonly exits: Exits; readonly stretch: Stretch; readonly end: End | undefined }> {
+    let [row, exits, stretch] = [start, first, before];
+    while (this.#folds && exits.next) {
+      const skip = skipFrom(this.#checked, this.#settings, row, stretch);
+      ({ stretch } = skip);
+      if (skip.moves.length === 0) break;
+      let branch = { ...exits.next, depth: exits.next.depth - 1 };
+      for (const move of skip.moves) {
+        yield;
+        branch = { ...branch, parent: this.#index, move, depth: branch.depth + 1 };
+        ({ row } = this.#take(branch));
+        const end = yield* this.#enter(row, branch, stretch);
+        if (end) return { exits, stretch, end };
+      }
+      exits = this.#branchOut(row, branch);
+    }
+    return { exits, stretch, end: undefined };
   }
 
   /** `parent` is the schedule of which `other` is an alternative. */
@@ -251,7 +277,7 @@ export class DelaySearch implements Search {
   }
 
   /** Checks the state after a branch, and lists its moves. Returns why the schedule ends there, if it does. */
-  *#enter(row: Row, branch: Branch, stretch: Stretch): Pausable<Finding | "known" | undefined> {
+  *#enter(row: Row, branch: Branch, stretch: Stretch): Pausable<End | undefined> {
     const { counts } = this;
     const { order, queue, parent, move, outcome, depth } = branch;
     // A state beyond the depth limit is not stored, so that it cannot hide a shorter path to it.
@@ -271,8 +297,8 @@ export class DelaySearch implements Search {
     return undefined;
   }
 
-  /** Returns the step with which the schedule leaves the row that was just examined, followed by all others. */
-  #branchOut(row: Row, { order, queue: before, delays, depth }: Branch): [Branch | undefined, ...Branch[]] {
+  /** The row must be the one that was examined last. */
+  #branchOut(row: Row, { order, queue: before, delays, depth }: Branch): Exits {
     const { system } = this.#checked;
     const { moves, moveCount, regularCount } = system.enabled;
     const enabled = enabledWork(system);
@@ -317,7 +343,7 @@ export class DelaySearch implements Search {
       )
       .map((move) => ({ ...branchOf(move), faults: system.clock.extendsDelay(move) ? faults : faults + 1 }));
     const [next, ...others] = [...work, ...resumes];
-    return [next, ...others, ...injected];
+    return { next, others: [...others, ...injected] };
   }
 
   #rowAt(index: number): Row {
