@@ -111,6 +111,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     /** A node freezes while the clock and the other nodes go on. It keeps its memory and connections, and later continues. */
     readonly pause?: number;
   };
+  /** The virtual time after which no fault begins and no call stays slow, which leaves the code time to make `atUntil` true. */
+  readonly faultsUntil?: number;
   /** The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it). */
   readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */

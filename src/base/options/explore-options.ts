@@ -75,6 +75,7 @@ export const explore = {
   stalls: { library: stalls },
   refusals: { library: types.integer(0) },
   until: { library: types.number("a number of milliseconds, 0 or more", (ms) => ms >= 0) },
+  faultsUntil: { library: types.number("a number of milliseconds, 0 or more", (ms) => ms >= 0) },
   maxPause: { library: types.number("a number of milliseconds above 0", (ms) => ms > 0 && Number.isFinite(ms)) },
   ordered: { library: types.boolean },
   random: { library: random },

@@ -207,7 +207,7 @@ export class ActivitySummary {
       );
     if (this.#hasFoldedPolls)
       assumptions.push(
-        "a poll that repeats, and changes only timestamps or a package's own counters, reacts to delays and faults as it did the first time; `reduce: false` tries them in every poll",
+        "a poll that repeats and changes only timestamps reacts to delays and faults like the first or the last one, and crashes that leave the same data are alike; `reduce: false` tries them all",
       );
     if (this.#hasSkippedPolls)
       assumptions.push(

@@ -1,6 +1,7 @@
 /** The schedules that a delay-bounded search has yet to run, in the order in which it runs them. */
 import { cached } from "../../base/source/index.ts";
-import { packageOf } from "../interception/index.ts";
+import type { StatementSite } from "./runtime/index.ts";
+import { userStatementsAmong } from "./statement-owners.ts";
 import { isWrite, type Step } from "./step-changes.ts";
 import type { System } from "./system.ts";
 
@@ -11,22 +12,17 @@ export const userRank = ranks.user;
 export const restRank = 1;
 export const delayRank = ranks.package;
 
-/** A line that leads to more statements than this in one round, such as `queue.start()`, runs a package's own work. */
-const maxStatementsPerLine = 4;
-
-/** The user's line that has led to the statement of a step. These lines are known only early in a search. */
-function lineOf(system: System, { before, move: { kind, owner, call }, storeStep }: Step): string | undefined {
-  if (kind !== "arrive" || !storeStep) return undefined;
-  const { file, line } = system.valueOf(before, owner!).state.calls.find((one) => one.call === call!.call)?.site ?? {};
-  return file === undefined || packageOf(file) !== undefined ? undefined : `${file}:${line}`;
-}
+/** The site of a statement that has arrived. It has a line only early in a search. */
+const siteOf = (system: System, { before, move: { kind, owner, call } }: Step): StatementSite | undefined =>
+  kind === "arrive" && call!.request.connection
+    ? system.valueOf(before, owner!).state.calls.find((one) => one.call === call!.call)?.site
+    : undefined;
 
 function rankOf(system: System, step: Step | undefined, round: readonly Step[]): number {
   if (!step || !isWrite(system, step)) return ranks.none;
   if (!step.move.call!.request.connection) return ranks.user;
-  const line = lineOf(system, step);
-  const count = line && round.filter((other) => !other.storeStep?.isBlocked && lineOf(system, other) === line).length;
-  return line && Number(count) <= maxStatementsPerLine ? ranks.user : ranks.package;
+  const sites = round.flatMap((one) => siteOf(system, one) ?? []);
+  return userStatementsAmong(sites).has(siteOf(system, step)!) ? ranks.user : ranks.package;
 }
 
 /** The rank of a fault that follows the first `taken` steps of a round. */

@@ -1,6 +1,7 @@
 /** Interprets what the conditions return. Only `false` fails, but other falsy values were probably meant to. */
 import { inspect } from "node:util";
-import type { ConditionName, WorldFunction } from "./options.ts";
+import type { ConditionName, Settings, WorldFunction } from "./options.ts";
+import type { Counterexample } from "./outcome.ts";
 import { Restart } from "./runtime/index.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import type { Settled } from "./stores/index.ts";
@@ -42,6 +43,18 @@ const textOf = (value: unknown): string => (value === "" ? '""' : inspect(value)
 /** A condition that only asserts returns `undefined` in every state. */
 const isSuspect = (value: unknown, results: ReadonlySet<unknown>): boolean =>
   value === undefined ? results.has(true) : typeof value !== "boolean";
+
+/** Correct code may fail `atUntil` if a fault leaves it no time. That is suspected in the last quarter of a run. */
+export function lateFaultWarnings({ violation, steps }: Counterexample, { until }: Settings): readonly string[] {
+  const last = steps.findLast(
+    ({ event }) =>
+      ["crash", "fail", "outage", "resume"].includes(event.kind) || (event.kind === "time" && event.isLate),
+  );
+  if (violation.kind !== "atUntil" || !last || last.time < 0.75 * until) return [];
+  return [
+    `a fault lasts until ${last.time.toLocaleString("en")} ms, shortly before \`until\`; if the code only needs more time to recover, limit the faults with \`faultsUntil\` and \`maxPause\``,
+  ];
+}
 
 /** The warnings for a search without `strict`. */
 export const conditionWarnings = ({ results }: SearchPlan): readonly string[] =>

@@ -11,7 +11,8 @@ import { Agenda, delayRank, faultRank, priorityByLevel, priorityByRank, restRank
 import type { CheckedSystem } from "./checked-system.ts";
 import { CrashPoints } from "./crash-points.ts";
 import { Counts, defaultMaxDepth, depthLimit, type Finding, type Inconclusive, type Search } from "./findings.ts";
-import { firstStretch, pollingRounds, type Stretch, stretchAfter } from "./idle-rounds.ts";
+import { FoldedFaults } from "./folded-faults.ts";
+import { firstStretch, pollingRounds, type Stretch, signatureOf, stretchAfter } from "./idle-rounds.ts";
 import type { NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
@@ -183,12 +184,8 @@ export class DelaySearch implements Search {
     const kept: Schedule[] = [];
     const keep = (branches: readonly Branch[]) =>
       kept.push(...branches.map((branch) => ({ ...schedule, branch, stretch, round, taken: round.length })));
-    const release = (ended?: Stretch["last"]) => {
-      for (const other of kept.splice(0))
-        if (this.#folds && (ended === "idle" || (ended === "quiet" && other.branch.move!.kind === "crash")))
-          polling.hasFolded = true;
-        else this.#postpone({ ...other, priority: this.#priorityOf(other, schedule) });
-    };
+    const folded = new FoldedFaults<Schedule>(this.#settings.maxPause);
+    const release = (ended?: Stretch["last"]) => this.#release(kept.splice(0), ended, schedule, folded);
     let end: End | undefined;
     for (let branch: Branch | undefined = schedule.branch; branch; ) {
       yield;
@@ -205,6 +202,8 @@ export class DelaySearch implements Search {
         round = [];
         polling.mostIdleRounds = Math.max(polling.mostIdleRounds, stretch.idleRounds);
         release(stretch.last);
+        if (stretch.last !== "idle" || !exits.next)
+          this.#release(folded.take(system.timeOf(row)), undefined, schedule, folded);
         ({ exits, stretch, end } = yield* this.#skipPolls(row, exits, stretch));
         if (end) break;
       }
@@ -219,6 +218,28 @@ export class DelaySearch implements Search {
     }
     release();
     return end === "known" ? undefined : end;
+  }
+
+  /** Postpones the alternatives to the steps of a `parent`, or folds them, depending on what their round was. */
+  #release(
+    others: readonly Schedule[],
+    round: Stretch["last"] | undefined,
+    parent: Schedule,
+    folded: FoldedFaults<Schedule>,
+  ): void {
+    const { system, polling } = this.#checked;
+    for (const other of others) {
+      const { move, faults, parent: state } = other.branch;
+      if (!this.#folds || (round !== "idle" && (round !== "quiet" || move!.kind !== "crash"))) {
+        this.#postpone({ ...other, priority: this.#priorityOf(other, parent) });
+        continue;
+      }
+      polling.hasFolded = true;
+      const next = other.round[other.taken];
+      if (!next || faults === parent.branch.faults) continue;
+      const [time, place] = [system.timeOf(this.#rowAt(state)), signatureOf(system, next, false)];
+      folded.add({ item: other, move: move!, time, place });
+    }
   }
 
   /** The faults around the user's writes need not wait for the long rest of a run that has none. */

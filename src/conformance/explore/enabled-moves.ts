@@ -79,14 +79,16 @@ export class EnabledMoves {
     if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
     if (hasPause) this.#enable(pauses.resumesIn(row, now));
     this.regularCount = this.moveCount;
+    if (now > this.#settings.faultsUntil) return progress;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
     for (let at = 0; mayFail && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
     if (isBusy && faults.late > 0) {
       const expiry = this.#system.scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
-      const mayExpire = expiry < due && expiry <= promptDue && expiry <= this.#settings.until;
-      this.#enableLateness(row, mayAdvance && hasWork, mayExpire && hasWork);
+      const latest = Math.min(this.#settings.until, this.#settings.faultsUntil);
+      const mayExpire = expiry < due && expiry <= promptDue && expiry <= latest;
+      this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayExpire && hasWork);
     }
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);

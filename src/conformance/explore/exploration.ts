@@ -3,7 +3,7 @@
 import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import type { FittedMachine } from "../logs/index.ts";
 import type { Runner } from "../search/index.ts";
-import { conditionWarnings } from "./conditions.ts";
+import { conditionWarnings, lateFaultWarnings } from "./conditions.ts";
 import { Counts, isUnexplorable } from "./findings.ts";
 import { ModelFollower } from "./model/follower.ts";
 import { clientTimeWarnings } from "./omissions.ts";
@@ -112,6 +112,7 @@ class Exploration {
         ...(delays === undefined ? {} : { delays }),
         stalls,
         ...(Number.isFinite(until) ? { until } : {}),
+        ...(Number.isFinite(settings.faultsUntil) ? { faultsUntil: settings.faultsUntil } : {}),
         ordered,
         ...(now === undefined ? {} : { now }),
       },
@@ -136,6 +137,7 @@ class Exploration {
           unmergeable ? `the states of ${name} were not merged, which is slow, because of ${unmergeable}` : [],
         ),
         ...(verdict.verdict === "violated" ? [...this.#code.servers.values()].flatMap(clientTimeWarnings) : []),
+        ...(verdict.verdict === "violated" ? lateFaultWarnings(verdict.counterexample, settings) : []),
         ...(holder === undefined
           ? []
           : [

@@ -6,14 +6,14 @@
  *     significant             new    idle   idle   new        idle   significant             new    idle
  *
  * A round is significant if it has a fault, or changes a node's result or data other than a server's, or if a timer of the
- * user's leads to a change in a server. It is idle if each of its steps has occurred since the last significant round, with
- * the same answer and with changes in the same places. So the housekeeping of a package is new once, and then idle.
- * Timestamps are ignored throughout, so a heartbeat is idle too.
+ * user's leads to a change in a server. It is idle if it changes no data, and each of its steps has occurred since the last
+ * significant round, with the same answer. Timestamps are ignored, so a heartbeat is idle. A write under a package's timer
+ * is new each time, since it may be the user's cron job. But it is more often housekeeping, so the stretch goes on.
  */
 import { wireProtocols } from "../databases/index.ts";
 import { columns, faultsIn } from "./rows.ts";
 import { bytesOf } from "./servers/index.ts";
-import { changedPaths, replyOf, type Step } from "./step-changes.ts";
+import { changesData, replyOf, type Step } from "./step-changes.ts";
 import { withoutTimes } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { isPackageTimer, timerKey } from "./timer-keys.ts";
@@ -59,15 +59,15 @@ export function stretchAfter(system: System, stretch: Stretch, steps: readonly S
   const signatures: string[] = [];
   let [isSignificant, hasChanges] = [false, false];
   for (const step of steps) {
-    const paths = changedPaths(system, step);
-    signatures.push(`${signatureOf(system, step, isUsers)} ${paths}`);
+    const isChange = changesData(system, step);
+    signatures.push(signatureOf(system, step, isUsers));
     const mayBeHousekeeping = !isUsers && (!step.storeStep || replyOf(step));
-    hasChanges ||= paths.length > 0;
-    isSignificant ||= (paths.length > 0 && !mayBeHousekeeping) || isDisturbed(step) || changesResult(system, step);
+    hasChanges ||= isChange;
+    isSignificant ||= (isChange && !mayBeHousekeeping) || isDisturbed(step) || changesResult(system, step);
   }
   if (isSignificant)
     return { ...firstStretch, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
-  if (signatures.some((signature) => !stretch.signatures.has(signature))) {
+  if (hasChanges || signatures.some((signature) => !stretch.signatures.has(signature))) {
     const isQuiet = !isUsers && !hasChanges && steps.every((step) => isInternal(system, step));
     return { ...stretch, last: isQuiet ? "quiet" : "new", signatures: new Set([...stretch.signatures, ...signatures]) };
   }
@@ -94,7 +94,7 @@ const changesResult = (system: System, { before, after }: Step): boolean =>
   });
 
 /** Equal for steps that do the same. Packages number their requests and measure themselves, so their numbers are ignored. */
-function signatureOf(system: System, step: Step, isUsers: boolean): string {
+export function signatureOf(system: System, step: Step, isUsers: boolean): string {
   const { kind, owner, call, argument } = step.move;
   if (!owner) return kind;
   if (kind === "timer") return timerKey(owner, system.valueOf(step.before, owner), argument);

@@ -7,4 +7,4 @@ export type { ModuleTools, ScenarioSource } from "./modules/index.ts";
 export { type Settings, settingsOf } from "./options.ts";
 export type * from "./outcome.ts";
 export { readSavedFailure } from "./saved-failure.ts";
-export { withoutTimes } from "./stores/index.ts";
+export { isMoreThanTime, withoutTimes } from "./stores/index.ts";

@@ -39,6 +39,7 @@ export interface Settings {
   readonly until: number;
   /** The length of the longest pause, in milliseconds. */
   readonly maxPause: number;
+  readonly faultsUntil: number;
   readonly ordered: boolean;
   readonly mergeIdle: boolean;
   readonly strict: boolean;
@@ -133,6 +134,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     refusals: 3,
     until: Number.POSITIVE_INFINITY,
     maxPause: defaultMaxPause(options),
+    faultsUntil: Number.POSITIVE_INFINITY,
     ordered: false,
     mergeIdle: false,
     strict: false,

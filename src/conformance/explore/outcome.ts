@@ -26,6 +26,8 @@ export interface TraceStatement {
   readonly parameters: readonly string[];
   /** The node, with the number of the connection if it has several, as in `shop/2`. */
   readonly session: string;
+  /** Set if it seems to be part of a package's own work, such as polling. Its line is then the one that started that work. */
+  readonly isInPackage?: boolean;
   /** Numbers the connections of one trace from 1. Unlike `session`, it differs between servers and after a restart. */
   readonly connection: number;
   /** The `id` of the call that the node was serving, such as an HTTP request. Only a counterexample has it, if it is known. */
@@ -217,6 +219,8 @@ export interface ExploreBounds {
   readonly delays?: number;
   readonly stalls: readonly number[];
   readonly until?: number;
+  /** The time after which no fault begins. Absent without that option. */
+  readonly faultsUntil?: number;
   readonly ordered: boolean;
   /** What `Date.now()` returns at the start, unless it is the default. */
   readonly now?: number;

@@ -9,7 +9,7 @@ import { type Stretch, stretchAfter } from "./idle-rounds.ts";
 import { skipMove } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
-import type { Row } from "./rows.ts";
+import { columns, type Row } from "./rows.ts";
 import { lastStepOf, type Step } from "./step-changes.ts";
 import { isPackageTimer, timerKey } from "./timer-keys.ts";
 
@@ -65,12 +65,18 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
       return { node: node.index, timer, due, delay, isUsers, polls, isTimeout };
     });
   });
+  const others = timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due));
+  // The longest pause before another timer must be able to begin in a poll (see `folded-faults.ts`).
+  const period = Math.max(...timers.flatMap(({ delay, polls }) => (polls ? delay : [])));
+  const mayPause = row[columns.pause]! < (settings.faults.pause ?? 0);
+  const pauseStarts = [horizon, ...others].flatMap((due) => (mayPause ? due - settings.maxPause : []));
   const end = Math.min(
+    ...pauseStarts.filter((time) => time > now - 2 * period),
     horizon,
     now + span,
     system.scheduling?.dueAfter(row, now) ?? horizon,
     system.scheduling?.expiryAfter(row, now) ?? horizon,
-    ...timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due)),
+    ...others,
   );
   const moved = timers
     .map((timer) => ({ ...timer, by: (Math.ceil((end - timer.due) / timer.delay) - 1) * timer.delay }))

@@ -18,13 +18,13 @@ export class Reductions {
   readonly #clockReads = clockReadCount();
   #hasShiftedTime = false;
 
-  constructor({ mergeIdle, reduce, until }: Settings, plan: SearchPlan, isReduced: boolean) {
+  constructor({ mergeIdle, reduce, until, faultsUntil }: Settings, plan: SearchPlan, isReduced: boolean) {
     this.orders = new CollectionOrders(plan.orderedStores, isReduced && reduce !== false);
     this.#plan = plan;
     this.#isReduced = isReduced;
     this.#mergesIdle = isReduced && mergeIdle;
     this.#mergesRequests = isReduced && plan.mergesRequests === "now";
-    this.#mayShiftTime = this.#mergesIdle && !plan.isClockRead && !Number.isFinite(until);
+    this.#mayShiftTime = this.#mergesIdle && !plan.isClockRead && !Number.isFinite(Math.min(until, faultsUntil));
   }
 
   /** Whether the data of nodes is inspected. */

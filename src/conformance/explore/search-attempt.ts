@@ -159,7 +159,7 @@ export class SearchAttempt {
     else {
       this.#reduced = this.#newSystem(0, true);
       const search =
-        mode === "bounded" || code.servers.size > 0 || plan.foldsPolls
+        mode === "bounded" || code.servers.size > 0 || settings.faults.pause || plan.foldsPolls
           ? new DelaysFirst(this.#reduced, settings, plan, seconds)
           : new ExhaustiveSearch(this.#reduced, settings);
       const polling = new LongPolling(this.#reduced, settings);

@@ -17,7 +17,7 @@ export class SearchPlan {
   /** What `Date.now()` returns at the start. */
   startTime = 0;
   /**
-   * Whether the delay-bounded search, or another that follows each run to its end with servers, is in progress. The opening
+   * Whether the delay-bounded search, or another that follows each run to its end with servers or pauses, is in progress. The opening
    * of an exhaustive search clears this when it ends and records what it has `covered`, so that no attempt repeats it.
    */
   makesWholeRuns: boolean;
@@ -28,9 +28,9 @@ export class SearchPlan {
   skipsUserPolls = true;
 
   /** Servers read the clock, and requests that share a pool are not independent. */
-  constructor({ reduce, delays }: Settings, hasServers: boolean) {
+  constructor({ reduce, delays, faults }: Settings, hasServers: boolean) {
     this.isClockRead = hasServers;
-    this.makesWholeRuns = hasServers || delays !== undefined;
+    this.makesWholeRuns = hasServers || delays !== undefined || Boolean(faults.pause);
     this.mergesRequests = this.makesWholeRuns || reduce === false ? "never" : reduce ? "now" : "later";
   }
 }

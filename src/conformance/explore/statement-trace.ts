@@ -9,6 +9,7 @@ import { columns } from "./rows.ts";
 import type { Run, RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection, type StatementSite } from "./runtime/index.ts";
 import { bytesOf, isClose, type ServerTableStep, statementOf } from "./servers/index.ts";
+import { userStatementsAmong } from "./statement-owners.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;
@@ -40,6 +41,7 @@ export function* settleStatementLines({ row: last, checked: { system } }: Run): 
 export class StatementTrace {
   readonly steps: TraceStep[] = [];
   readonly #system: System;
+  readonly #usersOwn: ReadonlySet<StatementSite>;
   readonly #texts = new Map<number, StatementText>();
   readonly #sent = new Map<string, string[]>();
   /** The stores and nodes between which there are several connections. */
@@ -56,6 +58,9 @@ export class StatementTrace {
 
   constructor(system: System, run: readonly RunStep[]) {
     this.#system = system;
+    this.#usersOwn = userStatementsAmong(
+      run.flatMap(({ call }) => (call?.connection && call.method === "send" ? call.site : [])),
+    );
     this.#showsCatalogue = run.some(({ actor, call }) => {
       const server = system.servers[actor];
       return server && call && changesCatalogue(statementOf(server, call, []).text);
@@ -173,6 +178,7 @@ export class StatementTrace {
       session: this.#sessionName(call.connection!, call.target),
       connection: cached(this.#connectionNumbers, call.connection!, () => this.#connectionNumbers.size + 1),
       ...(request !== undefined && { request }),
+      ...(!this.#usersOwn.has(call.site) && { isInPackage: true }),
     };
     return { ...general, args: [JSON.stringify(text), ...parameters], statement };
   }

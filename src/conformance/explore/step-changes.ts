@@ -4,7 +4,7 @@ import type { TraceChange } from "./outcome.ts";
 import { columns, type Row } from "./rows.ts";
 import type { NodeEffect } from "./runtime/index.ts";
 import type { ServerTable, ServerTableStep } from "./servers/index.ts";
-import { type StoreStep, withoutTimes } from "./stores/index.ts";
+import { isMoreThanTime, type StoreStep } from "./stores/index.ts";
 import type { System } from "./system.ts";
 import { changesOf, maxChanges } from "./value-changes.ts";
 
@@ -43,23 +43,17 @@ export function isWrite(system: System, step: Step): boolean {
   return kind === "arrive" && (system.nodeAt(call!.target) !== undefined || writesTo(system, step, call!.target));
 }
 
-/** The parts of the stores that a step has changed. Parts in which only a timestamp has changed are left out. */
-export function changedPaths(system: System, step: Step): readonly string[] {
-  return system.stores.flatMap(({ name }, store) => {
-    if (!writesTo(system, step, store)) return [];
+/** Whether a step has changed more than timestamps in some store. */
+export function changesData(system: System, step: Step): boolean {
+  return system.stores.some(({ name }, store) => {
+    if (!writesTo(system, step, store)) return false;
     const server = system.servers[store];
-    if (server) return pathsOf(replyOf(step)?.changes ?? entryChanges(system, server, step, store));
+    if (server) return (replyOf(step)?.changes ?? entryChanges(system, server, step, store)).some(isMoreThanTime);
     const changes = changesOf(name, system.viewOf(step.before, store), system.viewOf(step.after, store), undefined);
     // The list leaves out private fields, and has a limit.
-    return changes.length === 0 || changes.length >= maxChanges ? name : pathsOf(changes);
+    return changes.length === 0 || changes.length >= maxChanges || changes.some(isMoreThanTime);
   });
 }
-
-/** A part that holds nothing but a timestamp counts like an absent one, so that a marker with an expiry is no change. */
-const timeless = (text = ""): string => withoutTimes(text).replace(/^"?T"?$/, "");
-
-const pathsOf = (changes: readonly TraceChange[]): readonly string[] =>
-  changes.flatMap(({ path, before, after }) => (timeless(before) === timeless(after) ? [] : path));
 
 function entryChanges(system: System, server: ServerTable, step: Step, store: number): readonly TraceChange[] {
   const [before, after] = [step.before, step.after].map((row) => {

@@ -10,6 +10,12 @@ const timeInText = /\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*(?:Z|[-+]\d\d:\d\d)?|(?
 /** Replaces each time in a text with `T`, so that two heartbeats compare equal. */
 export const withoutTimes = (text: string): string => text.replace(timeInText, "T");
 
+/** Whether two values differ in more than timestamps. A timestamp counts like no value, as for a marker with an expiry. */
+export function isMoreThanTime(change: { readonly before?: string; readonly after?: string }): boolean {
+  const [before, after] = [change.before, change.after].map((text = "") => withoutTimes(text).replace(/^"?T"?$/, ""));
+  return before !== after;
+}
+
 /** Returns milliseconds since 1970. It follows closures and private fields, but not prototypes. */
 export function timesIn(runtime: Runtime, root: unknown, followsClosures: boolean): readonly number[] {
   const times: number[] = [];

@@ -80,6 +80,46 @@ describe("folding", () => {
   });
 });
 
+describe("a renewed lease is free when a rival asks once", () => {
+  const system = (time: number, renewal: number) => ({
+    stores: { queue: queueOf({ lease: 5000 }) },
+    nodes: {
+      async holder({ queue }) {
+        const token = await queue.claim();
+        setInterval(() => queue.renew(token).catch(() => {}), renewal);
+      },
+      rival: ({ queue }) => sleep(time).then(() => queue.claim().catch(() => 0)),
+    },
+    until: time + 30_000,
+    delays: 0,
+    reduce: true,
+    always: ({ queue }) => queue.token < 2,
+  });
+
+  it.each([60_500, 700_500])("after a pause shortly before %d ms", async (time) => {
+    const { steps } = await counterexampleOf({ ...system(time, 1000), faults: { pause: 1 }, maxPause: 10_000 });
+    expect(steps.find(({ event }) => event.kind === "pause").time).toBeGreaterThanOrEqual(time - 10_000);
+  });
+
+  it("after the last renewal has failed", async () => {
+    const { steps } = await counterexampleOf({ ...system(62_500, 4000), faults: { fail: 1 } });
+    expect(steps.find(({ event }) => event.kind === "fail").time).toBe(60_000);
+  });
+});
+
+it("shows a timer in a folded trace that changes only its node's memory", async () => {
+  async function worker({ queue, log }) {
+    let isSent = false;
+    setTimeout(() => {
+      isSent = false;
+    }, 20_500);
+    for (; ; await sleep(1000)) if (!(await queue.has("stop")) && !isSent) isSent = (await log.add("mail")) > 0;
+  }
+  const always = ({ log }) => log.entries.length <= 1;
+  const options = { stores: { queue: new Set(), log: new Log() }, nodes: { worker }, until: 30_000, always };
+  await expect(explore(options)).rejects.toThrow(/idle steps[\s\S]*20,500 ms timer fires/);
+});
+
 describe("a skip", () => {
   const options = { until: hour / 2, delays: 0, reduce: true };
 

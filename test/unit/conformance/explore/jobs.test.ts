@@ -32,6 +32,17 @@ describe("atUntil", () => {
     expect([...times]).toEqual(["a 700"]);
   });
 
+  it("points to `faultsUntil` if a fault leaves no time, and passes with it", async () => {
+    async function node({ db }) {
+      await db.set("ready", false).then(() => sleep(1000));
+      for (let beats = 0; ; beats++) await db.set("ready", beats + 1).then(() => sleep(1000));
+    }
+    const options = { stores: { db: new Map() }, nodes: { node }, faults: { crash: 1 }, until: 4000 };
+    const atUntil = ({ db }) => db.get("ready") > 0;
+    expect((await outcomeOf({ ...options, atUntil })).warnings).toEqual([expect.stringContaining("`faultsUntil`")]);
+    expect((await explore({ ...options, atUntil, faultsUntil: 3000 })).bounds.faultsUntil).toBe(3000);
+  });
+
   it("needs `until`", () =>
     expect(explore({ nodes: { a() {} }, atUntil: () => true })).rejects.toThrow("`atUntil` needs `until`"));
 

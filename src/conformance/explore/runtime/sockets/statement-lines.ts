@@ -12,6 +12,8 @@ import { currentActivity, outsideActivity } from "../step/activity.ts";
 export interface StatementSite extends CallSite {
   /** Counts the requests that this incarnation of the node has received, from 1. Undefined if none has caused the statement. */
   readonly request?: number | undefined;
+  /** Counts the steps of this incarnation up to the one in which the line ran. */
+  readonly step?: number;
 }
 
 /** Leaves out the functions that only await: one that has returned the ORM's promise is missing among them. */
@@ -34,6 +36,7 @@ export class StatementLines {
   /** The pending promises that a line of the user's has caused, oldest first. */
   readonly #pending = new Map<object, StatementSite>();
   #requests = 0;
+  #steps = 0;
   /** The origin of the work that the current step begins. */
   #stepOrigin: StatementSite = {};
 
@@ -41,13 +44,14 @@ export class StatementLines {
   current(): StatementSite {
     return outsideActivity(() => {
       const origin = this.#originOf(currentFrames());
-      if (origin.file !== undefined) return origin;
+      if (origin.file !== undefined) return { ...origin };
       return { ...([...this.#pending.values()].at(-1) ?? callerSite()), request: origin.request };
     });
   }
 
   /** Watches a step until the result is called. If the step answers a statement, its `site` is corrected. */
   watch(site: CallSite | undefined, isRequest = false): () => void {
+    this.#steps++;
     const correct = site && this.#corrector(site);
     this.#stepOrigin = isRequest ? { request: ++this.#requests } : {};
     const creations = createHook({
@@ -83,7 +87,8 @@ export class StatementLines {
 
   #originOf(frames: readonly NodeJS.CallSite[]): StatementSite {
     const inherited = this.#origins.get(executionAsyncResource()) ?? this.#stepOrigin;
-    return { ...(runningLine(frames) ?? inherited), request: inherited.request };
+    const line = runningLine(frames);
+    return line ? { ...line, request: inherited.request, step: this.#steps } : inherited;
   }
 
   #noteCreation(resource: object, isPromise: boolean): void {
@@ -101,6 +106,6 @@ export class StatementLines {
   /** If an async function returns a query builder, the query runs on behalf of the function's promise. */
   #noteResolution(promise: object): void {
     const line = currentActivity() && outsideActivity(() => runningLine(currentFrames()));
-    if (line) this.#origins.set(promise, { ...line, request: this.#origins.get(promise)?.request });
+    if (line) this.#origins.set(promise, { ...line, request: this.#origins.get(promise)?.request, step: this.#steps });
   }
 }

@@ -56,10 +56,11 @@ function verdictOf(outcome: ExploreOutcome, bounds: string): string {
 }
 
 /** For example, `for crash ≤ 1, fail ≤ 2`. */
-function boundsOf({ faults, maxPause, stalls, until, ordered }: ExploreBounds): string {
+function boundsOf({ faults, faultsUntil, maxPause, stalls, until, ordered }: ExploreBounds): string {
   const budgets = Object.entries(faults).flatMap(([fault, budget]) => (budget > 0 ? `${fault} ≤ ${budget}` : []));
   return [
     budgets.length > 0 ? `for ${budgets.join(", ")}` : "without faults",
+    ...(faultsUntil === undefined ? [] : [`no fault after ${count(faultsUntil)} ms`]),
     ...(maxPause === undefined ? [] : [`pauses of up to ${count(maxPause)} ms`]),
     ...(stalls.length > 0 ? [`stalls of ${stalls.map(count).join(" or ")} ms`] : []),
     ...(until === undefined ? [] : [`time ≤ ${count(until)} ms`]),

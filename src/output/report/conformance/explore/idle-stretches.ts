@@ -4,8 +4,8 @@
  * A step of the user's code is left out if it repeats an earlier one and changes only timestamps. A statement of a package is
  * left out unless it runs the user's code, or changes a row or a key that the user's code is concerned with, such as a job.
  */
-import { cached } from "../../../../base/source/index.ts";
 import {
+  isMoreThanTime,
   type SourceLine,
   type TraceChange,
   type TraceEvent,
@@ -32,8 +32,8 @@ export interface ShownStep extends Omit<TraceStep, "event"> {
 /** A trace is folded only if it has this many steps, and the clock advances this often. */
 const minTrace = { steps: 30, advances: 5 };
 const minStretch = 2;
-/** A line that leads to more different statements than this, such as `queue.start()`, runs a package's own work. */
-const maxStatementsPerLine = 4;
+/** How many steps before the user's code the write may be that has handed it its work. */
+const maxHandOver = 4;
 
 export function withIdleStretches(steps: readonly TraceStep[]): readonly ShownStep[] {
   const advances = steps.filter(({ event }) => event.kind === "time").length;
@@ -59,42 +59,32 @@ function idleStep(stretch: readonly TraceStep[], start: number): ShownStep {
   return { time, event, effects: [], changes: [], folded: stretch };
 }
 
-/** A value that is only a timestamp counts like an absent one. */
-const timeless = (text = ""): string => withoutTimes(text).replace(/^"?T"?$/, "");
-
-const changesOf = ({ changes }: TraceStep): readonly TraceChange[] =>
-  changes.filter(({ before, after }) => timeless(before) !== timeless(after));
+const changesOf = ({ changes }: TraceStep): readonly TraceChange[] => changes.filter(isMoreThanTime);
 
 /** The rows and keys that a step changes, such as `jobs[id 7]`. */
 const entriesOf = (step: TraceStep): readonly string[] => changesOf(step).map(({ path }) => path.replace(/\].*/, "]"));
 
-const isInPackage = (source: SourceLine | undefined): boolean =>
-  !source || /(?:^|[\\/])node_modules[\\/]/.test(source.file);
-
-/** For each step, whether only a package or the clock takes it. */
+/** For each step, whether only a package or the clock takes it. A trace shows where a timer is set only if it is the user's. */
 function packageStepsOf(steps: readonly TraceStep[]): readonly boolean[] {
-  const statements = new Map<string, Set<string>>();
-  const statementsAt = (source: SourceLine | undefined) => cached(statements, JSON.stringify(source), () => new Set());
-  for (const { event } of steps)
-    if (event.kind === "arrive" && event.call.statement) statementsAt(event.call.source).add(event.call.statement.text);
+  const timerKey = ({ ms, source }: { ms: number; source?: SourceLine }) => JSON.stringify([ms, source]);
+  const userTimers = new Set(
+    steps.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === "setTimer" ? timerKey(effect) : []))),
+  );
   return steps.map(({ event, effects }) => {
     if (effects.some(({ kind }) => kind !== "return")) return false;
     if (event.kind === "time") return !event.isLate;
-    if (event.kind === "timer" || event.kind === "skip") return true;
-    if ((event.kind !== "arrive" && event.kind !== "answer") || !event.call.statement) return false;
-    return isInPackage(event.call.source) || statementsAt(event.call.source).size > maxStatementsPerLine;
+    if (event.kind === "timer") return !userTimers.has(timerKey(event));
+    if (event.kind === "arrive" || event.kind === "answer") return event.call.statement?.isInPackage === true;
+    return event.kind === "skip";
   });
 }
 
 /** For each step, whether the trace needs it. */
 function landmarksOf(steps: readonly TraceStep[]): boolean[] {
   const isPackages = packageStepsOf(steps);
-  // The last write before the user's code runs has probably handed it its work.
   const writesOfUser = steps.flatMap((step, at) => {
     if (isPackages[at] || step.event.kind !== "arrive") return [];
-    const previous = steps
-      .slice(Math.max(0, at - maxStatementsPerLine), at)
-      .findLast((one) => changesOf(one).length > 0);
+    const previous = steps.slice(Math.max(0, at - maxHandOver), at).findLast((one) => changesOf(one).length > 0);
     return changesOf(step).length > 0 && step.effects.length > 0 ? step : [step, previous ?? step];
   });
   const concerned = new Set(writesOfUser.flatMap(entriesOf));
@@ -105,8 +95,9 @@ function landmarksOf(steps: readonly TraceStep[]): boolean[] {
     if (isPackages[at]) return entriesOf(step).some((entry) => concerned.has(entry));
     const isPoll = ["timer", "arrive", "answer", "time"].includes(event.kind) && changesOf(step).length === 0;
     if (!isPoll) seen = new Set();
+    // Delays of about the same length are alike, which allows for jitter.
     const signature = JSON.stringify([actor, event, effects], (key, value) =>
-      key === "id" || key === "ms" ? 0 : value,
+      key === "id" ? 0 : key === "ms" ? Math.round(Math.log2(value + 1)) : value,
     );
     return seen.size < seen.add(withoutTimes(signature)).size;
   });
