@@ -21,8 +21,11 @@ export interface ModuleSettings extends Pick<RegistryHost, "baseFile" | "hiddenG
   onExternal(name: string, exports: unknown): void;
 }
 
-/** Compiling counts towards the time limit of a turn, so a large program is compiled over several attempts. */
-const maxCompileMilliseconds = 3000;
+/**
+ * Compiling counts towards the time limit of a turn, so a program that needs more than this part of it is compiled over
+ * several attempts. That should be rare: a package may catch the error that ends an attempt, and retry until the limit.
+ */
+const compileShare = 0.3;
 
 export class ModuleSystem implements RegistryHost {
   readonly graph: ModuleGraph;
@@ -47,7 +50,8 @@ export class ModuleSystem implements RegistryHost {
     this.packages = new SharedPackages(runtime);
     this.graph = new ModuleGraph(settings.tools, settings.baseFile, settings.share, settings.standIns, () => {
       this.#compileStart ??= runtime.realNow();
-      if (runtime.realNow() - this.#compileStart > maxCompileMilliseconds) throw restart();
+      if (runtime.realNow() - this.#compileStart > compileShare * (runtime.turnTimeout ?? Number.POSITIVE_INFINITY))
+        throw restart();
     });
   }
 

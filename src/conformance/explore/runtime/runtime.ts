@@ -69,7 +69,8 @@ export class Runtime {
   readonly signalListeners: SignalListeners = new Map();
   /** What a pass assumes about listeners and state that the search does not control. */
   readonly assumptions = new Set<string>();
-  readonly #turnTimeout: number | undefined;
+  /** In milliseconds. Undefined under a debugger. */
+  readonly turnTimeout: number | undefined;
   readonly #resources = createResourceHook();
   readonly #crypto = new CryptoThread();
   readonly #addons = new AddonThread();
@@ -82,7 +83,7 @@ export class Runtime {
 
   constructor({ turnTimeout }: RuntimeOptions) {
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
-    this.#turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
+    this.turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
     forgetSites();
     setStartTime(epoch);
     setUserRealm(globalThis);
@@ -125,7 +126,7 @@ export class Runtime {
 
   /** Runs synchronous work in which nodes can take steps. It must be short: a turn that takes too long is terminated. */
   turn<Result>(work: () => Result): Promise<Result> {
-    return runTurn(work, this.#turnTimeout);
+    return runTurn(work, this.turnTimeout);
   }
 
   /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */

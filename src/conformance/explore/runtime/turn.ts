@@ -7,7 +7,7 @@ import { Script } from "node:vm";
 import { Inspector, withoutDeprecation } from "../../interception/index.ts";
 import { atSite, NodeError } from "./errors/node-error.ts";
 import { realNextTick, yieldToEventLoop } from "./globals/real-functions.ts";
-import { type Attempt, attempt, currentActivity } from "./step/activity.ts";
+import { type Attempt, attempt, currentActivity, resumeActivity } from "./step/activity.ts";
 
 const workKey = "lockstep.turn";
 let script: Script | undefined;
@@ -36,6 +36,7 @@ export function runTurn<Result>(work: () => Result, timeout: number | undefined)
       // The work may have been terminated while it was capturing a stack.
       Object.assign(Error, { prepareStackTrace, stackTraceLimit });
       leaveAsyncHooks();
+      resumeActivity();
       const error = endlessLoop(timeout!);
       currentActivity()?.end();
       void yieldToEventLoop().then(() => reject(error));

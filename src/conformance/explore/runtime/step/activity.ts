@@ -44,14 +44,21 @@ export function setActivity(activity: Activity | undefined): void {
   current = activity;
 }
 
+let suspended: Activity | undefined;
+
 /** Runs Lockstep's own code, or that of a tool, with the real globals. */
 export function outsideActivity<Result>(run: () => Result): Result {
-  const outer = current;
-  current = undefined;
+  const [outer, earlier] = [current, suspended];
+  [current, suspended] = [undefined, outer ?? earlier];
   const result = attempt(run);
-  current = outer;
+  [current, suspended] = [outer, earlier];
   if (!result.ok) throw result.error;
   return result.value;
+}
+
+/** Call it after a turn was terminated. Makes the activity current again if the turn has ended within `outsideActivity`. */
+export function resumeActivity(): void {
+  [current, suspended] = [current ?? suspended, undefined];
 }
 
 /** Returns the error to throw for a restart of the search. The restart happens even if user code catches it. */
