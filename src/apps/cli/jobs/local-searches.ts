@@ -2,11 +2,9 @@
 import type { ComparedFile, PreparedComparison } from "../../../api/internal/comparison.ts";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { type CommandOptions, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
-import type { Supervisor } from "../../../checker/driver/index.ts";
-import { Cancelled } from "../../../checker/search/index.ts";
 import type { Host } from "../../../host/host.ts";
-import { within } from "../../../host/queue/waiting.ts";
 import {
+  endingOf,
   type LocalOptions,
   type LocalWork,
   type LocalWorker,
@@ -24,7 +22,6 @@ interface StartedSearch {
 }
 
 const startupMilliseconds = 2000;
-const pollMilliseconds = 100;
 /** How long to wait after the time limit for what a worker had found by then. */
 const graceSeconds = 3;
 
@@ -73,7 +70,7 @@ export function compareOnAllCores(
       search.worker.kill();
       return run();
     }
-    const waited = await runner.waitFor((watch) => endingOf(search, watch), graceSeconds);
+    const waited = await runner.waitFor((watch) => endingOf(search.ending, watch), graceSeconds);
     return "stop" in waited ? waited.stop : (waited.value.compared ?? run());
   };
   return withLocalWorkers(definition, options, host, work, () => compareSearches({ ...request, runSearch }));
@@ -85,13 +82,4 @@ function usableResultOf(answer: unknown): { readonly compared?: ComparedFile } {
   return outcome && "result" in outcome && outcome.result.statistics.stop?.limit !== "memory"
     ? { compared: outcome }
     : {};
-}
-
-async function endingOf({ ending }: StartedSearch, watch: Supervisor): StartedSearch["ending"] {
-  for (;;) {
-    const ended = await within(pollMilliseconds, ending);
-    if (ended) return ended;
-    watch.show("running in another process");
-    if (await watch.pause()) throw new Cancelled(watch.limit!);
-  }
 }

@@ -1,10 +1,13 @@
 /**
- * Child processes that work ahead of `compare` and `simulate` on the other cores. The command runs its own loop, and does
+ * Child processes that work ahead of `compare`, `simulate` and `explore` on the other cores. The command runs its own loop, and does
  * whatever they have not done, so a worker that fails costs only time. A short command starts none and loads no more code.
  */
 import { type Definition, usesPrograms } from "../../../api/internal/definition.ts";
+import type { Supervisor } from "../../../checker/driver/index.ts";
+import { Cancelled } from "../../../checker/search/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { Runner } from "../../../host/queue/runner.ts";
+import { within } from "../../../host/queue/waiting.ts";
 import type { SearchBatch, SeedBatch } from "./protocol-jobs.ts";
 
 export interface LocalOptions {
@@ -19,12 +22,22 @@ export interface LocalWorker {
   kill(): void;
 }
 
-export interface LocalWork {
-  readonly batch: Omit<SearchBatch, "protocol"> | Omit<SeedBatch, "protocol">;
+export interface WorkerDuties {
   /** How many workers are worth starting, after the command has worked for this many of the host's intervals. */
   wanted(intervals: number): number;
   /** Gives one worker jobs until there are none left. */
   serve(worker: LocalWorker): Promise<void>;
+}
+
+export interface LocalWork extends WorkerDuties {
+  readonly batch: Omit<SearchBatch, "protocol"> | Omit<SeedBatch, "protocol">;
+}
+
+interface FileWork extends WorkerDuties {
+  /** The user's file that a worker loads. */
+  readonly file: string | undefined;
+  /** The batch. It is called only if workers are started. */
+  shared(): Promise<object>;
 }
 
 /** A new process is slow at first, so it pays off only if the command would otherwise take this much longer. */
@@ -34,25 +47,51 @@ export const minIntervalsLeft = 4;
 const memoryShare = 0.25;
 const freeBytesPerWorker = 2 ** 30;
 
-/** Runs `command`, and workers beside it once it has lasted long enough. */
-export async function withLocalWorkers<T>(
+const pollMilliseconds = 100;
+
+/** Waits for a worker's result. Throws `Cancelled` at the limits of `watch`. */
+export async function endingOf<T extends object>(ending: Promise<T>, watch: Supervisor): Promise<T> {
+  for (;;) {
+    const ended = await within(pollMilliseconds, ending);
+    if (ended) return ended;
+    watch.show("running in another process");
+    if (await watch.pause()) throw new Cancelled(watch.limit!);
+  }
+}
+
+/** `withWorkerProcesses` for the work on a protocol. */
+export function withLocalWorkers<T>(
   definition: Definition,
   options: LocalOptions,
   host: Host,
   work: LocalWork,
   command: () => Promise<T>,
 ): Promise<T> {
-  const { computer, localWorkers } = host;
   // An external program may own a port or a file.
-  if (!computer || !localWorkers || usesPrograms(definition.protocol)) return command();
+  if (usesPrograms(definition.protocol)) return command();
+  const shared = async () => {
+    const { referToModels } = await import("./protocol-reference.ts");
+    return { ...work.batch, protocol: referToModels(definition, options.uncompared, host) };
+  };
+  return withWorkerProcesses({ ...work, file: definition.file, shared }, options.workers, host, command);
+}
+
+/** Runs `command`, and workers beside it once it has lasted long enough. `workers` includes the command's own process. */
+export async function withWorkerProcesses<T>(
+  work: FileWork,
+  workers: number | undefined,
+  host: Host,
+  command: () => Promise<T>,
+): Promise<T> {
+  const { computer, localWorkers } = host;
+  if (!computer || !localWorkers) return command();
   const runners: Runner[] = [];
   let isOver = false;
   const start = async (count: number) => {
     const { Runner } = await import("../../../host/queue/runner.ts");
     const { decodeGraph } = await import("./object-graph.ts");
-    const { referToModels } = await import("./protocol-reference.ts");
-    const shared = JSON.stringify({ ...work.batch, protocol: referToModels(definition, options.uncompared, host) });
-    const context = { folders: [], cores: 1, memoryShare: memoryShare / count, protocolFile: definition.file };
+    const shared = JSON.stringify(await work.shared());
+    const context = { folders: [], cores: 1, memoryShare: memoryShare / count, protocolFile: work.file };
     while (!isOver && runners.length < count)
       runners.push(new Runner({ script: localWorkers.script, environment: host.environment, ...context }, shared));
     const serve = (runner: Runner) => {
@@ -68,8 +107,7 @@ export async function withLocalWorkers<T>(
   };
   let intervals = 0;
   const timer = setInterval(() => {
-    const processes =
-      options.workers ?? Math.min(computer.cores, Math.floor(computer.freeMemory() / freeBytesPerWorker));
+    const processes = workers ?? Math.min(computer.cores, Math.floor(computer.freeMemory() / freeBytesPerWorker));
     const count = Math.min(processes - 1, work.wanted(++intervals));
     if (count < 1) return;
     clearInterval(timer);
