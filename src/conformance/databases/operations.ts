@@ -45,6 +45,7 @@ export const operations = {
     setupPort.detach();
     await machine.snapshot();
   },
+  generatedColumns: async (port: number) => (await activate(port)).machine.generatedColumns?.(),
   async begin(port: number, startTime: number) {
     const store = await activate(port);
     store.setupPort.isSearching = true;

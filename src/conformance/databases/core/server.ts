@@ -150,6 +150,16 @@ export interface Entry {
   readonly expiresAt?: number;
 }
 
+/** A column whose values a default generates, or that refers to such a column. */
+export interface GeneratedColumn {
+  /** As conditions name it. */
+  readonly table: string;
+  readonly column: string;
+  readonly source: "sequence" | "random" | "clock";
+  /** The name of the sequence, as SQL. */
+  readonly sequence?: string;
+}
+
 export interface Observation {
   /** Equal for states that behave alike, with their sessions in this order. A state without a key is never merged. */
   readonly key: string | undefined;
@@ -173,6 +183,8 @@ export interface Machine<Seen extends Observation = Observation> {
   runScript(text: string): Promise<void>;
   /** Takes the present data as the initial state. It is called after `setup`, and after other use outside a search. */
   snapshot(): Promise<void>;
+  /** Reads the schema of the initial state. It is called outside a search. */
+  generatedColumns?(): Promise<readonly GeneratedColumn[]>;
   /** Prepares a search whose clock starts at this time. Returns what a `Framer` needs to answer handshakes. */
   begin(startTime: number): Promise<string>;
   /** Closes all sessions and restores the initial state. If `isExact`, no key is needed, and sessions are held until they close. */

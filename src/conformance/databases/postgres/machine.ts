@@ -1,6 +1,7 @@
 /** A PostgreSQL store: the database that `setup` fills, and the working copy of it in which searches run. */
 import { bytesOf, textOf } from "../core/bytes.ts";
 import {
+  type GeneratedColumn,
   type Machine,
   type MachineOptions,
   type Overlap,
@@ -10,6 +11,7 @@ import {
 } from "../core/server.ts";
 import { Backend, rowsOf, SqlError, socketPathOf } from "./backend.ts";
 import { Cluster } from "./cluster.ts";
+import { generatedColumnsIn } from "./generated-columns.ts";
 import { initialTick, inputsSql } from "./instrumentation.ts";
 import { message } from "./messages.ts";
 import { type ObservedStep, observe, type PostgresObservation } from "./observe.ts";
@@ -76,6 +78,11 @@ class PostgresMachine implements Machine<PostgresObservation> {
 
   /** A search never changes the database of `setup`. */
   async snapshot(): Promise<void> {}
+
+  async generatedColumns(): Promise<readonly GeneratedColumn[]> {
+    const backend = await Backend.open(this.#cluster.server, this.#database);
+    return generatedColumnsIn(backend).finally(() => backend.close());
+  }
 
   async begin(): Promise<string> {
     await this.reset(false);

@@ -22,7 +22,7 @@ export interface Table extends SortedTable {
   readonly parents: readonly string[];
 }
 
-const isUsers = (namespace: string): string =>
+export const isUsers = (namespace: string): string =>
   `${namespace}::regnamespace::text !~ '^(pg_|(lockstep|information_schema)$)'`;
 
 const clockFunctions = `array(select oid from pg_proc where proname in
