@@ -34,6 +34,7 @@ export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
 export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/explore/adapter/index.ts";
 export type { ExploreOutcome, SavedFailure } from "./conformance/explore/index.ts";
+export type { OperationCase, OperationResult, OperationsOutcome } from "./conformance/explore/operations/index.ts";
 export type { LogEvent, Mapping, ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,

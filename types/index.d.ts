@@ -331,12 +331,15 @@ export type ExploredWorld<Stores, Results, Shown = unknown> = {
 /** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
 export interface ExploreError extends Error, WithChecks {
   readonly verdict: "violated" | "inconclusive" | "error";
-  readonly outcome: ExploreOutcome;
+  /** With `operations`, it has the first failure, and all cases in its field `operations`. */
+  readonly outcome: ExploreOutcome & {
+    readonly operations?: OperationsOutcome;
+  };
   /** Set for a violation. It can be passed back as an option. */
   readonly replay?: SavedFailure;
 }
 /** Options of {@link explore}. */
-export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Shown = unknown> extends Pick<ModelOptions, "config" | "set"> {
+export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Shown = unknown, Operations extends PropertyKey = never> extends Pick<ModelOptions, "config" | "set"> {
   /**
    * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
    * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
@@ -353,6 +356,30 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   } & {
     readonly [Name in keyof Results]: (handles: NodeWorld<Stores, Names>, name: string) => Results[Name];
   };
+  /**
+   * Requests or calls to search for races. Each pair, and each operation with itself, runs concurrently, by default with
+   * one delay. A run fails if no serial order gives its outcome: the data in all stores, and the status of each operation
+   * or whether it threw. Generated ids, tokens and times are ignored. `nodes` may then be empty.
+   */
+  readonly operations?: {
+    readonly [Name in Operations]: unknown;
+  } & {
+    readonly [name: string]: Operation<Stores, Names>;
+  };
+  /** Runs before the operations, for example to log in. They get its result as `prepared`, or its body if it is a response. */
+  readonly prepare?: (handles: NodeWorld<Stores, Names>, name: string) => unknown;
+  /** Runs after the operations. Its result is part of the outcome, so that state in a node's memory is compared too. */
+  readonly finalRead?: Operation<Stores, Names>;
+  /** The operations that are also repeated after a crash or a lost answer, and must then leave the data of a single run. */
+  readonly idempotent?: readonly string[];
+  /** Whether the bodies of the operations' responses, or what else they return, are compared too (default false). */
+  readonly bodies?: boolean;
+  /** Tables, columns and keys that are not compared, such as `"db.users.last_seen"` or `"cache.hits:*"`. */
+  readonly ignore?: readonly string[];
+  /** Pairs of operations whose outcomes are not compared. A single name accepts that the operation never succeeds. */
+  readonly accept?: readonly (readonly string[])[];
+  /** Explores only this pair of operations. A single name selects its retry. */
+  readonly case?: readonly string[];
   /** How often each fault may happen in one run (default 0). */
   readonly faults?: {
     /** A node loses its memory and timers, and starts again. The calls that it has made may still arrive. */
@@ -371,11 +398,11 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
-  readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly always?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
-  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
-  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
@@ -430,18 +457,18 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * Returns some of the model's variables. Those of a process are in an object under its name. For one instance of the
    * model per order, job or other entity, return a Map from each id to such an object.
    */
-  readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
    * for one or more steps of `add`.
    */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
+   * Runs only the schedules with at most this many delays (default `"all"`, or 1 with `operations`). Without a delay, requests run one after the
    * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
    */
   readonly delays?: number | "all";
-  /** Samples random runs instead of exploring all: this many, or those with these seeds. */
+  /** Samples random runs instead of exploring all: this many, or those with these seeds. With faults, as many runs with placed faults come first. */
   readonly seeds?: number | readonly number[];
   /** Runs only a saved failure: the `replay` property of an error, or a file that `traceOut` wrote. */
   readonly replay?: SavedFailure | string | URL;
@@ -468,7 +495,10 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
 /** The result of {@link explore}. */
 export type ExploreResult = Extract<ExploreOutcome, {
   readonly verdict: "holds";
-}> & WithChecks;
+}> & WithChecks & {
+  /** Set with `operations`. The other fields then sum up its cases. */
+  readonly operations?: OperationsOutcome;
+};
 /**
  * Runs unchanged async code in every order of its calls, answers and timers, with the given faults. Besides `always`
  * and `atEnd`, it checks for exceptions, unhandled rejections and nodes that wait forever.
@@ -486,7 +516,7 @@ export type ExploreResult = Extract<ExploreOutcome, {
  */
 export declare function explore<Stores extends {
   readonly [name: string]: object;
-} = Record<never, never>, Names extends PropertyKey = string, Results = unknown, Shown = unknown>(options: ExploreOptions<Stores, Names, Results, Shown>): Promise<ExploreResult>;
+} = Record<never, never>, Names extends PropertyKey = string, Results = unknown, Shown = unknown, Operations extends PropertyKey = never>(options: ExploreOptions<Stores, Names, Results, Shown, Operations>): Promise<ExploreResult>;
 /**
  * Returns the node's own copy of a module and of its imports, or a promise of it if one of them has top-level `await`. A
  * path is relative to the calling file. For types, write `load<typeof import("./shop.ts")>("./shop.ts")`.
@@ -800,7 +830,49 @@ export interface SavedFailure {
   readonly dataTime?: number;
   /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
+  /** With `operations`: where it has happened. */
+  readonly case?: SavedCase;
   readonly steps: readonly string[];
+}
+/** A case that has been explored. */
+export interface OperationCase extends CaseSubject {
+  /** The search of the case, unless one of its serial runs has not passed. */
+  readonly outcome: ExploreOutcome;
+  /** Set if `outcome` is that of a serial run: its nodes, in their order. */
+  readonly serialOrder?: readonly string[];
+  /** Set if that is the violation. */
+  readonly race?: Race;
+  /** Whether `accept` names the pair, so that its outcomes were not compared. */
+  readonly isAccepted: boolean;
+  readonly ignored: readonly IgnoredData[];
+  /** The entries of `ignore` that have matched something. */
+  readonly usedIgnores: readonly string[];
+  readonly serialResults: readonly SerialResult[];
+  /** The time for all of its searches. */
+  readonly seconds: number;
+}
+/** What conditions see of an operation that has ended. */
+export interface OperationResult {
+  /** The HTTP status of what it has returned or thrown, if that has one. */
+  readonly status?: number;
+  /** The message of what it has thrown. */
+  readonly error?: string;
+  /** The body of its response, parsed if it is JSON, or else a copy of what it has returned. */
+  readonly body?: unknown;
+}
+/** The result of each pair and retry. */
+export interface OperationsOutcome {
+  readonly cases: readonly OperationCase[];
+  /** The cases that were not begun, because of an interrupt or the time limit. */
+  readonly unexplored: readonly CaseSubject[];
+  /** The operations that have failed in every serial run, so that their pairs say little. */
+  readonly neverSucceed: readonly Required<SerialResult>[];
+  /** What any of the cases has ignored by itself. */
+  readonly ignored: readonly IgnoredData[];
+  /** The options of these names. */
+  readonly ignore: readonly string[];
+  readonly accept: readonly (readonly string[])[];
+  readonly bodies: boolean;
 }
 /** An event that a mapping's `read` finds in a line. */
 export interface LogEvent {
@@ -1627,6 +1699,14 @@ interface KeyFailures {
 }
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
 type ViewOf<Given> = "~data" extends keyof Given ? Given extends ServerStore<infer Data> ? Data : StoreOf<Given> : StoreOf<Given>;
+/** The function of an operation or of the final read. `prepared` is a copy of the result of `prepare`. */
+type Operation<Stores, Names extends PropertyKey = never> = (handles: NodeWorld<Stores, Names> & {
+  readonly prepared: any;
+}, name: string) => unknown;
+/** How each operation has ended, for the conditions. It is undefined for one that is running, or is not in this pair. */
+type OperationResults<Operations extends PropertyKey> = {
+  readonly [Name in Operations]: OperationResult | undefined;
+};
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
 type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
 /** The objects in a store, whose methods a node calls as in `db.orders.find()`. */
@@ -1742,6 +1822,43 @@ interface TraceStep {
 interface SourceLine {
   readonly file: string;
   readonly line: number;
+}
+/** The pair or the retry of a saved failure. */
+interface SavedCase {
+  readonly operations: readonly string[];
+  /** Set if the failure is in a serial run: its nodes, in their order. */
+  readonly serialOrder?: readonly string[];
+  /** The bound of the serial runs with which outcomes were compared. */
+  readonly delays: number | "all";
+}
+/** Two operations that run concurrently, or one that is retried. */
+interface CaseSubject {
+  /** Such as `order + cancel` or `pay, retried`. */
+  readonly name: string;
+  readonly kind: "pair" | "retry";
+  readonly operations: readonly string[];
+}
+/** An outcome that no serial run has. */
+interface Race {
+  /** The nodes of the serial run with the fewest differences, in their order. */
+  readonly nearest: readonly string[];
+  readonly differences: readonly OutcomeDifference[];
+}
+/** Something that a comparison has left out. */
+interface IgnoredData {
+  /** Such as `db.orders.id`. A `*` stands for the generated part of a key. For `conflict`, it is an operation. */
+  readonly path: string;
+  /**
+   * `id`, `random` and `time` are generated values. `order` is the order of a list, `absent` a missing cache entry,
+   * `conflict` a status of 409 without an effect, and `unreadable` a part of a store that cannot be inspected.
+   */
+  readonly reason: "id" | "random" | "time" | "order" | "absent" | "conflict" | "unreadable";
+}
+/** How an operation, or the final read, has ended in the serial runs of one case. */
+interface SerialResult {
+  readonly operation: string;
+  /** The first failure, such as `returns 404`. Absent if it has succeeded in one of them. */
+  readonly failure?: string;
 }
 /** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 interface Ignored {
@@ -1924,6 +2041,8 @@ interface ExploreStatistics {
 }
 interface Violation {
   readonly kind: ViolationKind;
+  /** Set if the check at the end of the run is not the user's `atEnd`, but the comparison of `operations`. */
+  readonly title?: string;
   /** What went wrong, such as the message of a failed assertion. It may have several lines. */
   readonly message: string;
   /** The node that threw, or that waits forever. */
@@ -2053,6 +2172,16 @@ interface TraceChange {
   readonly path: string;
   readonly before?: string;
   readonly after?: string;
+}
+/** A part of an outcome that differs from a serial one. Values are text, and absent if that outcome lacks the part. */
+interface OutcomeDifference {
+  readonly path: string;
+  readonly actual?: string;
+  readonly serial?: string;
+  /** Set for a row of a table or an item of a list that only one outcome has. `path` is then the table or the list. */
+  readonly isItem?: true;
+  /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
+  readonly ignore?: string;
 }
 /** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
 type MissingVariables<K extends Kind, O extends Extensions> = Exclude<keyof Intersection<K["state"]>, keyof StateOf<K, O>>;

@@ -5,12 +5,18 @@ import { createRequire } from "node:module";
 import { dirname, isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.ts";
+import type { OperationCase } from "../conformance/explore/operations/index.ts";
 import { observeReads } from "../host/code-inputs/read-hooks.ts";
 import { readSource } from "../host/files.ts";
 import { detachHardLink, InputFiles, refusalOfSource } from "../host/input-files.ts";
 import { isOwnSource } from "../host/own-modules.ts";
 import { pageAlone } from "../host/page-files.ts";
-import { type Exploration, explorationChecks, explorationText } from "../output/report/conformance/index.ts";
+import {
+  type Exploration,
+  explorationChecks,
+  explorationText,
+  failingCases,
+} from "../output/report/conformance/index.ts";
 import { allHold, jsonText, printableLines } from "../output/report/index.ts";
 import { explorationData } from "../output/view/conform/index.ts";
 import type { LiveResult } from "../output/view/run/index.ts";
@@ -38,11 +44,21 @@ export function showPath(file: string): string {
 export const savedFailureText = (saved: SavedFailure): string => `${jsonText(saved, 2)}\n`;
 
 /** The data for an HTML report, with the source files that the trace refers to. */
-export const explorationPage = (exploration: Exploration): LiveResult =>
-  explorationData(exploration, (file) => {
-    const read = readSource(files, file);
-    return "source" in read ? read.source.text : undefined;
-  });
+export function explorationPage(exploration: Exploration): LiveResult {
+  const pageOf = (part: Exploration) =>
+    explorationData(part, (file) => {
+      const read = readSource(files, file);
+      return "source" in read ? read.source.text : undefined;
+    });
+  const page = pageOf(exploration);
+  if (!exploration.outcome.operations) return page;
+  const parts = failingCases(exploration, exploration.outcome.operations.cases).map(pageOf);
+  return {
+    ...page,
+    data: { ...page.data, runs: parts.flatMap(({ data }) => data.runs) },
+    files: Object.assign({}, ...parts.map((part) => part.files)),
+  };
+}
 
 /** The inputs of a call before it runs, if it has any to lose. `options` have not been validated yet. */
 export function inputsOfCall(options: ReportOptions | undefined, caller: Caller): InputFiles {
@@ -61,7 +77,9 @@ export function concludeExploration<Outcome extends ExploreOutcome>(
 ): Outcome & { readonly verdict: "holds" } & WithChecks {
   const replay = outcome.verdict === "violated" ? outcome.counterexample.replay : undefined;
   const file = caller.file === undefined ? "" : showPath(caller.file);
-  const exploration = { name, file, outcome, showPath, again: replayAdvice(outcome, traceOut) };
+  const againOf = ({ operations }: OperationCase) =>
+    `explore({ …, case: [${operations.map((one) => jsonText(one)).join(", ")}] })`;
+  const exploration = { name, file, outcome, showPath, again: replayAdvice(outcome, traceOut), againOf };
   const checks = explorationChecks(exploration);
   const page = () => {
     const { data, files: sources } = explorationPage(exploration);

@@ -1,6 +1,7 @@
 /** The `explore` function: runs unchanged async code in every order of calls, answers, timers, failures and crashes. */
 
 import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.ts";
+import type { OperationResult, OperationsOutcome } from "../conformance/explore/operations/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";
@@ -81,9 +82,26 @@ export type ExploredWorld<Stores, Results, Shown = unknown> = {
   readonly [Name in keyof Results]: (Name extends keyof Shown ? Shown[Name] : Awaited<Results[Name]>) | undefined;
 };
 
+/** How each operation has ended, for the conditions. It is undefined for one that is running, or is not in this pair. */
+export type OperationResults<Operations extends PropertyKey> = {
+  readonly [Name in Operations]: OperationResult | undefined;
+};
+
+/** The function of an operation or of the final read. `prepared` is a copy of the result of `prepare`. */
+export type Operation<Stores, Names extends PropertyKey = never> = (
+  // biome-ignore lint/suspicious/noExplicitAny: for a response, it is the parsed body
+  handles: NodeWorld<Stores, Names> & { readonly prepared: any },
+  name: string,
+) => unknown;
+
 /** Options of {@link explore}. */
-export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Shown = unknown>
-  extends Pick<ModelOptions, "config" | "set"> {
+export interface ExploreOptions<
+  Stores,
+  Names extends PropertyKey,
+  Results,
+  Shown = unknown,
+  Operations extends PropertyKey = never,
+> extends Pick<ModelOptions, "config" | "set"> {
   /**
    * What the nodes share, and what survives their crashes. A store is an object whose methods each take effect in one
    * step. The search works on copies; for a store with `#private` fields or closures, give a function that creates it.
@@ -98,6 +116,28 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly nodes: { readonly [Name in Names]: unknown } & {
     readonly [Name in keyof Results]: (handles: NodeWorld<Stores, Names>, name: string) => Results[Name];
   };
+  /**
+   * Requests or calls to search for races. Each pair, and each operation with itself, runs concurrently, by default with
+   * one delay. A run fails if no serial order gives its outcome: the data in all stores, and the status of each operation
+   * or whether it threw. Generated ids, tokens and times are ignored. `nodes` may then be empty.
+   */
+  readonly operations?: { readonly [Name in Operations]: unknown } & {
+    readonly [name: string]: Operation<Stores, Names>;
+  };
+  /** Runs before the operations, for example to log in. They get its result as `prepared`, or its body if it is a response. */
+  readonly prepare?: (handles: NodeWorld<Stores, Names>, name: string) => unknown;
+  /** Runs after the operations. Its result is part of the outcome, so that state in a node's memory is compared too. */
+  readonly finalRead?: Operation<Stores, Names>;
+  /** The operations that are also repeated after a crash or a lost answer, and must then leave the data of a single run. */
+  readonly idempotent?: readonly string[];
+  /** Whether the bodies of the operations' responses, or what else they return, are compared too (default false). */
+  readonly bodies?: boolean;
+  /** Tables, columns and keys that are not compared, such as `"db.users.last_seen"` or `"cache.hits:*"`. */
+  readonly ignore?: readonly string[];
+  /** Pairs of operations whose outcomes are not compared. A single name accepts that the operation never succeeds. */
+  readonly accept?: readonly (readonly string[])[];
+  /** Explores only this pair of operations. A single name selects its retry. */
+  readonly case?: readonly string[];
   /** How often each fault may happen in one run (default 0). */
   readonly faults?: {
     /** A node loses its memory and timers, and starts again. The calls that it has made may still arrive. */
@@ -118,11 +158,11 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;
   /** Checked in every state. It fails if it throws or returns `false`. */
-  readonly always?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly always?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /** Checked in every state in which nothing is left to do. It fails if it throws or returns `false`. */
-  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly atEnd?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /** Checked at the time `until` in every run, even if its nodes never stop. It fails if it throws or returns `false`. */
-  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown>) => unknown;
+  readonly atUntil?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => unknown;
   /**
    * Whether a condition also fails if it returns `0`, `null` or `""`, or `undefined` although it returns `true` in other
    * states, and whether a search is inconclusive if every HTTP request is rejected before it reaches a store (default
@@ -181,14 +221,14 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
    * Returns some of the model's variables. Those of a process are in an object under its name. For one instance of the
    * model per order, job or other entity, return a Map from each id to such an object.
    */
-  readonly as?: (world: ExploredWorld<Stores, Results, Shown>) => object;
+  readonly as?: (world: ExploredWorld<Stores, Results, Shown> & OperationResults<Operations>) => object;
   /**
    * Sequences of the model's actions that one transaction may perform, such as `[["approve", "pay"]]`. `"add+"` stands
    * for one or more steps of `add`.
    */
   readonly sequences?: readonly (readonly string[])[];
   /**
-   * Runs only the schedules with at most this many delays (default `"all"`). Without a delay, requests run one after the
+   * Runs only the schedules with at most this many delays (default `"all"`, or 1 with `operations`). Without a delay, requests run one after the
    * other, in reverse order, or in turns. A delay holds one step back while other work goes on. Faults cost no delay.
    */
   readonly delays?: number | "all";
@@ -218,12 +258,17 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
 }
 
 /** The result of {@link explore}. */
-export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" }> & WithChecks;
+export type ExploreResult = Extract<ExploreOutcome, { readonly verdict: "holds" }> &
+  WithChecks & {
+    /** Set with `operations`. The other fields then sum up its cases. */
+    readonly operations?: OperationsOutcome;
+  };
 
 /** The error with which {@link explore} rejects, unless its options are invalid. Its message is the whole report. */
 export interface ExploreError extends Error, WithChecks {
   readonly verdict: "violated" | "inconclusive" | "error";
-  readonly outcome: ExploreOutcome;
+  /** With `operations`, it has the first failure, and all cases in its field `operations`. */
+  readonly outcome: ExploreOutcome & { readonly operations?: OperationsOutcome };
   /** Set for a violation. It can be passed back as an option. */
   readonly replay?: SavedFailure;
 }
@@ -248,7 +293,8 @@ export async function explore<
   Names extends PropertyKey = string,
   Results = unknown,
   Shown = unknown,
->(options: ExploreOptions<Stores, Names, Results, Shown>): Promise<ExploreResult> {
+  Operations extends PropertyKey = never,
+>(options: ExploreOptions<Stores, Names, Results, Shown, Operations>): Promise<ExploreResult> {
   const caller = callerOf(explore);
   // An invalid signal is reported together with the other options.
   const signal = typeof options?.signal?.throwIfAborted === "function" ? options.signal : undefined;

@@ -4,7 +4,6 @@ import type { OptionSyntax } from "../../base/options/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { type CheckerEnvironment, memoryFor } from "../../checker/driver/index.ts";
 import {
-  type Explored,
   exploreAsyncCode,
   readSavedFailure,
   type SavedFailure,
@@ -13,11 +12,31 @@ import {
   sequencesProblem,
   settingsOf,
 } from "../../conformance/explore/index.ts";
+import type {
+  CaseSubject,
+  FinishedCase,
+  OperationSuite,
+  SystemOutcome,
+} from "../../conformance/explore/operations/index.ts";
 import type { FittedMachine } from "../../conformance/logs/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
 import { fittedMachineOf, jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
+
+/** A case of `operations` whose turn has come. */
+export interface DueCase {
+  readonly subjects: readonly CaseSubject[];
+  readonly index: number;
+  readonly runner: LimitedRunner;
+  explore(): Promise<FinishedCase>;
+}
+
+export interface ExploredSystem {
+  readonly outcome: SystemOutcome;
+  /** What the user's code threw, if that is the violation. */
+  readonly thrown?: unknown;
+}
 
 export interface ExplorationHost {
   /** The file that gives the options. Relative paths are resolved from there, and then from the working directory. */
@@ -32,13 +51,15 @@ export interface ExplorationHost {
   readonly cancellable?: <T>(work: () => T) => T;
   /** How advice names options (default: `options`). */
   readonly syntax?: OptionSyntax;
+  /** Lets a command report each case, or take its result from a worker. */
+  readonly runCase?: (due: DueCase) => Promise<FinishedCase>;
   readonly files: Files;
   readonly environment: CheckerEnvironment;
 }
 
 type Invalid = { readonly problem: string } | { readonly diagnostics: readonly Diagnostic[] };
 
-export async function runExploration(options: unknown, host: ExplorationHost): Promise<Explored | Invalid> {
+export async function runExploration(options: unknown, host: ExplorationHost): Promise<ExploredSystem | Invalid> {
   const { scenario, statedMaxTime, realTime = Date.now(), cancellable = (work) => work() } = host;
   const settings = settingsOf(options, host.syntax ?? "options");
   if ("problem" in settings) return settings;
@@ -48,22 +69,46 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
   const machine = model === undefined ? undefined : cancellable(() => loadModel(model, settings, host));
   if (machine && !("take" in machine)) return machine;
   let runner: LimitedRunner | undefined;
+  // All searches of `operations` share the time limit.
   const createRunner = () => {
-    runner = new LimitedRunner(host.environment, settings);
+    runner ??= new LimitedRunner(host.environment, settings);
     runner.limitMemory(memoryFor(settings, host.environment));
     return runner;
   };
   const file = host.file ?? resolve("explore.js");
   const loadTools = async () => (await import("../../host/module-tools.ts")).moduleTools(file);
   const source = { file, scenario, loadTools };
-  return exploreAsyncCode({
-    settings: { ...settings, statedMaxTime },
-    source,
-    realTime,
-    saved,
-    machine,
-    createRunner,
-  }).finally(() => runner?.end());
+  const input = { settings: { ...settings, statedMaxTime }, source, realTime, saved, machine, createRunner };
+  if (!settings.operations) {
+    if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
+    return exploreAsyncCode(input).finally(() => runner?.end());
+  }
+  const suite = (await import("../../conformance/explore/operations/index.ts")).operationSuiteOf(input);
+  return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).finally(() => runner!.end());
+}
+
+/** Goes on after a failure, up to an interrupt or the time limit. */
+async function exploreCases(
+  suite: OperationSuite,
+  runner: LimitedRunner,
+  { environment, runCase = (due) => due.explore() }: ExplorationHost,
+): Promise<ExploredSystem> {
+  const { subjects } = suite;
+  const began = environment.now();
+  const finished: FinishedCase[] = [];
+  for (const [index, subject] of subjects.entries()) {
+    runner.beginPart(`${subject.name} (${index + 1} of ${subjects.length})`);
+    finished.push(await runCase({ subjects, index, runner, explore: () => suite.explore(subject) }));
+    const { outcome } = finished.at(-1)!.found;
+    if ("cause" in outcome && (outcome.cause === "interrupted" || outcome.cause === "maxTime")) break;
+  }
+  return {
+    outcome: suite.summarize(
+      finished.map(({ found }) => found),
+      (environment.now() - began) / 1000,
+    ),
+    thrown: finished.find(({ found }) => found.outcome.verdict === "violated")?.thrown,
+  };
 }
 
 function loadSavedFailure(

@@ -15,6 +15,8 @@ const budgets: types.ValueType = {
 const isNumbers = (value: unknown, isInRange: (item: number) => boolean): value is readonly number[] =>
   types.isListOf(value, (item) => Number.isFinite(item) && isInRange(item as number));
 
+const isCase = (names: unknown): boolean => types.texts.isValid(names) && [1, 2].includes((names as string[]).length);
+
 const stalls = types.valueType("a list of milliseconds, such as `[1000]`", (value) => isNumbers(value, (ms) => ms > 0));
 const random = types.valueType(
   "a list of numbers from 0 to below 1, such as `[0, 0.999]`",
@@ -48,6 +50,15 @@ const savedFailure = types.valueType(
   (value) => types.path.isValid(value) || types.isOptionsObject(value),
 );
 
+const acceptances = types.valueType('a list of pairs of operations, such as `[["like", "like"]]`', (value) =>
+  types.isListOf(value, isCase),
+);
+const operationCase: types.ValueType = {
+  ...types.valueType('the names of one or two operations, such as `["order", "cancel"]`', isCase),
+  expectedText: "the names of one or two operations, such as `order,cancel`",
+  parse: (text) => text.split(","),
+};
+
 /** The options of `postgres` and `redis`. */
 export const server = {
   setup: {
@@ -68,6 +79,15 @@ export const postgres = {
 export const explore = {
   stores: { library: types.record("an object such as `{ db: new Map() }`") },
   nodes: { library: types.record("an object of functions, such as `{ app: ({ db }) => run(db) }`") },
+  operations: {
+    library: types.record('an object of functions, such as `{ order: () => fetch("http://shop/orders") }`'),
+  },
+  prepare: { library: types.callback },
+  finalRead: { library: types.callback },
+  idempotent: { library: { ...types.texts, expected: 'a list of operations, such as `["pay"]`' } },
+  bodies: { library: types.boolean },
+  ignore: { library: { ...types.texts, expected: 'a list of paths, such as `["db.users.last_seen"]`' } },
+  accept: { library: acceptances },
   faults: { library: types.record("an object such as `{ crash: 1, fail: 1, late: 1 }`") },
   always: { library: types.callback },
   atEnd: { library: types.callback },
@@ -94,7 +114,14 @@ export const explore = {
   ...group("What to check", {
     only: {
       flag: "--only <export>",
-      help: "explore only this export (default: every export that has `nodes`)",
+      help: "explore only this export (default: every export that has `nodes` or `operations`)",
+      again: true,
+    },
+    case: {
+      flag: "--case <a,b>",
+      type: operationCase,
+      library: operationCase,
+      help: "explore only this pair of `operations`; a single name selects its retry",
       again: true,
     },
     fault: {
@@ -107,7 +134,7 @@ export const explore = {
       flag: "--delays <n>",
       type: delays,
       library: delays,
-      help: "run only the schedules with at most this many delays (default: all)",
+      help: "run only the schedules with at most this many delays (default: all, or 1 with `operations`)",
       conflicts: ["seeds", "seed", "replay"],
       again: true,
     },
@@ -122,6 +149,7 @@ export const explore = {
   maxDepth: { ...shared.maxDepth, help: "do not follow runs beyond this many steps", again: true },
   maxTime: { ...shared.maxTime, help: "time limit in seconds, for all exports together", again: true },
   maxMemory: shared.maxMemory,
+  ...group("Search", { workers: shared.processes("the pairs of `operations`") }),
   ...group("Random runs", {
     seeds: {
       flag: "--seeds <n>",

@@ -3,6 +3,7 @@
 export {
   type Entry,
   type Framer,
+  type GeneratedColumn,
   type Reply,
   ServerError,
   type ServerKind,
@@ -12,6 +13,7 @@ export {
   UnmergeableError,
 } from "./core/server.ts";
 export type { ServerStep, StateFacts } from "./core/server-states.ts";
+export { oneQuerySession } from "./postgres/one-query.ts";
 export { defaultPorts } from "./setup/policy.ts";
 export { openStores, runSetup } from "./setup/run-setup.ts";
 export { createdStores, type Server, serverOf, servers } from "./stores.ts";

@@ -76,7 +76,7 @@ export class CheckedSystem {
     if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
     const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
     // Nothing happens between this row and `until`, except that keys expire.
-    return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? undefined;
+    return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
   }
 
   /** Like `System.apply`, and the model follows the step. */
@@ -94,7 +94,8 @@ export class CheckedSystem {
 
   #deadlockIn(row: Row): Failure | undefined {
     const { system } = this;
-    const waiting = system.nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
+    const nodes = system.stages?.startedIn(row) ?? system.nodes;
+    const waiting = nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
     if (waiting.length === 0) return undefined;
     const lines = waiting.map((node) => {
       const { calls, timers } = system.valueOf(row, node).state;

@@ -76,7 +76,8 @@ export class DelaysFirst implements Search {
     }
     if (!finding || "cause" in finding) return finding;
     this.found = finding;
-    if (!finding.isShortest) this.found = (yield* this.#shortest(finding.run)) ?? finding;
+    // The runs that `operations` compares are all complete, so none is much shorter.
+    if (!finding.isShortest && !finding.failure.title) this.found = (yield* this.#shortest(finding.run)) ?? finding;
     return yield* closePauses(this.found);
   }
 

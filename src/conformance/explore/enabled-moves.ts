@@ -15,7 +15,7 @@ import type { ServerScheduling } from "./server-scheduling.ts";
 export type Progress = "running" | "end" | "cut";
 
 /** The parts of a `System` that have moves. */
-interface SystemParts {
+export interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
   readonly outages: Outages;
@@ -41,9 +41,9 @@ export class EnabledMoves {
     this.#stalls = settings.stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
   }
 
-  /** Fills `moves`. */
-  list(row: Row): Progress {
-    const { nodes, pauses } = this.#system;
+  /** Fills `moves`. Only `nodes` may move. */
+  list(row: Row, nodes = this.#system.nodes): Progress {
+    const { pauses } = this.#system;
     const hasPause = row[columns.paused] !== 0;
     const { faults } = this.#settings;
     const now = this.#system.clock.timeOf(row);

@@ -14,6 +14,7 @@ import {
 import { factsOf } from "../javascript/index.ts";
 import type { ExploreBounds } from "./outcome.ts";
 import { faultNames } from "./rows.ts";
+import type { Staging } from "./staging.ts";
 import { isObject } from "./stores/index.ts";
 
 export const conditionNames = ["always", "atEnd", "atUntil"] as const;
@@ -63,9 +64,15 @@ export interface Settings {
   readonly config?: string;
   readonly set?: { readonly [parameter: string]: number | boolean | string };
   readonly replay?: unknown;
+  /** The folder `operations` reads the options that go with it. */
+  readonly operations?: object;
+  /** Set for a system that was derived from `operations`. */
+  readonly staging?: Staging;
   /** Names an option for advice, as the user would write it. */
   readonly option: (name: OptionName<"explore">) => string;
 }
+
+const operationOptions = ["prepare", "finalRead", "idempotent", "bodies", "ignore", "accept", "case"];
 
 const entriesOf = (record: unknown): [string, unknown][] => Object.entries(record ?? {});
 const definedEntriesOf = (record: unknown) => entriesOf(record).filter(([, value]) => value !== undefined);
@@ -73,7 +80,9 @@ const definedEntriesOf = (record: unknown) => entriesOf(record).filter(([, value
 function* problemsOf(options: Record<string, unknown>): Generator<string> {
   const { stores, nodes, faults, shows, model, as, config, set, stalls } = options;
   const nodeNames = entriesOf(nodes).map(([name]) => name);
-  if (nodeNames.length === 0)
+  for (const name of operationOptions)
+    if (options[name] !== undefined && !options.operations) yield `\`${name}\` needs \`operations\``;
+  if (nodeNames.length === 0 && !options.operations)
     yield `\`nodes\` is missing or empty; expected ${optionTable.explore.nodes.library.expected}`;
   for (const [name, store] of entriesOf(stores)) {
     if (!isObject(store))
@@ -129,6 +138,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
   if ("problem" in validated) return validated;
   const { options } = validated;
   for (const problem of problemsOf(options)) return { problem };
+  const { delays = options.operations && options.seeds === undefined ? 1 : undefined } = options;
   return {
     stalls: [],
     refusals: 3,
@@ -140,7 +150,7 @@ export function settingsOf(given: unknown, syntax: OptionSyntax): Settings | { r
     strict: false,
     ...Object.fromEntries(definedEntriesOf(options)),
     now: options.now === undefined ? undefined : new Date(options.now as Date).getTime(),
-    delays: options.delays === "all" || options.replay !== undefined ? undefined : options.delays,
+    delays: delays === "all" || options.replay !== undefined ? undefined : delays,
     option: optionNamer("explore", syntax),
     stores: new Map(entriesOf(options.stores)),
     nodes: new Map(entriesOf(options.nodes)),

@@ -146,6 +146,8 @@ export type ViolationKind =
 
 export interface Violation {
   readonly kind: ViolationKind;
+  /** Set if the check at the end of the run is not the user's `atEnd`, but the comparison of `operations`. */
+  readonly title?: string;
   /** What went wrong, such as the message of a failed assertion. It may have several lines. */
   readonly message: string;
   /** The node that threw, or that waits forever. */
@@ -167,7 +169,18 @@ export interface SavedFailure {
   readonly dataTime?: number;
   /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
   readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
+  /** With `operations`: where it has happened. */
+  readonly case?: SavedCase;
   readonly steps: readonly string[];
+}
+
+/** The pair or the retry of a saved failure. */
+export interface SavedCase {
+  readonly operations: readonly string[];
+  /** Set if the failure is in a serial run: its nodes, in their order. */
+  readonly serialOrder?: readonly string[];
+  /** The bound of the serial runs with which outcomes were compared. */
+  readonly delays: number | "all";
 }
 
 export interface Counterexample {

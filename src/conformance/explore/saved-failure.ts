@@ -50,7 +50,7 @@ const needsThirdFormat = (label: string): boolean =>
   isHttp(label) ||
   /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
 
-type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates">>;
+type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "case">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
   // The oldest format that can hold the steps, so that more versions can read it.
@@ -62,7 +62,7 @@ export const savedFailureOf = (steps: readonly string[], seed: number, extras: E
 
 /** `name` says where the data comes from. */
 export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
-  const { format: given, steps, seed = 0, now, dataTime, predicates } = Object(data);
+  const { format: given, steps, seed = 0, now, dataTime, predicates, case: where } = Object(data);
   const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
   if (givenVersion === undefined)
     return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
@@ -79,5 +79,5 @@ export function readSavedFailure(data: unknown, name: string): SavedFailure | { 
     !(Array.isArray(predicates) && predicates.every((one) => conditionNames.includes(one)))
   )
     return { problem: `${name} is damaged: \`predicates\` must list \`always\`, \`atEnd\` or \`atUntil\`` };
-  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates });
+  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates, case: where });
 }

@@ -157,7 +157,7 @@ export class SearchAttempt {
     if (saved) this.search = new Replay(nextSystem(saved.seed ?? 0), saved.steps, isFirstFormat(saved));
     else if (mode === "random") this.search = new RandomRuns(nextSystem, settings);
     else {
-      this.#reduced = this.#newSystem(0, true);
+      this.#reduced = this.#newSystem(settings.staging?.seed ?? 0, true);
       const search =
         mode === "bounded" || code.servers.size > 0 || settings.faults.pause || plan.foldsPolls
           ? new DelaysFirst(this.#reduced, settings, plan, seconds)
@@ -167,7 +167,8 @@ export class SearchAttempt {
     }
     const finding = yield* this.search.run();
     this.#reduced?.system.reductions.verify();
-    if (!finding && (plan.makesWholeRuns || code.servers.size > 0))
+    // The search of the pair tests the same code.
+    if (!finding && !settings.staging?.isSerial && (plan.makesWholeRuns || code.servers.size > 0))
       yield* this.#repeat((this.#reduced ?? this.#exact)!);
     return finding;
   }

@@ -19,6 +19,7 @@ import { encode, type HttpHosts, hasCallback, NodeTable } from "./runtime/index.
 import type { SearchPlan } from "./search-plan.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
 import { ServerTable } from "./servers/index.ts";
+import { Stages } from "./stages.ts";
 import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "./stores/index.ts";
 import { Traffic } from "./traffic.ts";
 import type { UserCode } from "./user-code.ts";
@@ -70,6 +71,8 @@ export class System {
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly enabled: EnabledMoves;
+  /** Set if the system was derived from `operations`. */
+  readonly stages: Stages | undefined;
   readonly reductions: Reductions;
   readonly traffic: Traffic;
   readonly width: number;
@@ -182,7 +185,8 @@ export class System {
           .map((time) => time - plan.startTime)
           .reduce((last, time) => (time > last && time < now + maxDeadline ? time : last), now),
     });
-    this.enabled = new EnabledMoves(this, settings);
+    this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
+    this.enabled = this.stages ?? new EnabledMoves(this, settings);
   }
 
   /** Call it when the search has ended. Throws if the result cannot be trusted. */

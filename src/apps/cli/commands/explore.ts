@@ -7,6 +7,7 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import type { Counterexample, ExploreOutcome } from "../../../conformance/explore/index.ts";
+import type { OperationCase } from "../../../conformance/explore/operations/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import {
@@ -14,32 +15,33 @@ import {
   codeCoverageJson,
   type Exploration,
   explorationChecks,
+  explorationDetails,
   explorationJson,
   explorationText,
+  failingCases,
+  failureText,
   undecidedByStop,
+  verdictText,
 } from "../../../output/report/conformance/index.ts";
-import {
-  type Checked,
-  createPaint,
-  createProgressLine,
-  type ExitCode,
-  jsonDocument,
-} from "../../../output/report/index.ts";
+import { type Checked, createProgressLine, type ExitCode, jsonDocument } from "../../../output/report/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import { type AsyncSystem, loadSystems, type Overrides, withOverrides } from "../invocation/explore-module.ts";
 import { againLine } from "../invocation/flags.ts";
 import { concludeWhileLoading } from "../invocation/load-code.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { withinLimit } from "../invocation/within-limit.ts";
+import { type CaseRunner, withCaseWorkers } from "../jobs/local-cases.ts";
 import { printCoverage, startCoverage } from "./code-coverage.ts";
-import { type AsyncSystem, loadSystems } from "./explore-module.ts";
 
 type Budgets = Readonly<Record<string, number>>;
 
 interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly only?: string;
+  readonly case?: readonly string[];
+  readonly workers?: number;
   readonly fault?: Budgets;
   readonly strict?: boolean;
   /** The lcov output path, or the empty string to print coverage only. */
@@ -155,18 +157,28 @@ class ExploreRun {
     const { json, quiet } = this.#request;
     const given: unknown = Object(system.options).name;
     const name = typeof given === "string" ? given : system.name;
-    const showProgress = () => createProgressLine(host.errors, name, () => host.now());
+    const showProgress = (part: string) =>
+      createProgressLine(host.errors, part ? `${name}, ${part}` : name, () => host.now());
     const environment = json || quiet ? host : { ...host, showProgress };
-    const result = await runExploration(this.#withOverrides(system.options), {
-      file: system.file,
-      scenario: system.scenario,
-      realTime: system.realTime,
-      statedMaxTime: this.#request.maxTime,
-      syntax: "flags",
-      files: host,
-      environment,
-      cancellable: (work) => withinLimit(host, this.#request, work),
-    }).catch((error) => {
+    const againOf = ({ outcome, operations }: OperationCase) =>
+      this.#again(system, outcome.verdict === "violated" ? outcome.counterexample : {}, undefined, operations);
+    const subject = { name, file: this.#path, showPath, againOf };
+    const overrides = this.#overrides(system.options);
+    const run = (runCase: CaseRunner) =>
+      runExploration(withOverrides(system.options, overrides), {
+        runCase: this.#printing(subject, runCase),
+        file: system.file,
+        scenario: system.scenario,
+        realTime: system.realTime,
+        statedMaxTime: this.#request.maxTime,
+        syntax: "flags",
+        files: host,
+        environment,
+        cancellable: (work) => withinLimit(host, this.#request, work),
+      });
+    // Coverage is measured in this process only.
+    const workers = this.#request.coverage === undefined ? this.#request.workers : 1;
+    const result = await withCaseWorkers(system, overrides, workers, host, run).catch((error) => {
       if (error instanceof Cancelled) return { limit: error.limit };
       throw error;
     });
@@ -179,18 +191,38 @@ class ExploreRun {
     if (!("outcome" in result)) return undefined;
     const { outcome } = result;
     const saved = this.#saveFirstFailure(outcome);
-    const again = outcome.verdict === "violated" ? this.#again(system, outcome.counterexample, saved) : undefined;
-    this.#report({ name, file: this.#path, outcome, showPath, again });
+    const again =
+      outcome.verdict === "violated"
+        ? this.#again(system, outcome.counterexample, saved, outcome.counterexample.replay.case?.operations)
+        : undefined;
+    this.#report({ ...subject, outcome, again });
     return outcome;
   }
 
-  #withOverrides(options: unknown): unknown {
-    if (typeof options !== "object" || options === null) return options;
+  /** Prints the trace of each failing case as soon as it is known. */
+  #printing(subject: Omit<Exploration, "outcome">, runCase: CaseRunner): CaseRunner {
+    const { host, paint, width } = this.#context;
+    const cases: OperationCase[] = [];
+    let shown = 0;
+    return async (due) => {
+      const finished = await runCase(due);
+      cases.push(finished.found);
+      const failing = failingCases(subject, cases)[shown];
+      if (!failing || this.#request.json) return finished;
+      shown++;
+      due.runner.clearProgress();
+      this.#print(failureText(failing, paint, width, host.output.isTerminal)!);
+      return finished;
+    };
+  }
+
+  #overrides(options: unknown): Overrides {
     const { fault, strict, delays, seeds, seed, maxStates, maxDepth, maxTime, maxMemory, replay } = this.#request;
     const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
-      faults: fault && { ...(options as { faults?: object }).faults, ...fault },
+      faults: fault && { ...Object(options).faults, ...fault },
       seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
+      case: this.#request.case,
       delays,
       strict,
       maxStates,
@@ -199,11 +231,7 @@ class ExploreRun {
       maxMemory,
       replay: replay && resolve(replay),
     };
-    const given = Object.entries(overrides).filter(([, value]) => value !== undefined);
-    // A flag that selects a mode replaces the mode in the file.
-    const selectsMode = [replay, overrides.seeds, delays].some((flag) => flag !== undefined);
-    const replaced = selectsMode ? { replay: undefined, seeds: undefined, delays: undefined } : {};
-    return { ...options, ...replaced, ...Object.fromEntries(given) };
+    return Object.fromEntries(Object.entries(overrides).filter(([, value]) => value !== undefined));
   }
 
   /** Returns the path if the failure was saved. */
@@ -216,7 +244,12 @@ class ExploreRun {
     return failed ? undefined : traceOut;
   }
 
-  #again({ exportName }: AsyncSystem, { seed, isShortest }: Counterexample, saved = this.#request.replay): string {
+  #again(
+    { exportName }: AsyncSystem,
+    { seed, isShortest }: Partial<Counterexample>,
+    saved = this.#request.replay,
+    operations?: readonly string[],
+  ): string {
     // The limits decide when random runs take over.
     const needsLimits = !isShortest && seed === undefined && saved === undefined;
     return againLine(this.#context.host.command, "explore", [this.#path], {
@@ -224,22 +257,34 @@ class ExploreRun {
       ...(!needsLimits && { maxStates: undefined, maxTime: undefined }),
       ...(saved !== undefined && { delays: undefined }),
       only: exportName,
+      case: saved === undefined ? operations?.join(",") : undefined,
       seed: saved === undefined ? seed : undefined,
       replay: saved,
     });
   }
 
   #report(exploration: Exploration): void {
-    const { host, paint, width, print, listener } = this.#context;
-    const { verdict, warnings, seconds } = exploration.outcome;
-    const details = () => explorationText(exploration, createPaint(false), 100);
+    const { host, paint, width, listener } = this.#context;
+    const { verdict, warnings, seconds, operations } = exploration.outcome;
     this.#explorations.push(exploration);
     this.#checks.push(
-      ...explorationChecks(exploration).map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
+      ...explorationChecks(exploration).map((check, at) => ({
+        ...(at === 0 && { seconds }),
+        ...check,
+        details: () => explorationDetails(exploration, at),
+      })),
     );
     listener?.({ kind: "exploration", exploration });
     if (this.#request.json || (this.#request.quiet && verdict === "holds" && warnings.length === 0)) return;
-    print(`${this.#hasPrinted ? "\n" : ""}${explorationText(exploration, paint, width, host.output.isTerminal)}`);
+    this.#print(
+      operations
+        ? verdictText(exploration, paint, width)
+        : explorationText(exploration, paint, width, host.output.isTerminal),
+    );
+  }
+
+  #print(text: string): void {
+    this.#context.print(`${this.#hasPrinted ? "\n" : ""}${text}`);
     this.#hasPrinted = true;
   }
 

@@ -28,6 +28,8 @@ export interface ScenarioSource {
   readonly globals: readonly (string | symbol)[];
   /** The results of its calls of `postgres` and `redis`, in order. */
   readonly servers: readonly (object | undefined)[];
+  /** Derives further nodes from a copy of the options. */
+  readonly addedNodes?: (options: object) => Options["nodes"];
 }
 
 interface Options {
@@ -88,7 +90,7 @@ export class ScenarioCopies {
       throw activity.refusal;
     };
     const finish = (options: Options): NodeCode | Promise<NodeCode> => {
-      const main = options?.nodes?.[name];
+      const main = options?.nodes?.[name] ?? this.#source.addedNodes?.(options)[name];
       if (typeof main !== "function") throw new Error(`a second evaluation does not define the node ${name}`);
       if (currentActivity()!.refusal) throw currentActivity()!.refusal;
       if (!this.#hasComparedCopies && (stream.position > 0 || currentActivity()!.draws > 0))

@@ -154,6 +154,18 @@ const verdictRules = {
     explanation:
       "`always`, `atEnd` or `atUntil` throws or returns false after the last step of the counterexample. Find the first step that the code does not handle correctly.",
   },
+  race: {
+    exit: exitCodes.safety,
+    title: "Two operations race",
+    explanation:
+      "Run concurrently, they leave data or return statuses that neither serial order gives. Look for a read that is out of date when its result is used. If the difference is intended, the report shows the `ignore` or `accept` line to add.",
+  },
+  "not-idempotent": {
+    exit: exitCodes.safety,
+    title: "A retried operation leaves other data than a single run",
+    explanation:
+      "After a crash or a lost answer, the operation runs again, and repeats or skips part of its work. Give its effects a unique key, or make them in one transaction.",
+  },
   "uncaught-error": {
     exit: exitCodes.safety,
     title: "Async code throws an error that nothing handles",

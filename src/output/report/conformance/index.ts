@@ -51,19 +51,23 @@ export { conformanceContent, conformanceText } from "./conform/trace.ts";
 export { logChecks, logVerdict } from "./conform/trace-checks.ts";
 export { conformanceJson } from "./conform/trace-json.ts";
 export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
+export { fullTrace as exploredTrace } from "./explore/case-trace.ts";
 export {
   type Exploration,
   explorationContent,
+  explorationDetails,
   explorationJson,
   explorationText,
+  failingCases,
+  failureText,
   traceRemarks,
+  verdictText,
 } from "./explore/exploration.ts";
 export { explorationChecks } from "./explore/exploration-checks.ts";
 export {
   answerText,
   type ExploredTrace,
   effectText,
-  exploredTrace,
   methodText,
   sourcesOf,
 } from "./explore/exploration-trace.ts";

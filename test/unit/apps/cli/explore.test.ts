@@ -299,3 +299,36 @@ it.each([
   Reflect.deleteProperty(globalThis, "chargeCount");
   expect([exit, text]).toEqual([150, expect.stringContaining("share the variable")]);
 });
+
+describe("`operations`", () => {
+  const file = write(
+    "operations.mjs",
+    `const add = async ({ db }) => void (await db.set("n", (await db.get("n")) + 1));
+    export default { stores: { db: new Map([["n", 0]]) }, operations: { add, "<\\u001b>": add } };`,
+  );
+
+  it("have one report, with a test case and a trace for each pair", async () => {
+    const [junit, html] = [inFolder("pairs.xml"), inFolder("pairs.html")];
+    const { exit, text } = await run([file, "--junit", junit, "--html", html]);
+    expect(exit).toBe(12);
+    expect(text.match(/no serial order gives this outcome/g)).toHaveLength(3);
+    expect(text).toContain("again  check explore operations.mjs --case add,add");
+    expect(text).toContain("✗ add + add: db.n is 1, not 2");
+    expect(text).not.toContain("\u001b");
+    const xml = readFileSync(junit, "utf8");
+    expect(xml.match(/<failure type="race"/g)).toHaveLength(3);
+    expect(xml.match(/no serial order gives this outcome/g)).toHaveLength(3);
+    expect(dataOfPage(readFileSync(html, "utf8")).results[0].runs).toHaveLength(3);
+  });
+
+  it("save and replay one pair", async () => {
+    const saved = inFolder("pair.json");
+    expect((await run([file, "--case", "add,add", "--trace-out", saved])).exit).toBe(12);
+    const { exit, text } = await run([file, "--replay", saved, "--json"]);
+    expect(exit).toBe(12);
+    expect(JSON.parse(text).explored).toMatchObject([
+      { mode: "replay", operations: { cases: [{ name: "add + add" }] } },
+    ]);
+    expect((await run([file, "--case", "add,ad"])).text).toContain("unknown operation `ad`");
+  });
+});

@@ -66,3 +66,17 @@ export const loaded = explore({
 });
 
 export const named = explore({ stores: { load: new Bank() }, nodes: { app: ({ load }) => pay(load) } });
+
+export const races = explore({
+  stores: { bank: new Bank() },
+  nodes: {},
+  prepare: ({ bank }) => bank.balance(),
+  atEnd: ({ bank, order }) => order?.status !== 500 && bank.charges,
+  operations: {
+    order: ({ bank, prepared }, name) => bank.charge(name, prepared),
+    // @ts-expect-error: there is no such store
+    typo: ({ bnak }) => bnak,
+  },
+  // @ts-expect-error: there is no such operation
+  always: ({ odrer }) => odrer,
+}).then(({ operations }) => operations?.cases.map(({ race }) => race?.differences[0]?.path));

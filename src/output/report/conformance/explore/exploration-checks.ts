@@ -1,6 +1,14 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
 import type { CoveredBound, ExploreOutcome, SourceLine, ViolationKind } from "../../../../conformance/explore/index.ts";
+import {
+  type OperationCase,
+  type OperationsOutcome,
+  orderText,
+  raceSummary,
+  type SystemOutcome,
+} from "../../../../conformance/explore/operations/index.ts";
 import type { Checked, CheckOutcome, CheckRule } from "../../checks/checked.ts";
+import { isProblem } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { plural } from "../../text/numbers.ts";
 import { afterViolation } from "../code/stopped-checks.ts";
@@ -11,7 +19,7 @@ export interface ExploredSystem {
   readonly name: string;
   /** The file that defines it. */
   readonly file: string;
-  readonly outcome: ExploreOutcome;
+  readonly outcome: SystemOutcome;
   readonly showPath: ShowPath;
 }
 
@@ -38,13 +46,63 @@ export const inconclusiveReason = ({
   covered ? `${reason}; all ${schedulesText(covered)} are covered` : reason;
 
 /** Why a search that is not exhaustive has left out schedules. */
-function unexploredReason({ mode, bounds: { delays = 0 }, statistics: { schedules = 0 } }: ExploreOutcome): string {
+function unexploredReason({
+  mode,
+  bounds: { delays = 0 },
+  statistics: { schedules = 0 },
+  operations,
+}: SystemOutcome): string {
+  if (operations && mode !== "replay") return '`delays: "all"` explores every schedule of each pair';
   if (mode === "random") return "random runs are a sample; without `seeds`, every schedule is explored";
   if (mode === "replay") return "only the saved trace was run; without `replay`, every schedule is explored";
   return `the search ran ${schedulesText({ schedules, delays })}; without \`delays\`, every schedule is explored`;
 }
 
-export function explorationChecks({ name: suite, file, outcome, showPath }: ExploredSystem): readonly Checked[] {
+export function explorationChecks(system: ExploredSystem): readonly Checked[] {
+  const { name: suite, file, outcome } = system;
+  const checks = outcome.operations ? operationChecks(system, outcome.operations) : searchChecks(system);
+  if (outcome.mode === "exhaustive" || outcome.verdict === "violated" || outcome.verdict === "error") return checks;
+  return [
+    ...checks,
+    { suite, file, name: "other schedules", verdict: "not requested", reason: unexploredReason(outcome) },
+  ];
+}
+
+/** One check stands for all those of a pair or a retry. */
+function caseCheck(
+  system: ExploredSystem,
+  { name, kind, outcome, race, serialOrder, isAccepted, seconds }: OperationCase,
+): Checked {
+  const checks = searchChecks({ ...system, outcome });
+  const check = { ...(checks.find(isProblem) ?? checks[0]!), name, seconds };
+  if (race)
+    return {
+      ...check,
+      verdict: "violated",
+      rule: kind === "pair" ? "race" : "not-idempotent",
+      reason: raceSummary(race),
+    };
+  if (check.verdict === "holds") return isAccepted ? { ...check, name: `${name} (accepted, so not compared)` } : check;
+  return serialOrder ? { ...check, reason: `in the serial run of ${orderText(serialOrder)}: ${check.reason}` } : check;
+}
+
+function operationChecks(
+  system: ExploredSystem,
+  { cases, unexplored, neverSucceed }: OperationsOutcome,
+): readonly Checked[] {
+  const undecided = { suite: system.name, file: system.file, verdict: "undecided" } as const;
+  return [
+    ...cases.map((found) => caseCheck(system, found)),
+    ...unexplored.map(({ name }) => ({ ...undecided, name, reason: "the search was stopped before it" })),
+    ...neverSucceed.map(({ operation, failure }) => ({
+      ...undecided,
+      name: `${operation} succeeds`,
+      reason: `it fails in every serial run, so its pairs say little: it ${failure}`,
+    })),
+  ];
+}
+
+function searchChecks({ name: suite, file, outcome, showPath }: ExploredSystem): readonly Checked[] {
   const placeOf = (source?: SourceLine) => source && { place: { ...source, file: showPath(source.file) } };
   if (outcome.verdict === "error") {
     const [reason = ""] = messageLines(outcome.message);
@@ -78,10 +136,5 @@ export function explorationChecks({ name: suite, file, outcome, showPath }: Expl
   // A violation must be listed even if its kind was not announced.
   const kinds = new Set(outcome.checked);
   if (outcome.verdict === "violated") kinds.add(outcome.counterexample.violation.kind);
-  const checks = [...kinds].map((kind): Checked => ({ suite, file, name: claims[kind].name, ...outcomeOf(kind) }));
-  if (outcome.mode === "exhaustive" || outcome.verdict === "violated") return checks;
-  return [
-    ...checks,
-    { suite, file, name: "other schedules", verdict: "not requested", reason: unexploredReason(outcome) },
-  ];
+  return [...kinds].map((kind): Checked => ({ suite, file, name: claims[kind].name, ...outcomeOf(kind) }));
 }

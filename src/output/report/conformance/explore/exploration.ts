@@ -1,18 +1,48 @@
 /** Formats the result of exploring async code as text and JSON. */
 import type { ExploreBounds, ExploreOutcome } from "../../../../conformance/explore/index.ts";
+import type { OperationCase, OperationsOutcome } from "../../../../conformance/explore/operations/index.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
-import type { Paint } from "../../text/paint.ts";
+import { createPaint, type Paint } from "../../text/paint.ts";
 import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
+import { printedTrace } from "./case-trace.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
-import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
+import type { ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";
+import { caseLines, casesText, comparisonNotes } from "./operation-notes.ts";
 
 export interface Exploration extends ExploredSystem {
   /** How to run the failure again: a command, or options. */
   readonly again?: string;
+  /** The same for a case of `operations`. */
+  readonly againOf?: (found: OperationCase) => string;
+}
+
+const caseExploration = (system: Omit<Exploration, "outcome">, found: OperationCase): Exploration => ({
+  ...system,
+  name: found.name,
+  outcome: found.outcome,
+  again: found.outcome.verdict === "violated" ? system.againOf?.(found) : undefined,
+});
+
+/** Equal for failures that a report shows only once, such as those of `prepare`. */
+function failureKeyOf(outcome: ExploreOutcome): string | undefined {
+  if (outcome.verdict === "violated") return JSON.stringify(outcome.counterexample.violation);
+  if (outcome.verdict === "error") return outcome.message;
+  return outcome.verdict === "inconclusive" && outcome.repeating ? outcome.reason : undefined;
+}
+
+/** The cases whose traces a report shows. */
+export function failingCases(
+  system: Omit<Exploration, "outcome">,
+  cases: readonly OperationCase[],
+): readonly Exploration[] {
+  const keys = cases.map(({ outcome }) => failureKeyOf(outcome));
+  return cases
+    .filter((_, at) => keys[at] !== undefined && keys.indexOf(keys[at]) === at)
+    .map((found) => caseExploration(system, found));
 }
 
 /**
@@ -21,6 +51,7 @@ export interface Exploration extends ExploredSystem {
 export function explorationContent(exploration: Exploration) {
   const { name, outcome } = exploration;
   const bounds = boundsOf(outcome.bounds);
+  const { operations } = outcome;
   const isFailure = outcome.verdict === "violated" || outcome.verdict === "error";
   const omitted = explorationChecks(exploration).flatMap((check) =>
     check.verdict === "not requested" ? `not checked: ${check.name}: ${check.reason}` : [],
@@ -31,16 +62,40 @@ export function explorationContent(exploration: Exploration) {
     ...(outcome.unusedServers ? [`servers never used: ${outcome.unusedServers.join(", ")}`] : []),
     ...(outcome.verdict === "inconclusive" ? [outcome.advice] : []),
     ...(outcome.verdict === "holds" && outcome.model ? modelNotes(outcome.model) : []),
+    ...(operations && outcome.verdict !== "error" ? comparisonNotes(operations) : []),
     ...(isFailure
       ? []
       : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),
   ];
   const { delays } = outcome.bounds;
   return {
-    verdict: `${name} ${verdictOf(outcome, bounds)}`,
+    verdict: `${name} ${(operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds)}`,
     bounds: delays === undefined ? bounds : `${bounds}, delays ≤ ${delays}`,
     notes,
   };
+}
+
+function casesVerdictOf(outcome: ExploreOutcome, operations: OperationsOutcome, bounds: string): string | undefined {
+  const {
+    verdict,
+    mode,
+    assumptions,
+    bounds: { delays },
+  } = outcome;
+  const limit = delays === undefined ? "" : `with at most ${plural(delays, "delay")}, `;
+  // A retry has faults of its own.
+  const kinds = new Set([...operations.cases, ...operations.unexplored].map(({ kind }) => kind));
+  const pairFaults = kinds.size > 1 ? `${bounds} in the pairs` : bounds;
+  const scope = `${mode === "random" ? "in random runs, " : limit}${kinds.has("pair") ? pairFaults : "with one crash or lost answer"}`;
+  const total = operations.cases.length + operations.unexplored.length;
+  const failed = operations.cases.filter((found) => found.outcome.verdict === "violated").length;
+  if (mode === "replay") return undefined;
+  if (verdict === "violated")
+    return `fails in ${count(failed)} of ${kinds.size > 1 ? plural(total, "case") : casesText(operations)}, ${scope}`;
+  const under = assumptions.length > 0 ? `, under ${plural(assumptions.length, "assumption")}` : "";
+  return verdict === "holds"
+    ? `${mode === "random" ? "passes" : "holds for"} ${casesText(operations)}, ${scope}${under}`
+    : undefined;
 }
 
 function verdictOf(outcome: ExploreOutcome, bounds: string): string {
@@ -105,16 +160,48 @@ const minStatementColumnsWidth = 110;
 
 /** Unless `isTerminal`, a table of statements may exceed `width`. */
 export function explorationText(exploration: Exploration, paint: Paint, width: number, isTerminal = false): string {
+  const { operations } = exploration.outcome;
+  const failing = operations ? failingCases(exploration, operations.cases) : [exploration];
+  const failures = failing.flatMap((one) => failureText(one, paint, width, isTerminal) ?? []);
+  return [...failures, verdictText(exploration, paint, width)].join("\n\n");
+}
+
+/** The full report behind one of its checks, without colours. */
+export function explorationDetails(exploration: Exploration, index: number): string {
+  const found = exploration.outcome.operations?.cases[index];
+  return explorationText(found ? caseExploration(exploration, found) : exploration, createPaint(false), 100);
+}
+
+/** The part of `explorationText` that shows the trace of one search. */
+export function failureText(
+  exploration: Exploration,
+  paint: Paint,
+  width: number,
+  isTerminal: boolean,
+): string | undefined {
   const { outcome, showPath } = exploration;
-  const { verdict, notes } = explorationContent(exploration);
-  const trace = briefTrace(outcome, showPath);
+  const trace = printedTrace(outcome, showPath);
   const traceWidth = trace?.servers.size && !isTerminal ? Math.max(width, statementTableWidth) : width;
-  const mark = verdictMark(explorationChecks(exploration), paint);
+  return trace && traceLines(trace, exploration, paint, traceWidth).join("\n");
+}
+
+/** The part that follows the traces. */
+export function verdictText(exploration: Exploration, paint: Paint, width: number): string {
+  const { outcome } = exploration;
+  const { verdict, notes } = explorationContent(exploration);
+  const checks = explorationChecks(exploration);
+  const mark = verdictMark(checks, paint);
   const indented = (text: string, style: (line: string) => string) =>
     wrap(text, width - 2, "  ").map((line) => `  ${style(line)}`);
   return [
-    ...(trace ? [...traceLines(trace, exploration, paint, traceWidth), ""] : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
+    ...(outcome.operations
+      ? caseLines(
+          checks.filter(({ verdict }) => verdict !== "not requested"),
+          paint,
+          width,
+        )
+      : []),
     ...notes.flatMap((note) => indented(note, paint.faint)),
     ...outcome.warnings.flatMap((warning) => indented(`warning: ${warning}`, paint.warning)),
   ].join("\n");

@@ -1,4 +1,4 @@
-/** Tests that `compare` and `simulate` report the same with local workers as without, and that workers save them work. */
+/** Tests that `compare`, `simulate` and `explore` report the same with local workers as without, and that workers save them work. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -41,7 +41,7 @@ export default { ...lock, processes: { Server: { ...Server, step } }, searches }
 }
 
 /** With two processes, the command does not go on until the worker has finished a job or exited. */
-async function run(args: readonly string[], workers: 1 | 2) {
+async function run(args: readonly string[], workers: 1 | 2, messages = 2) {
   writeFileSync(marks, "");
   const host = {
     ...createFakeHost(new Map()),
@@ -49,7 +49,7 @@ async function run(args: readonly string[], workers: 1 | 2) {
     computer: createComputer(pathToFileURL("dist/worker.js")),
     localWorkers: { script, intervalMilliseconds: 1 },
     async yieldToEventLoop() {
-      while (workers === 2 && readFileSync(marks).length < 2) await sleep(10);
+      while (workers === 2 && readFileSync(marks).length < messages) await sleep(10);
     },
   };
   const { exit, output } = await observe([...args, "--json", "--workers", `${workers}`], host);
@@ -77,4 +77,19 @@ it.each([["compare"], ["simulate", "--seeds", "20"]])("%s uses a worker's result
   const args = [command, protocol("clocked", "if (globalThis.isWorker) Date.now()"), ...options];
   expect((await run(args, 1)).output).not.toContain("Date.now");
   expect((await run(args, 2)).output).toContain("Date.now");
+});
+
+it("explore uses a worker's pairs, and reports the same", async () => {
+  const file = join(home, "operations.mjs");
+  writeFileSync(
+    file,
+    `const add = async ({ db }) => void (await db.set("n", ((await db.get("n")) ?? 0) + 1));
+    const stores = { db: new Map(), process: { name: globalThis.isWorker ? "a worker" : "the command" } };
+    export default { stores, operations: { read: ({ db }) => db.get("n"), add, again: add } };`,
+  );
+  // A worker's first job only loads the file.
+  const [alone, together] = [await run(["explore", file], 1), await run(["explore", file], 2, 3)];
+  expect(alone.exit).toBe(12);
+  expect(together.output).toContain("a worker");
+  expect({ ...together, output: together.output.replaceAll("a worker", "the command") }).toEqual(alone);
 });

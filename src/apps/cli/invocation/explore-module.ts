@@ -25,6 +25,16 @@ export interface AsyncSystem {
   readonly realTime: number;
 }
 
+/** The options that flags set. */
+export type Overrides = Readonly<Record<string, unknown>>;
+
+export function withOverrides(options: unknown, overrides: Overrides): unknown {
+  if (typeof options !== "object" || options === null) return options;
+  // A flag that selects a mode replaces the mode in the file.
+  const modes = { replay: undefined, seeds: undefined, delays: undefined };
+  return { ...options, ...(Object.keys(modes).some((name) => name in overrides) && modes), ...overrides };
+}
+
 type Origin = (position: ScenarioSource["position"]) => Pick<AsyncSystem, "scenario" | "realTime">;
 
 type Found = { readonly systems: readonly AsyncSystem[] } | { readonly diagnostic: Diagnostic };
@@ -133,7 +143,8 @@ function refusalOf(path: string, host: Host): Diagnostic | undefined {
   };
 }
 
-const isSystem = (value: unknown): boolean => typeof value === "object" && value !== null && "nodes" in value;
+const isSystem = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && ("nodes" in value || "operations" in value);
 
 function exportedSystems(
   exports: Readonly<Record<string, unknown>>,

@@ -1,0 +1,91 @@
+/** Operations of an ordinary service. Five have a race, which `FIXED` removes in the usual way. Each returns a status. */
+import { randomBytes, randomUUID } from "node:crypto";
+import { Redis } from "ioredis";
+import pg from "pg";
+
+const isFixed = Boolean(process.env.FIXED);
+const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
+const rowsOf = async (client, sql, ...values) => (await client.query(sql, values)).rows;
+const query = (...statement) => rowsOf(pool, ...statement);
+const openCache = () => new Redis(process.env.REDIS_URL, { enableReadyCheck: false });
+
+export async function register() {
+  if ((await query("select from members where email = 'ann'")).length > 0) return 409;
+  const sql = `insert into members (email, code) values ('ann', $1) ${isFixed ? "on conflict do nothing" : ""} returning id`;
+  return (await query(sql, randomBytes(16).toString("base64url"))).length > 0 ? 201 : 409;
+}
+
+export async function reserve(guest) {
+  const client = await pool.connect();
+  await client.query("begin");
+  const [{ id }] = await rowsOf(client, "insert into bookings (guest) values ($1) returning id", guest);
+  const [{ free }] = await rowsOf(client, `select free from rooms ${isFixed ? "for update" : ""}`);
+  await rowsOf(client, "update rooms set free = $1", free - 1);
+  await rowsOf(client, "insert into nights (booking, guest) values ($1, $2)", id, guest);
+  await client.query("commit");
+  client.release();
+  return 201;
+}
+
+export async function amend(author) {
+  const [{ text, version }] = await query("select * from notes");
+  const sql = `update notes set text = $1, version = $2 + 1 ${isFixed ? "where version = $2" : ""} returning 1`;
+  return (await query(sql, text + author, version)).length > 0 ? 200 : 409;
+}
+
+export async function settle() {
+  if ((await query("select from bills where paid")).length > 0) return 200;
+  await fetch("https://bank.example/charges", { method: "POST", body: isFixed ? "bill 1" : randomUUID() });
+  await query("update bills set paid = true");
+  return 200;
+}
+
+export async function rate() {
+  const cache = openCache();
+  if (await cache.exists("rate")) return 200;
+  const [row] = await query("select rate from rooms");
+  await cache.set("rate", row.rate, "EX", 3600, "NX");
+  return 200;
+}
+
+export async function setRate() {
+  await query("update rooms set rate = 90");
+  await (isFixed ? openCache().set("rate", 90, "EX", 3600) : openCache().del("rate"));
+  return 204;
+}
+
+/** Its id is in a text and in another store, where no foreign key shows it. */
+export async function review(author) {
+  const [{ id }] = await query("insert into reviews (author) values ($1) returning id", author);
+  await query("insert into events (text, at) values ($1, $2)", `review ${id} by ${author}`, new Date());
+  await openCache().set(`review:${id}`, JSON.stringify({ author, token: randomUUID() }));
+  return 201;
+}
+
+/** It refers to the newest review, which may be somebody else's. */
+export async function reply(author) {
+  await query("insert into reviews (author) values ($1)", author);
+  await query("insert into replies (review, author) select max(id), $1 from reviews", author);
+  return 201;
+}
+
+export async function logIn(name) {
+  const cache = openCache();
+  await cache.set(`session:${randomBytes(16).toString("hex")}`, name, "EX", 3600);
+  await cache.set("last login", Date.now());
+  await query("update members set code = $1", randomUUID());
+  return 200;
+}
+
+/** Its key may be absent where a serial run has it. */
+export async function warm() {
+  const cache = openCache();
+  await cache.set("page", "text", "EX", 60);
+  return 200;
+}
+
+export async function refresh() {
+  const cache = openCache();
+  if (!(await cache.exists("page"))) await cache.del("page");
+  return 200;
+}

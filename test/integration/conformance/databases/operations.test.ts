@@ -1,0 +1,4 @@
+import { standardSample } from "../../../sample.ts";
+import { operationTests } from "./operations.suite.ts";
+
+operationTests(standardSample);
