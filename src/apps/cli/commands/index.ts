@@ -15,7 +15,7 @@ export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
   Object.entries<SubcommandEntry>({
     new: {
       group: "Models",
-      summary: "create a starter model, or a protocol with a model and code",
+      summary: "create a starter model, protocol, or file to explore a service",
       load: async () => (await import("./new.ts")).newModel,
     },
     view: {

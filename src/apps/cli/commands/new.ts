@@ -1,28 +1,29 @@
 /**
  * `new NAME` writes a small, commented model that passes its checks. `new protocol NAME` writes a folder with a model
- * and its implementation.
+ * and its implementation. `new service` writes a file that explores the project in the current folder.
  */
 import { basename, join } from "node:path";
-import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Diagnostic, errorMessage } from "../../../base/source/index.ts";
 import { readSource, saveText } from "../../../host/files.ts";
 import { shellQuote } from "../../../host/shell-quote.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
+import { serviceStarter } from "./service-starter.ts";
 
 export const newModel: Subcommand = {
   declare(command, call) {
     command
-      .description("Create a starter model NAME.spec, or with `protocol` a folder NAME with a model and code")
-      .argument("<name...>", "file name, with or without .spec; or `protocol` followed by a folder name")
+      .description("Create a starter model NAME.spec, a `protocol` with code, or a file that explores your `service`")
+      .argument("<name...>", "file name, with or without .spec; `protocol` followed by a folder name; or `service`")
       .action(([first = "", second, ...others]: readonly string[]) =>
         call((context) => {
-          if (second === undefined) return createModel(first, context);
+          if (second === undefined) return first === "service" ? createService(context) : createModel(first, context);
           return first === "protocol" && others.length === 0
             ? createProtocol(second, context)
             : failWith(context, {
                 rule: "usage",
-                message: `expected \`new NAME\` or \`new protocol NAME\``,
+                message: "expected `new NAME`, `new protocol NAME` or `new service`",
                 hint: "`new lock` creates a model; `new protocol lock` creates a model with code",
               });
         }),
@@ -63,6 +64,36 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
     if (failure) return failWith(context, failure);
   }
   printLine(`Created ${folder}. Next: node --test ${shellQuote(join(folder, `${file}.test.mjs`))}`);
+  return exitCodes.holds;
+}
+
+const serviceFile = "races.mjs";
+
+/** Only reads the project, and runs none of its code. */
+function createService(context: CommandContext): ExitCode {
+  const { host, printLine } = context;
+  // Before there was `new service`, those words created a model. They still do where they cannot mean anything else.
+  if (host.kind("package.json") === undefined) {
+    printLine("There is no package.json here, so `service` is taken as the name of a model.");
+    return createModel("service", context);
+  }
+  if (host.kind(serviceFile) !== undefined) return failWith(context, alreadyExists(serviceFile));
+  const read = readSource(host, "package.json");
+  if ("diagnostic" in read) return failWith(context, read.diagnostic);
+  let manifest: object;
+  try {
+    manifest = Object(JSON.parse(read.source.text.replace(/^\uFEFF/, "")));
+  } catch (problem) {
+    const message = `\`package.json\` is not valid JSON: ${errorMessage(problem)}`;
+    return failWith(context, { rule: "usage", message, hint: "correct it, and run the command again" });
+  }
+  const command = `${host.command} explore ${serviceFile}`;
+  const { text, findings } = serviceStarter(manifest, (path) => host.kind(path) === "file", command);
+  const failure = saveText(text, serviceFile, host);
+  if (failure) return failWith(context, failure);
+  printLine(`Created ${serviceFile} from package.json:`);
+  for (const finding of findings) printLine(`  ${finding}`);
+  printLine(`Fill in its two operations. Next: ${command}`);
   return exitCodes.holds;
 }
 

@@ -58,3 +58,16 @@ it("the command exits although the file has started an interval", () => {
   });
   expect(node(cli, "explore", file).status).toBe(0);
 });
+
+it("the file of `new service` starts the server, and reports that its operations must be filled in", () => {
+  const cwd = path.dirname(
+    project({
+      "package.json": '{ "scripts": { "start": "node app.js" } }',
+      "app.js": `const server = require("node:http").createServer((_, response) => response.writeHead(404).end());
+        if (require.main === module) server.listen(3000);`,
+    }),
+  );
+  const run = (...words: string[]) => spawnSync(process.execPath, [cli, ...words], { cwd, encoding: "utf8", env: {} });
+  expect(run("new", "service").status).toBe(0);
+  expect(run("explore", "races.mjs")).toMatchObject({ status: 3, stdout: expect.stringContaining("? first succeeds") });
+});
