@@ -69,4 +69,5 @@ export async function measureDatabases() {
   for (const name of Object.keys(applications))
     for (const variant of ["lost update", "locked"])
       execFileSync(process.execPath, [`${import.meta.dirname}/application.js`, name, variant], { stdio: "inherit" });
+  execFileSync(process.execPath, [`${import.meta.dirname}/operations.js`], { stdio: "inherit" });
 }

@@ -23,3 +23,21 @@ export const ticketSystem = (db, application, locks) => ({
   nodes: { api: async ({ load }) => void (await load(application)), a: buy, b: buy, c: buy, d: buy, e: buy },
   atEnd: ({ db }) => db.tickets.length === 4 && db.shows[0].seats === 0,
 });
+
+const send = (method, path, body) =>
+  fetch(`http://api${path}`, { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+
+/** Six operations, and so 21 pairs. The database has `setup` and one ticket. */
+export const boxOffice = (db) => ({
+  stores: { db },
+  env: { DATABASE_URL: db.url },
+  nodes: { api: async ({ load }) => void (await load(new URL("box-office.js", import.meta.url))) },
+  operations: {
+    buy: () => send("POST", "/tickets", { name: "a" }),
+    refund: () => send("DELETE", "/tickets/1"),
+    transfer: () => send("PUT", "/tickets/1", { name: "c" }),
+    signUp: () => send("POST", "/users", { name: "f" }),
+    addSeat: () => send("POST", "/seats"),
+    list: () => send("GET", "/tickets"),
+  },
+});
