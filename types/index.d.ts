@@ -393,6 +393,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
     /** A node freezes while the clock and the other nodes go on. It keeps its memory and connections, and later continues. */
     readonly pause?: number;
   };
+  /** The virtual time after which no fault begins and no call stays slow, which leaves the code time to make `atUntil` true. */
+  readonly faultsUntil?: number;
   /** The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it). */
   readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
@@ -2004,6 +2006,8 @@ interface ExploreBounds {
   readonly delays?: number;
   readonly stalls: readonly number[];
   readonly until?: number;
+  /** The time after which no fault begins. Absent without that option. */
+  readonly faultsUntil?: number;
   readonly ordered: boolean;
   /** What `Date.now()` returns at the start, unless it is the default. */
   readonly now?: number;
@@ -2249,6 +2253,8 @@ interface TraceStatement {
   readonly parameters: readonly string[];
   /** The node, with the number of the connection if it has several, as in `shop/2`. */
   readonly session: string;
+  /** Set if it seems to be part of a package's own work, such as polling. Its line is then the one that started that work. */
+  readonly isInPackage?: boolean;
   /** Numbers the connections of one trace from 1. Unlike `session`, it differs between servers and after a restart. */
   readonly connection: number;
   /** The `id` of the call that the node was serving, such as an HTTP request. Only a counterexample has it, if it is known. */

@@ -101,9 +101,9 @@ export class RandomRuns implements Search {
     for (const seed of repeated) yield { seed, hasAllChoices: true };
   }
 
-  /** A failure has the seed of its own schedule. */
+  /** All schedules have the random values of seed 1. A failure has the seed of its own schedule. */
   *#place(sample: number): Pausable<Finding | undefined> {
-    const checked = this.#newSystem(0);
+    const checked = this.#newSystem(1);
     const search = new DelaySearch(checked, this.#settings, { bound: 0, sample });
     this.#placing = search;
     const finding = yield* search.run();
