@@ -51,7 +51,6 @@ export { conformanceContent, conformanceText } from "./conform/trace.ts";
 export { logChecks, logVerdict } from "./conform/trace-checks.ts";
 export { conformanceJson } from "./conform/trace-json.ts";
 export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
-export { fullTrace as exploredTrace } from "./explore/case-trace.ts";
 export {
   type Exploration,
   explorationContent,
@@ -68,6 +67,7 @@ export {
   answerText,
   type ExploredTrace,
   effectText,
+  exploredTrace,
   methodText,
   sourcesOf,
 } from "./explore/exploration-trace.ts";

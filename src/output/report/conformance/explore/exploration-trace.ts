@@ -9,7 +9,7 @@ import type {
   TraceEffect,
   Violation,
 } from "../../../../conformance/explore/index.ts";
-import { count } from "../../text/numbers.ts";
+import { count, plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";
 import { requestParts, responseParts } from "./http-text.ts";
@@ -62,17 +62,25 @@ export function exploredTrace(outcome: ExploreOutcome, showPath: ShowPath): Expl
     return { ...trace, rows, title: "a run has not ended", origin: "repeating", end: [] };
   }
   if (outcome.verdict !== "violated") return undefined;
-  const { violation, steps, isShortest, seed, finalState } = outcome.counterexample;
-  const found = seed !== undefined ? `seed ${seed}` : isShortest ? "shortest" : "may not be the shortest";
+  const { violation, steps, finalState } = outcome.counterexample;
   return {
     ...traceOf(withIdleStretches(steps), violation.message, violation.source, style),
-    title: violationTitle(violation),
-    origin: outcome.mode === "replay" ? "replayed" : found,
+    title: violation.title ?? violationTitle(violation),
+    origin: originOf(outcome),
     end: Object.entries(finalState).map(
       ([name, value]) =>
         `${name} = ${valueText(value, outcome.nodes.includes(name) ? maxFinalResultWidth : maxFinalValueWidth)}`,
     ),
   };
+}
+
+function originOf({ mode, bounds, counterexample }: Extract<ExploreOutcome, { verdict: "violated" }>): string {
+  const { violation, isShortest, seed } = counterexample;
+  if (mode === "replay") return "replayed";
+  // A race between operations is not shortened.
+  if (violation.title && bounds.delays !== undefined) return `at most ${plural(bounds.delays, "delay")}`;
+  if (seed !== undefined) return `seed ${seed}`;
+  return isShortest ? "shortest" : "may not be the shortest";
 }
 
 const stepsBeforeProblem = 4;

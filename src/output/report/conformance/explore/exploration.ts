@@ -7,9 +7,8 @@ import { createPaint, type Paint } from "../../text/paint.ts";
 import { labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
-import { printedTrace } from "./case-trace.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
-import type { ExploredTrace } from "./exploration-trace.ts";
+import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";
 import { caseLines, casesText, comparisonNotes } from "./operation-notes.ts";
 
@@ -180,7 +179,7 @@ export function failureText(
   isTerminal: boolean,
 ): string | undefined {
   const { outcome, showPath } = exploration;
-  const trace = printedTrace(outcome, showPath);
+  const trace = briefTrace(outcome, showPath);
   const traceWidth = trace?.servers.size && !isTerminal ? Math.max(width, statementTableWidth) : width;
   return trace && traceLines(trace, exploration, paint, traceWidth).join("\n");
 }
