@@ -1,4 +1,5 @@
 /** The traces through the other clients and ORMs. */
 import { traceTests } from "../../integration/conformance/databases/traces.suite.ts";
+import { extendedSample } from "../../sample.ts";
 
-traceTests(["drizzle", "knex", "kysely", "pg", "postgres", "prisma", "sequelize"]);
+traceTests(extendedSample);

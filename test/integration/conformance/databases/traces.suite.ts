@@ -4,6 +4,7 @@ import { basename } from "node:path";
 import { expect, it } from "vitest";
 import { cached } from "../../../../src/base/source/index.ts";
 import { explorationData } from "../../../../src/output/view/conform/index.ts";
+import type { Sample } from "../../../sample.ts";
 import { outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
 import { expectDrawable } from "../../../unit/output/view/runs.ts";
 import { clientFile, startPostgres } from "./servers.ts";
@@ -51,7 +52,10 @@ const verbOf = (action: string) => /\w+/.exec(action.toLowerCase().replace("star
 const races = new Map<string, ReturnType<typeof failureOf>>();
 export const raceOf = (repository: string) => cached(races, repository, () => failureOf(bankSystem(repository)));
 
-export function traceTests(repositories: readonly string[]): void {
+export function traceTests(sample: Sample): void {
+  const repositories = sample.isExtended
+    ? ["drizzle", "knex", "kysely", "pg", "postgres", "prisma", "sequelize"]
+    : ["typeorm"];
   it.each(repositories)("a trace through %s has the user's lines, and a lane for each request", async (name) => {
     const { run, statementsOn, spans } = await raceOf(name);
     const lines = readFileSync(clientFile(`repositories/${name}.js`), "utf8").split("\n");

@@ -3,10 +3,11 @@ import { expect, it } from "vitest";
 import { explorationText } from "../../../../src/output/report/conformance/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { mermaid } from "../../../../src/output/view/run/index.ts";
+import { standardSample } from "../../../sample.ts";
 import { systemOf } from "./scripts.ts";
 import { bank, bankSystem, db, failureOf, raceOf, traceTests, withdraw } from "./traces.suite.ts";
 
-traceTests(["typeorm"]);
+traceTests(standardSample);
 
 it("draws a lock wait, with the lane that holds the lock, and fits in 80 columns", async () => {
   const { exploration, run, spans } = await raceOf("typeorm");
