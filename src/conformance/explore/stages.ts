@@ -31,6 +31,8 @@ export class Stages extends EnabledMoves {
   /** For each node that does not start at once, the nodes that may start with it. */
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
+  /** The last row before the first operation. */
+  #prepared: Row;
 
   constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
     super(system, settings);
@@ -38,6 +40,7 @@ export class Stages extends EnabledMoves {
     this.#system = system;
     this.#staging = staging;
     this.#runtime = runtime;
+    this.#prepared = system.newRow();
     this.#last = system.nodes.find(({ name }) => name === staging.last);
     this.#stages = [...staging.stages.map(nodesOf), ...(this.#last ? [[this.#last]] : [])];
     this.#operations = nodesOf(staging.operations);
@@ -59,15 +62,16 @@ export class Stages extends EnabledMoves {
     const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
     const isQuiet =
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
+    // All searches of a case must reach the same state before their first operation.
+    const isPreparing = !this.#operations.some((node) => this.#hasStarted(row, node));
     if (isQuiet && row[columns.paused] === 0 && next.some((node) => !started.includes(node))) {
+      if (isPreparing && next.some((node) => this.#operations.includes(node))) this.#prepared = row.slice();
       this.#replace(
         next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
         [],
       );
       return "running";
     }
-    // All searches of a case must reach the same state before their first operation.
-    const isPreparing = !this.#operations.some((node) => this.#hasStarted(row, node));
     const faults = this.moves.slice(this.regularCount, this.moveCount);
     const own = regular.filter((move) => !this.#isPackageTimer(row, move));
     const defersTimers = this.#staging.isSerial && !hasFaults(row) && own.some(({ owner }) => owner);
@@ -89,10 +93,10 @@ export class Stages extends EnabledMoves {
       return !node || node === this.#last || this.#operations.includes(node) ? system.viewIdOf(row, index) : [];
     });
     const indexOf = (name: string) => system.names.indexOf(name);
-    const expiringKeysOf = (store: string) => {
+    const expiriesOf = (store: string) => {
       const server = system.servers[indexOf(store)];
       const entries = server?.search.entries(server.stateOf(row[columns.actors + indexOf(store)]!), time) ?? [];
-      return entries.flatMap(({ name, expiresAt }) => (expiresAt === undefined ? [] : name));
+      return new Map(entries.flatMap(({ name, expiresAt }) => (expiresAt === undefined ? [] : [[name, expiresAt]])));
     };
     const judge = () =>
       this.#staging.judge({
@@ -100,8 +104,8 @@ export class Stages extends EnabledMoves {
         time,
         hasFaults: hasFaults(row),
         valueOf: (name) => system.viewOf(row, indexOf(name)),
-        initialValueOf: (store) => system.viewOf(system.newRow(), indexOf(store)),
-        expiringKeysOf,
+        initialValueOf: (store) => system.viewOf(this.#prepared, indexOf(store)),
+        expiriesOf,
       }) ?? null;
     return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;
   }

@@ -10,9 +10,10 @@ export interface RunEnd {
   readonly hasFaults: boolean;
   /** A store, or what a node has returned. */
   valueOf(name: string): unknown;
+  /** A store just before the first operation. All searches of a case have that state, with the same random values. */
   initialValueOf(store: string): unknown;
-  /** The keys of a server that have a time to live. */
-  expiringKeysOf(store: string): readonly string[];
+  /** The keys of a server that have a time to live, and when each expires, in milliseconds since 1970. */
+  expiriesOf(store: string): ReadonlyMap<string, number>;
 }
 
 export interface Staging {

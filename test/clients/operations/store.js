@@ -89,3 +89,15 @@ export async function refresh() {
   if (!(await cache.exists("page"))) await cache.del("page");
   return 200;
 }
+
+/** Keeps the time to live that it has read, and so can undo `extend`. */
+export async function save() {
+  const cache = openCache();
+  await cache.set("draft", "text", "EX", Math.max(60, await cache.ttl("draft")));
+  return 200;
+}
+
+export async function extend() {
+  await openCache().set("draft", "text", "EX", 86_400);
+  return 200;
+}

@@ -93,7 +93,7 @@ export function serviceStarter(manifest: object, isFile: IsFile, command: string
   ];
   const stores = [
     ...(postgres ? [{ name: "db", create: "postgres", variable: "DATABASE_URL" }] : []),
-    ...(redis ? [{ name: "cache", create: "redis", variable: "REDIS_URL" }] : []),
+    ...(redis ? [{ name: "kv", create: "redis", variable: "REDIS_URL" }] : []),
   ];
   const lines = [
     `// \`${command}\` runs every pair of the operations below, and reports outcomes that no serial order gives.`,
@@ -101,7 +101,7 @@ export function serviceStarter(manifest: object, isFile: IsFile, command: string
     ...(stores.length > 0 ? [`import { ${stores.map(({ create }) => create).join(", ")} } from "lockstep";`] : []),
     "",
     ...(postgres ? databaseLines(migration) : []),
-    ...(redis ? ["const cache = await redis();", ""] : []),
+    ...(redis ? ["const kv = await redis();", ""] : []),
     "const send = (method, path, body) =>",
     // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the text of a program
     '  fetch(`http://app${path}`, { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) });',

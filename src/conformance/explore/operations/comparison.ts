@@ -79,7 +79,7 @@ function nameLabels(sides: readonly Side[], tolerance: number): void {
     side.names = side.labels.map((label) => ("time" in label ? `time ${groups.get(label.time)}` : label.kind));
 }
 
-/** `initial` is the data at the start of both runs. */
+/** `initial` is the data before the operations of both runs. */
 export function compare(
   actual: RunOutcome,
   serial: RunOutcome,
@@ -102,7 +102,9 @@ export function compare(
     .surplus(own)
     .filter(({ entry, place }) => entry.kind === "cached" && !extra.some((one) => one.place === place));
   ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
-  other.entries = other.entries.filter((entry) => !absent.includes(entry));
+  const absentKeys = new Set(absent.map(({ entry }) => `${entry.owner}.${entry.keys}`));
+  const isAbsentExpiry = ({ kind, owner, keys }: Entry) => kind === "expiry" && absentKeys.has(`${owner}.${keys[0]}`);
+  other.entries = other.entries.filter((one) => !absent.includes(one) && !isAbsentExpiry(one.entry));
 
   for (let round = 0, nameCount = -1; ; round++) {
     const differences = differencesOf(own, other, round > 0);

@@ -27,7 +27,7 @@ const markerOf = (index: number): string => `\uFDD0${index}\uFDD1`;
 export const markers = /\uFDD0(\d+)\uFDD1/g;
 
 /** Shorter random values can be equal by chance. */
-const minTokenLength = 8;
+const minTokenLength = 6;
 
 export class GeneratedValues {
   readonly sequences: readonly Sequence[];

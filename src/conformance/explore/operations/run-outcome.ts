@@ -1,7 +1,6 @@
 /** Reads the outcome of a run from its last state: the data in all stores, and how each operation has ended. */
 import { cached } from "../../../base/source/index.ts";
 import { type ServerKind, serverOf } from "../../databases/index.ts";
-import { attempt } from "../runtime/index.ts";
 import type { RunEnd } from "../staging.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
@@ -14,8 +13,8 @@ export interface Entry {
   /** The table, or the keys that lead to the value. */
   readonly keys: readonly string[];
   readonly value: Tree;
-  /** `row` and `item` are one of several under the same keys. A `cached` entry may be absent. */
-  readonly kind: "row" | "item" | "cached" | "value" | "status";
+  /** `row` and `item` are one of several under the same keys. A `cached` entry may be absent, and its `expiry` with it. */
+  readonly kind: "row" | "item" | "cached" | "expiry" | "value" | "status";
   /** Equal for entries with the same data. */
   readonly key: string;
 }
@@ -42,10 +41,12 @@ const entryOf = (owner: string, keys: readonly string[], value: Tree, kind: Entr
   key: keyOf(treeOfEntry({ keys: [owner, ...keys], value })),
 });
 
+const expiryField = "(expiry)";
+
 const patternOf = (glob: string): RegExp =>
   new RegExp(`^${glob.replace(/[^\w*]/g, "\\$&").replaceAll("*", ".*")}$`, "s");
 
-/** Applications keep JSON in the strings of Redis. The id of a stream's entry is a time and a position. */
+/** The id of a stream's entry is a time and a position. */
 function treeOfRedis(value: unknown): Tree {
   if (Array.isArray(value))
     return new List(
@@ -53,8 +54,7 @@ function treeOfRedis(value: unknown): Tree {
       false,
     );
   if (typeof value === "object") return new Map(Object.entries(value!).map(([key, part]) => [key, treeOfRedis(part)]));
-  const json = /^[[{]/.test(String(value)) ? attempt((): unknown => JSON.parse(String(value))) : undefined;
-  return treeOfJson(json?.ok ? json.value : value);
+  return treeOfJson(value);
 }
 
 const statusOf = (result: OperationResult | undefined): Tree =>
@@ -78,7 +78,7 @@ export class OutcomeReader {
     this.#ignores = (given.ignore ?? []).map((glob) => [glob, patternOf(glob)]);
   }
 
-  /** The data at the start. It is known once an outcome has been read. */
+  /** The data before the first operation. It is known once an outcome has been read. */
   get initial(): readonly Entry[] {
     return this.#initial!;
   }
@@ -96,9 +96,16 @@ export class OutcomeReader {
     const results = new Map(nodes.map((name) => [name, end.valueOf(name) as OperationResult | undefined]));
     const entries = [
       ...stores.flatMap((name) => this.#entriesOf(name, end.valueOf(name), end)),
+      ...stores.flatMap((name) => this.#expiriesOf(name, end)),
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
     return { order, entries, results, time: end.time, hasFaults: end.hasFaults };
+  }
+
+  #expiriesOf(store: string, end: RunEnd): readonly Entry[] {
+    return [...end.expiriesOf(store)]
+      .filter(([key]) => !this.#ignoresPath(`${store}.${key}`) && !this.#ignoresPath(`${store}.${key}.${expiryField}`))
+      .map(([key, time]) => entryOf(store, [key, expiryField], time, "expiry"));
   }
 
   #resultEntriesOf(node: string, result: OperationResult | undefined, end: RunEnd): readonly Entry[] {
@@ -121,7 +128,7 @@ export class OutcomeReader {
     const tree = this.#pruned(kind ? convert(value) : this.#treeOf(value, store, end), store);
     // The fields of an object store are often maps.
     const depth = kind || Object.prototype.toString.call(value) === "[object Map]" ? 1 : 2;
-    const expiring = new Set(end.expiringKeysOf(store));
+    const expiring = end.expiriesOf(store);
     const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {
       if (part instanceof List && (kind === "postgres" || !part.isOrdered))
         return part.items.map((item) => entryOf(store, keys, item, kind === "postgres" ? "row" : "item"));

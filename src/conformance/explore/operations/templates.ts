@@ -49,6 +49,8 @@ const word = new RegExp(String.raw`${isoTime}|${uuid}|[A-Za-z\d]+|.`, "gs");
 
 export const isoTimeHole: Hole = { reason: "time", pattern: isoTime };
 export const randomHole: Hole = { reason: "random", pattern: ".+" };
+const separator = /([,;|\n])/;
+const itemHole: Hole = { reason: "random", pattern: "[^,;|\\n]+" };
 export const idHoleOf = (sequence: Sequence): Hole => ({ reason: "id", sequence, pattern: String.raw`\d+` });
 
 /** In milliseconds since 1970. A time without a zone is taken as UTC, which keeps its distance from others. */
@@ -83,16 +85,29 @@ export function templateOf(one: string | number, other: string | number, sequenc
     const hole = holeOf(String(one), String(other), sequences);
     return new Template([hole && hole.reason !== "random" ? hole : randomHole]);
   }
-  const [ones, others] = [wordsOf(one), wordsOf(String(other))];
-  const parts =
-    ones.length === others.length
-      ? ones.map((part, at) => (part === others[at] ? part : holeOf(part, others[at]!, sequences)))
-      : undefined;
-  if (parts?.every((part) => part !== undefined)) return new Template(parts);
-  // A token may contain any character, so all that lies between the common beginning and the common end is one hole.
+  const [ones, others] = [one.split(separator), String(other).split(separator)];
+  const whole = partsByWord(one, String(other), sequences);
+  if (whole || ones.length !== others.length) return new Template(whole ?? partsAround(randomHole, one, String(other)));
+  // A hole must not swallow an item of a list.
+  return new Template(
+    ones.flatMap((item, at) => partsByWord(item, others[at]!, sequences) ?? partsAround(itemHole, item, others[at]!)),
+  );
+}
+
+/** Undefined unless the texts have the same form, and each word that differs has a hole. */
+function partsByWord(one: string, other: string, sequences: readonly Sequence[]): (string | Hole)[] | undefined {
+  const [ones, others] = [wordsOf(one), wordsOf(other)];
+  if (ones.length !== others.length) return undefined;
+  const parts = ones.map((part, at) => (part === others[at] ? part : holeOf(part, others[at]!, sequences)));
+  return parts.every((part) => part !== undefined) ? parts : undefined;
+}
+
+/** A token may contain any punctuation, so all that lies between the common beginning and the common end is one hole. */
+function partsAround(hole: Hole, one: string, other: string): (string | Hole)[] {
+  const [ones, others] = [wordsOf(one), wordsOf(other)];
   const shorter = Math.min(ones.length, others.length) - 1;
   let [head, tail] = [0, 0];
   while (head < shorter && ones[head] === others[head]) head++;
   while (head + tail < shorter && ones.at(-1 - tail) === others.at(-1 - tail)) tail++;
-  return new Template([...ones.slice(0, head), randomHole, ...ones.slice(ones.length - tail)]);
+  return [...ones.slice(0, head), hole, ...ones.slice(ones.length - tail)];
 }

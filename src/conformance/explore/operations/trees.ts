@@ -43,8 +43,10 @@ export function leavesOf(tree: Tree): readonly Leaf[] {
   return tree instanceof List ? tree.items.flatMap(leavesOf) : [tree];
 }
 
-/** The tree of JSON data, whose arrays are ordered. */
+/** The tree of JSON data, whose arrays are ordered. Applications keep JSON in strings too, so those are parsed. */
 export function treeOfJson(json: unknown): Tree {
+  const parsed = typeof json === "string" && /^[[{]/.test(json) ? attempt((): unknown => JSON.parse(json)) : undefined;
+  if (parsed?.ok) return treeOfJson(parsed.value);
   if (Array.isArray(json)) return new List(Array.from(json, treeOfJson), true);
   if (typeof json !== "object" || json === null) return json as Leaf;
   return new Map(Object.entries(json).map(([key, part]) => [key, treeOfJson(part)]));
@@ -92,7 +94,7 @@ export function treeOfValue(
   }
 
   function read(value: unknown, path: string): Tree {
-    if (typeof value === "string" || typeof value === "boolean" || Number.isFinite(value)) return value as Leaf;
+    if (typeof value === "string" || typeof value === "boolean" || Number.isFinite(value)) return treeOfJson(value);
     if (value === undefined || value === null || typeof value === "function" || above.has(value)) return null;
     if (typeof value !== "object") return String(value);
     if (types.isDate(value)) return value.toJSON();

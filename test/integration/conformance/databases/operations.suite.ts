@@ -77,6 +77,10 @@ export function operationTests(sample: Sample): void {
 
   if (!sample.isExtended) return;
 
+  it("compares the expiry of a key", async () => {
+    expect((await caseOf(["save", "extend"])).race.differences).toMatchObject([{ path: 'cache.draft["(expiry)"]' }]);
+  });
+
   it("compares a reference by the row that it refers to", async () => {
     expect((await caseOf(["reply", "reply"])).race.differences.map(({ path }) => path)).toContain("db.replies");
   });

@@ -1,5 +1,5 @@
 /** The option `operations`, with object stores and services in memory. */
-import { randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../../src/index.ts";
 import { outcomeOf, sleep } from "../../../unit/conformance/explore/outcomes.ts";
@@ -315,4 +315,24 @@ it.each([
   [{ operations: undefined, nodes: { increment }, bodies: true }, "`bodies` needs `operations`"],
 ])("refuses %j", async (options, message) => {
   await expect(explore({ ...counter, ...options } as never)).rejects.toThrow(message);
+});
+
+describe("generated values do not hide", () => {
+  const token = () => randomBytes(16).toString("base64url");
+  const raceOf = async (options: object) => (await outcomeOf(options)).operations.cases[0].race;
+
+  it("an old value from `prepare` that is written back", async () => {
+    const rotate = ({ db }) => db.set("key", token());
+    const rename = async ({ db }) => db.set("key", await db.get("key"));
+    const options = { stores: { db: new Map() }, prepare: rotate, operations: { rotate, rename } };
+    expect(await raceOf({ ...options, case: ["rotate", "rename"] })).toBeDefined();
+  });
+
+  it.each([
+    ["JSON", (text = "[]") => JSON.stringify([...JSON.parse(text), { id: token() }])],
+    ["a list with commas", (text?: string) => [text ?? [], token()].flat().join()],
+  ])("an item that is lost from %s", async (_, append) => {
+    const add = async ({ db }) => db.set("cart", append(await db.get("cart")));
+    expect(await raceOf({ stores: { db: new Map() }, operations: { add } })).toBeDefined();
+  });
 });

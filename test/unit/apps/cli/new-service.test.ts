@@ -31,8 +31,8 @@ it("finds the stores, the migration script and the source of the entry point", a
   expect(exit).toBe(0);
   for (const part of [
     'execSync("npm run migration:run"',
-    "stores: { db, cache }",
-    "REDIS_URL: cache.url",
+    "stores: { db, kv }",
+    "REDIS_URL: kv.url",
     'load("./src/main.ts"',
   ])
     expect(file).toContain(part);
