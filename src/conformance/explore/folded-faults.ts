@@ -15,7 +15,7 @@ export interface FoldedFault<Item> {
 
 export class FoldedFaults<Item> {
   readonly #maxPause: number;
-  readonly #faults: FoldedFault<Item>[] = [];
+  #faults: FoldedFault<Item>[] = [];
 
   constructor(maxPause: number) {
     this.#maxPause = maxPause;
@@ -31,12 +31,18 @@ export class FoldedFaults<Item> {
    * and the latest of each other fault.
    */
   take(time: number): readonly Item[] {
-    const chosen = new Map<string, Item>();
-    for (const { item, move, time: start, place } of this.#faults) {
-      const key = `${move.kind} ${move.argument} ${move.owner?.index} ${move.ending?.suffix} ${place}`;
-      if (move.kind !== "freeze" || (start + this.#maxPause >= time && !chosen.has(key))) chosen.set(key, item);
+    const chosen = new Map<string, FoldedFault<Item>>();
+    const current = this.#faults.filter(
+      ({ move, time: start }) => move.kind !== "freeze" || start + this.#maxPause >= time,
+    );
+    for (const fault of current) {
+      const { kind, argument, owner, ending } = fault.move;
+      const key = `${kind} ${argument} ${owner?.index} ${ending?.suffix} ${fault.place}`;
+      if (kind !== "freeze" || !chosen.has(key)) chosen.set(key, fault);
     }
-    this.#faults.length = 0;
-    return [...chosen.values()];
+    const taken = new Set(chosen.values());
+    // A later round may need a later pause, once the chosen ones have ended.
+    this.#faults = current.filter((fault) => fault.move.kind === "freeze" && !taken.has(fault));
+    return Array.from(taken, ({ item }) => item);
   }
 }

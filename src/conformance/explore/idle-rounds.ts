@@ -65,6 +65,8 @@ export function stretchAfter(system: System, stretch: Stretch, steps: readonly S
     hasChanges ||= isChange;
     isSignificant ||= (isChange && !mayBeHousekeeping) || isDisturbed(step) || changesResult(system, step);
   }
+  // Polls that meet for the first time may race, also if they only write timestamps.
+  signatures.push(String(signatures.filter((_, at) => steps[at]!.move.kind === "timer").sort()));
   if (isSignificant)
     return { ...firstStretch, idleSteps: stretch.idleSteps, since: system.timeOf(steps.at(-1)!.after) };
   if (hasChanges || signatures.some((signature) => !stretch.signatures.has(signature))) {
@@ -110,7 +112,7 @@ export function signatureOf(system: System, step: Step, isUsers: boolean): strin
   return `${head} ${reply.isBlocked} ${isUsers ? exchange : exchange.replace(/\d[\d.]*/g, "0")}`;
 }
 
-/** A timer of the user's polls only if it makes a call. One that does not probably counts something in memory. */
+/** A timer polls only if it makes a call. One that does not may count its ticks, or wait for a certain second. */
 function timerCountsAfter(
   system: System,
   stretch: Stretch,
@@ -122,7 +124,7 @@ function timerCountsAfter(
     const node = (move.kind === "arrive" && system.nodeAt(move.call!.target)) || move.owner;
     if (!node) continue;
     const value = system.valueOf(before, node);
-    if (move.kind === "timer" && (isPackageTimer(value, move.argument) || effects.some(({ kind }) => kind === "call")))
+    if (move.kind === "timer" && effects.some(({ kind }) => kind === "call"))
       count(polled, timerKey(node, value, move.argument));
     for (const effect of effects) if (effect.kind === "clearTimer") count(cleared, timerKey(node, value, effect.timer));
   }

@@ -13,6 +13,9 @@ export type TimerOutlook = "nothing" | "closes" | "work";
 /** Periodic timers count as idle after this many rounds without an effect. */
 export const idleRounds = 40;
 
+/** Before `until`, up to this many timers are fired, so that a scheduler that ticks each second reaches its job. */
+const maxTimersBeforeUntil = 4000;
+
 export class IdleTimers {
   /** The nodes whose periodic timers were assumed to stay idle. */
   readonly assumed = new Set<string>();
@@ -24,6 +27,12 @@ export class IdleTimers {
   readonly #workingTimers = new Set<string>();
   readonly #outlooks = new Map<ColumnValue, TimerOutlook>();
 
+  readonly #until: number;
+
+  constructor(until: number) {
+    this.#until = until;
+  }
+
   isKnownToPoll(node: NodeColumn, value: ColumnValue): boolean {
     return (
       this.expectsPolls && value.loop.timers.some(({ timer }) => this.#workingTimers.has(timerKey(node, value, timer)))
@@ -31,18 +40,32 @@ export class IdleTimers {
   }
 
   outlookOf(node: NodeColumn, value: ColumnValue): TimerOutlook {
-    return cached(this.#outlooks, value, () => this.#lookAhead(node, value));
+    return cached(this.#outlooks, value, () => {
+      const passed: ColumnValue[] = [];
+      const outlook = this.#lookAhead(node, value, passed);
+      if (outlook === "work") for (const one of passed) this.#outlooks.set(one, outlook);
+      return outlook;
+    });
   }
 
-  #lookAhead(node: NodeColumn, start: ColumnValue): TimerOutlook {
+  /** Appends the values in which a timer is due before `until` to `passed`. */
+  #lookAhead(node: NodeColumn, start: ColumnValue, passed: ColumnValue[]): TimerOutlook {
     let outlook: TimerOutlook = "nothing";
     let now = Number.NEGATIVE_INFINITY;
     for (let [value, fired] = [start, 0]; ; fired++) {
       const { timers, immediates, tasks } = value.loop;
       if (timers.length + immediates.length + tasks.length === 0) return outlook;
       const isPackages = value.state.timers.every(({ site }) => site.isInPackage);
-      if (!isPackages || tasks.length > 0 || start.loop.immediates.length > 0 || fired > 25 * idleRounds) return "work";
-      const untested = timers.find(({ delay }) => now - start.due < idleRounds * (delay || 1));
+      if (
+        !isPackages ||
+        tasks.length > 0 ||
+        start.loop.immediates.length > 0 ||
+        fired - passed.length > 25 * idleRounds
+      )
+        return "work";
+      const isDue = Number.isFinite(this.#until) && value.due <= this.#until && passed.length < maxTimersBeforeUntil;
+      if (isDue) passed.push(value);
+      const untested = isDue ? timers[0] : timers.find(({ delay }) => now - start.due < idleRounds * (delay || 1));
       if (immediates.length === 0 && !untested) {
         this.assumed.add(node.name);
         return outlook;

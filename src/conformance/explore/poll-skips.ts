@@ -50,7 +50,9 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
     isLong || (stretch.idleRounds >= skipsAfter.packageRounds && now - stretch.since >= skipsAfter.packageMs);
   if (!mayBegin || stretch.last !== "idle" || now < stretch.skipsFrom || !Number.isFinite(horizon))
     return { moves: [], stretch };
-  const span = Math.min(maxSkipMs, now - stretch.since);
+  // No pause can begin within a skip. So skips are much shorter than a pause, and a round lies between two of them.
+  const mayPause = row[columns.pause]! < (settings.faults.pause ?? 0);
+  const span = Math.min(maxSkipMs, now - stretch.since, mayPause ? settings.maxPause / 10 : maxSkipMs);
   const timers = system.nodes.flatMap((node) => {
     const value = system.valueOf(row, node);
     const isPaused = system.pauses.startOf(row, node.index) !== undefined;
@@ -65,18 +67,12 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
       return { node: node.index, timer, due, delay, isUsers, polls, isTimeout };
     });
   });
-  const others = timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due));
-  // The longest pause before another timer must be able to begin in a poll (see `folded-faults.ts`).
-  const period = Math.max(...timers.flatMap(({ delay, polls }) => (polls ? delay : [])));
-  const mayPause = row[columns.pause]! < (settings.faults.pause ?? 0);
-  const pauseStarts = [horizon, ...others].flatMap((due) => (mayPause ? due - settings.maxPause : []));
   const end = Math.min(
-    ...pauseStarts.filter((time) => time > now - 2 * period),
     horizon,
     now + span,
     system.scheduling?.dueAfter(row, now) ?? horizon,
     system.scheduling?.expiryAfter(row, now) ?? horizon,
-    ...others,
+    ...timers.flatMap(({ due, polls, isTimeout }) => (polls || isTimeout ? [] : due)),
   );
   const moved = timers
     .map((timer) => ({ ...timer, by: (Math.ceil((end - timer.due) / timer.delay) - 1) * timer.delay }))
@@ -96,7 +92,7 @@ export function skipFrom(checked: CheckedSystem, settings: Settings, row: Row, s
   }
   checked.polling.hasSkipped = true;
   checked.polling.hasSkippedUserPolls ||= moved.some(({ isUsers }) => isUsers);
-  return after;
+  return mayPause ? { ...after, stretch: { ...after.stretch, skipsFrom: end } } : after;
 }
 
 /** Takes a skip, and the rounds up to the time `end`. Undefined if one of them is not idle, or fails. */

@@ -9,12 +9,13 @@ import { isClose, type ServerTable } from "./servers/index.ts";
 const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
 
 export class ServerScheduling {
-  readonly idleTimers = new IdleTimers();
+  readonly idleTimers: IdleTimers;
   readonly #servers: readonly (ServerTable | undefined)[];
   readonly #nodes: readonly NodeColumn[];
 
   /** `servers` has an item for each store. */
-  constructor(servers: readonly (ServerTable | undefined)[], nodes: readonly NodeColumn[]) {
+  constructor(servers: readonly (ServerTable | undefined)[], nodes: readonly NodeColumn[], until: number) {
+    this.idleTimers = new IdleTimers(until);
     this.#servers = servers;
     this.#nodes = nodes;
   }

@@ -168,7 +168,7 @@ export class System {
       });
       return new NodeColumn(name, table, setting);
     });
-    this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes) : undefined;
+    this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes, settings.until) : undefined;
     this.outages = new Outages(this.servers, this.nodes, settings.refusals);
     this.pauses = new Pauses(this.servers, this.nodes, settings);
     this.clock = new Clock(this.nodes, {

@@ -20,3 +20,9 @@ export async function charge(url) {
     await sleep(1000);
   }
 }
+
+/** Like node-cron, it looks at the clock each second. */
+export function schedule(url) {
+  const redis = new Redis(url);
+  interval(1000).subscribe(() => performance.now() === 300_000 && redis.incr("n"));
+}

@@ -31,6 +31,11 @@ it("skips no write that a package's timer causes", async () => {
   expect((await explore({ ...(await systemOf("count")), until: 400_000, atUntil })).verdict).toBe("holds");
 });
 
+it("runs a package's timer that does its first work long after the start", async () => {
+  const search = explore({ ...(await systemOf("schedule")), until: 310_000, always: ({ cache }) => !cache.n });
+  await expect(search).rejects.toThrow("`always` fails");
+});
+
 it("shows the user's statements in a folded trace, also if one line sends them all", async () => {
   const always = ({ cache }) => cache.charges !== "2";
   const search = explore({ ...(await systemOf("charge")), faults: { crash: 1 }, until: 20_000, always });

@@ -88,7 +88,11 @@ describe("a renewed lease is free when a rival asks once", () => {
         const token = await queue.claim().catch(() => 1);
         setInterval(() => queue.renew(token).catch(() => {}), renewal);
       },
-      rival: ({ queue }) => sleep(time).then(() => queue.claim().catch(() => 0)),
+      async rival({ queue }) {
+        // This round ends the idle stretch too, but a pause that is chosen for it ends too early.
+        await sleep(time - 4000).then(() => queue.renew(0).catch(() => {}));
+        await sleep(4000).then(() => queue.claim().catch(() => 0));
+      },
     },
     until: time + 30_000,
     delays: 0,
@@ -105,6 +109,19 @@ describe("a renewed lease is free when a rival asks once", () => {
     const { steps } = await counterexampleOf({ ...system(62_500, 4000), faults: { fail: 1 } });
     expect(steps.find(({ event }) => event.kind === "fail").time).toBe(60_000);
   });
+});
+
+it("delays two heartbeats when they first meet", async () => {
+  const beat =
+    (ms: number) =>
+    async ({ db }, name: string) => {
+      for (await sleep(ms / 2); ; await sleep(ms))
+        await db.set("beats", { ...(await db.get("beats")), [name]: Date.now() });
+    };
+  const always = ({ db }) => Object.values(db.get("beats")).every((time) => Date.now() - Number(time) <= 11_000);
+  const options = { stores: { db: new Map([["beats", {}]]) }, nodes: { a: beat(7000), b: beat(11_000) }, always };
+  const { steps } = await counterexampleOf({ ...options, until: 60_000, delays: 1, reduce: true });
+  expect(steps.at(-1).time).toBeGreaterThan(38_500);
 });
 
 it("shows a timer in a folded trace that changes only its node's memory", async () => {
