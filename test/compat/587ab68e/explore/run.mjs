@@ -15,7 +15,7 @@ for (const [name, system] of Object.entries(await import(`./${process.argv[2]}`)
   outcomes[name] = {
     saved: await outcomeOf({ ...system, replay: `failures/${name}.json` }),
     savedFromSeed: await outcomeOf({ ...system, replay: `failures/${name}.seeded.json` }),
-    seedsFrom1: await outcomeOf({ ...system, seeds: 300 }),
+    seedsFrom1: await outcomeOf({ ...system, seeds: Array.from({ length: 300 }, (_, index) => 1 + index) }),
     seedsFrom500: await outcomeOf({ ...system, seeds: Array.from({ length: 300 }, (_, index) => 500 + index) }),
   };
 console.log(JSON.stringify(outcomes));
