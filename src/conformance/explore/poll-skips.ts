@@ -104,7 +104,7 @@ function idleMovesAfter(
   end: number,
 ): Skip | undefined {
   const { system } = checked;
-  const moves: NodeMove[] = [];
+  const [moves, rows] = [[] as NodeMove[], [] as Row[]];
   let [row, stretch, round] = [start, first, [] as Step[]];
   try {
     for (let move: NodeMove | undefined = skip; moves.length < maxStepsAfterSkip; ) {
@@ -113,7 +113,9 @@ function idleMovesAfter(
       moves.push(move!);
       if (move !== skip) round.push(lastStepOf(system, row, move!, after));
       row = after;
-      if (checked.examine(row)) return undefined;
+      if (row[columns.violation] !== 0) return undefined;
+      rows.push(row);
+      system.enabled.list(row);
       const enabled = system.enabled.moves.slice(0, system.enabled.regularCount);
       move =
         enabled.find(({ owner, kind }) => owner && kind !== "timer") ?? enabled.find(({ kind }) => kind !== "resume");
@@ -121,7 +123,9 @@ function idleMovesAfter(
       stretch = stretchAfter(system, stretch, round);
       round = [];
       if (stretch.last !== "idle") return undefined;
-      if (!move || system.timeOf(row) >= end) return { moves, stretch };
+      // A poll that finds something runs too late after a skip, so the conditions must see only idle rounds.
+      if (!move || system.timeOf(row) >= end)
+        return rows.some((one) => checked.examine(one)) ? undefined : { moves, stretch };
     }
   } catch (problem) {
     // If the run without the skip has the same problem, the search meets it there.
