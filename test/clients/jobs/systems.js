@@ -9,10 +9,14 @@ export const queues = {
   graphileWorker: { until: 4.25 * 3_600_000, migrate: graphileWorker.migrate },
 };
 
+const always = ({ bank }) => bank.charges <= 1;
+const atUntil = ({ db, bank }) => bank.charges === db.orders.length;
+
+/** The double charge has no outbox, which could add the job twice. So it needs the queue to deliver the job again. */
 export const variants = {
-  "double charge": { handler: "checksFirst", placement: "outbox", always: ({ bank }) => bank.charges <= 1 },
-  "lost job": { handler: "idempotent", placement: "afterCommit" },
-  fixed: { handler: "idempotent", placement: "outbox" },
+  "double charge": { handler: "checksFirst", placement: "afterCommit", conditions: { always } },
+  "lost job": { handler: "idempotent", placement: "afterCommit", conditions: { atUntil } },
+  fixed: { handler: "idempotent", placement: "outbox", conditions: { always, atUntil } },
 };
 
 const bank = {
@@ -34,7 +38,7 @@ const bank = {
 /** `postgres` and `redis` start a private server. */
 export async function jobSystem(queue, variant, { postgres, redis }) {
   const { until, usesRedis, migrate } = queues[queue];
-  const { handler, placement, always } = variants[variant];
+  const { handler, placement, conditions } = variants[variant];
   const db = await postgres(async (url) => {
     await migrate?.(url);
     const client = new pg.Client(url);
@@ -51,7 +55,6 @@ export async function jobSystem(queue, variant, { postgres, redis }) {
     faults: { crash: 1 },
     delays: 0,
     until,
-    always,
-    atUntil: ({ db, bank }) => bank.charges === db.orders.length,
+    ...conditions,
   };
 }

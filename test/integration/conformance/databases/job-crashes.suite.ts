@@ -16,6 +16,7 @@ export function jobCrashTests(sample: Sample): void {
       const system = await systemOf(queue, "double charge");
       const { outcome, message, replay } = await failureOf(system);
       expect(outcome.counterexample.violation.kind).toBe("always");
+      expect(message).toContain("idle steps");
       expect(rowsIn(message)).toBeLessThanOrEqual(35);
       expect((await failureOf({ ...system, replay })).outcome.counterexample.violation.kind).toBe("always");
     });
