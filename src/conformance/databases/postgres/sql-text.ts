@@ -184,7 +184,7 @@ export const refusalOf = (sql: string): string | undefined => findAll(sql, refus
 
 /**
  * A direct call, such as `date_in('today')`, bypasses the input function of `dynamic-sql.ts`. An application's own function
- * of that name is told apart by its schema or by the number of its arguments.
+ * of that name is distinguished by its schema or by its number of arguments.
  */
 function callsTimeInput(tokens: readonly Token[], at: number): boolean {
   const name = nameOf(tokens[at]);
