@@ -4,10 +4,11 @@ import { EnabledMoves, type Progress, type SystemParts } from "./enabled-moves.t
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Violation } from "./outcome.ts";
-import { columns, faultNames, type Row } from "./rows.ts";
+import { columns, faultsIn, type Row } from "./rows.ts";
 import type { Runtime } from "./runtime/index.ts";
 import type { ServerTable } from "./servers/index.ts";
 import type { Staging } from "./staging.ts";
+import { isPackageTimer } from "./timer-keys.ts";
 
 interface StagedSystem extends SystemParts {
   readonly names: readonly string[];
@@ -18,7 +19,7 @@ interface StagedSystem extends SystemParts {
   viewIdOf(row: Row, index: number): number;
 }
 
-const hasFaults = (row: Row): boolean => faultNames.some((fault) => row[columns[fault]]! > 0);
+const hasFaults = (row: Row): boolean => faultsIn(row) > 0;
 
 export class Stages extends EnabledMoves {
   readonly #system: StagedSystem;
@@ -73,7 +74,9 @@ export class Stages extends EnabledMoves {
       return "running";
     }
     const faults = this.moves.slice(this.regularCount, this.moveCount);
-    const own = regular.filter((move) => !this.#isPackageTimer(row, move));
+    const own = regular.filter(
+      ({ kind, owner, argument }) => kind !== "timer" || !isPackageTimer(this.#system.valueOf(row, owner!), argument),
+    );
     const defersTimers = this.#staging.isSerial && !hasFaults(row) && own.some(({ owner }) => owner);
     if (isPreparing) this.#replace(regular.slice(0, 1), []);
     else
@@ -114,13 +117,6 @@ export class Stages extends EnabledMoves {
     this.moves.splice(0, this.moves.length, ...regular, ...faults);
     this.regularCount = regular.length;
     this.moveCount = this.moves.length;
-  }
-
-  #isPackageTimer(row: Row, { kind, owner, argument }: NodeMove): boolean {
-    if (kind !== "timer") return false;
-    return this.#system
-      .valueOf(row, owner!)
-      .state.timers.some(({ timer, site }) => timer === argument && site.isInPackage);
   }
 
   #hasStarted(row: Row, node: NodeColumn): boolean {
