@@ -686,6 +686,11 @@ export interface SimulateResult extends Assumptions {
   readonly operations: number;
   /** Every cluster size, starting with the protocol's own. Like `checks`, the property is not enumerable. */
   readonly sizes?: readonly SimulatedSize[];
+  /**
+   * The model's actions that no run took, such as `Server.on Join`. Absent if no run was validated against the model.
+   * The property is not enumerable.
+   */
+  readonly neverTaken?: readonly string[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */

@@ -1,4 +1,5 @@
 /** Names actions, and says why one is not enabled, in the same words for logs and for explored code. */
+import { spanText } from "../../base/source/index.ts";
 import type { Label, Refusal, Value } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 
@@ -19,6 +20,26 @@ export const faultActionKinds: ReadonlySet<Action["kind"]> = new Set([
 
 /** Returns a name such as `Server.timeout` or `restart`. */
 export const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
+
+/** The maximum number of characters shown of a guard. */
+const maxGuardLength = 40;
+
+/**
+ * Names the actions that were not taken, except faults. Actions that share a name are counted separately, and
+ * distinguished by their guards.
+ */
+export function untakenActionNames(actions: readonly Action[], isTaken: (action: Action) => boolean): string[] {
+  const takenNames = new Set(actions.filter(isTaken).map(actionName));
+  const names = actions.flatMap((action) => {
+    if (faultActionKinds.has(action.kind) || isTaken(action)) return [];
+    const name = actionName(action);
+    if (!takenNames.has(name)) return [name];
+    const guard = action.guard && spanText(action.guard.span).replace(/\s+/g, " ");
+    if (guard === undefined) return [`${name} without a guard`];
+    return [`${name} when ${guard.length > maxGuardLength ? `${guard.slice(0, maxGuardLength - 1)}…` : guard}`];
+  });
+  return [...new Set(names)];
+}
 
 /** For example, `s1: vote(c2)`. */
 export function labelText({ self, action, parameters }: Label, show: Show): string {

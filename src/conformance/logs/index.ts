@@ -1,6 +1,6 @@
 /** Trace validation: checks the log of a running system against a model. */
 
-export { actionName, faultActionKinds, labelText, refusalLines } from "./action-text.ts";
+export { actionName, faultActionKinds, labelText, refusalLines, untakenActionNames } from "./action-text.ts";
 export type { Advice } from "./advisor.ts";
 export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";

@@ -47,6 +47,8 @@ export interface CampaignResult extends Readonly<RunTotals> {
   readonly sizes: readonly SizeResult[];
   /** Which runs were to be validated. Undefined if the model checks every step as the runs go. */
   readonly validation: ValidationMode | undefined;
+  /** The model's actions that no run took at any size. Undefined if no run was matched with the model. */
+  readonly neverTaken: readonly string[] | undefined;
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
@@ -90,6 +92,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const ran = await runner.run(runBatches(own, others, campaign), progress);
   const simulators = started().map((runs) => runs.simulator);
   const warnings = simulators.flatMap((one) => one.warnings());
+  const isMatched = simulator.isModelDriven || started().some(({ totals }) => totals.validated.events > 0);
   const result: CampaignResult = {
     ...own.totals,
     scope: simulator.scope,
@@ -99,6 +102,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
       ...(runs?.totals ?? emptyTotals()),
       skipped,
     })),
+    neverTaken: isMatched ? simulator.neverTaken(new Set(started().flatMap(({ taken }) => [...taken]))) : undefined,
     warnings: warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at),
     merged: sumOfMergedStates(simulators.flatMap((one) => one.merged?.() ?? [])),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),

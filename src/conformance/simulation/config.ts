@@ -35,6 +35,7 @@ import { enabledFaultsOf } from "./enabled-faults.ts";
 import { createRandom } from "./random.ts";
 import { runOnce, type SimulationConfig } from "./run.ts";
 import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
+import { actionKeysByInput } from "./taken-actions.ts";
 import type { ValidationSetup } from "./trace-validator.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
 
@@ -135,6 +136,7 @@ export function createSimulationConfig(
     scale: 1,
     queues: new Map(queues),
     inputs: inputsOf(protocol, model),
+    actionKeys: new Map(nodes.map(({ me }) => [me.name, actionKeysByInput(model, me)])),
     parameters: parametersOf(model),
     header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
     // Client messages are unordered and do not say which process of a node they are for.

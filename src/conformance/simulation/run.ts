@@ -57,6 +57,8 @@ export interface SimulationConfig {
   readonly queues: ReadonlyMap<string, string>;
   /** The inputs that a node may receive at any time. Used if the protocol has no workload. */
   readonly inputs: (node: string) => readonly TypedData[];
+  /** For each node, the keys of the actions that its input types stand for. */
+  readonly actionKeys: ReadonlyMap<string, ReadonlyMap<string, string>>;
   readonly header: HeaderLine;
   /** Whether clients are processes in the model, and therefore appear in traces. */
   readonly tracesClients: boolean;
@@ -87,6 +89,8 @@ export interface SimulatedRun {
   /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
   readonly expectsAnswer: boolean;
   readonly isAnswered: boolean;
+  /** The keys of the actions that honest nodes evidently took. */
+  readonly taken: readonly string[];
   readonly eventLog: EventLog;
   /** The number of calls into the implementation. */
   readonly steps: number;
@@ -142,6 +146,7 @@ class Simulation implements NodeEnvironment {
   /** The number of the event that sent the reply being delivered to a client. */
   #replyCause: number | undefined;
   readonly #downFor = new Map<string, number>();
+  readonly #taken = new Set<string>();
   #steps = 0;
   #atOnce = { time: -1, steps: 0 };
   #longestWait = 0;
@@ -261,6 +266,7 @@ class Simulation implements NodeEnvironment {
       isActive: this.#isActive,
       expectsAnswer: this.#clients.expectsAnswer,
       isAnswered: this.#clients.isAnswered,
+      taken: [...this.#taken],
       eventLog: this.#eventLog,
       steps: this.#steps,
       operations: this.#operations.filter(({ line }) => line.operation === "invoke").length,
@@ -321,7 +327,12 @@ class Simulation implements NodeEnvironment {
     const { what, sent, number } = event;
     if (what.kind !== "step" || this.#isByzantine(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
-    this.#isActive ||= sent.length > 0 || hasEffect(what.call);
+    const action = this.#config.actionKeys.get(node.name)?.get(what.call.input.type);
+    const isNew = action !== undefined && !this.#taken.has(action);
+    if ((isNew || !this.#isActive) && (sent.length > 0 || hasEffect(what.call))) {
+      this.#isActive = true;
+      if (isNew) this.#taken.add(action);
+    }
     this.#checker.stepped(what.call, number);
   }
 

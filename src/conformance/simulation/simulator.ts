@@ -22,6 +22,7 @@ import { type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
 import { withoutFaults } from "./run-plan.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
+import { neverTakenIn } from "./taken-actions.ts";
 import { TraceValidator, type TraceVerdict } from "./trace-validator.ts";
 import type { Candidate } from "./validation-sample.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
@@ -40,7 +41,7 @@ export interface SimulatedFailure {
 
 /** The result of one seed. */
 export interface Attempt
-  extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
+  extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive" | "taken">,
     Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isUnfinished" | "expectsAnswer" | "isAnswered">> {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
@@ -82,6 +83,8 @@ export interface Simulator {
   /** Features of the model or the definition that the runs do not cover. */
   readonly missing: readonly string[];
   readonly scope: SimulationScope;
+  /** Names the model's actions that runs can take, but whose keys are not in `taken`. */
+  neverTaken(taken: ReadonlySet<string>): readonly string[];
   /** Calls of clocks, random sources and timers in the runs so far. */
   warnings(): readonly CodeWarning[];
   /** The states that the runs so far have merged. Only model-driven runs do. */
@@ -108,7 +111,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const isPromised =
     !protocol.linearizable || evaluateRule("linearizable", protocol.linearizable, parameters) !== false;
   const runs = isModelDriven(protocol, models)
-    ? modelDrivenRuns(setUpModelWalk(protocol, models))
+    ? modelDrivenRuns(setUpModelWalk(protocol, models), models)
     : standaloneRuns(protocol, models);
   const scope = {
     hasGoal: protocol.goal !== undefined,
@@ -131,8 +134,12 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
   const validator = models.validation && new TraceValidator(models.validation, implemented, protocol.maxMatchStates);
+  const unseen = models.model.processes
+    .filter(({ members }) => !config.tracesClients && !members.some((member) => implemented.has(member)))
+    .map(({ name }) => name);
   return {
     isModelDriven: false,
+    neverTaken: (taken) => neverTakenIn(models.model, taken, unseen),
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {
       if (config.silentPilot) return attemptOfRun(config, config.silentPilot.seed, config.silentPilot.run);
@@ -212,7 +219,7 @@ function summaryOf(config: SimulationConfig, seed: number, { eventLog }: Simulat
   return { events: eventLog.last, kinds: stepKindsOf(eventLog, end) };
 }
 
-function modelDrivenRuns(play: WalkSetup): Runs {
+function modelDrivenRuns(play: WalkSetup, { model }: Models): Runs {
   function* start(seed: number): Pausable<Attempt> {
     return attemptOfWalk(play, seed, yield* new ModelWalk(play).walkRandomly(seed));
   }
@@ -220,6 +227,7 @@ function modelDrivenRuns(play: WalkSetup): Runs {
   return {
     isModelDriven: true,
     missing: play.protocol.goal ? ["goal"] : [],
+    neverTaken: (taken) => neverTakenIn(model, taken),
     start,
     startWithoutFaults: start,
     merged: () => mergedStatesOf(play.sides.nodes),
@@ -227,8 +235,8 @@ function modelDrivenRuns(play: WalkSetup): Runs {
 }
 
 function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
-  const { steps, isActive, violation, matchLimit } = first;
-  const attempt = { steps, isActive, operations: 0, matchLimit, isCutShort: matchLimit !== undefined };
+  const { steps, isActive, violation, matchLimit, taken } = first;
+  const attempt = { steps, isActive, taken, operations: 0, matchLimit, isCutShort: matchLimit !== undefined };
   if (!violation) return attempt;
   const failureOf = (found: WalkOutcome, explain: typeof explainDivergence): SimulatedFailure => {
     const walk = explain(found.divergence!, play.sides.nodes, play.sides.model);

@@ -61,6 +61,8 @@ type Failure = Attempt["failure"];
 export class SizeRuns {
   readonly simulator: Simulator;
   readonly totals: RunTotals = emptyTotals();
+  /** The keys of the model's actions that the runs took. */
+  readonly taken = new Set<string>();
   /** The run in progress, for the report of a campaign that had to be terminated. */
   current: { readonly seed: number; readonly isValidation: boolean } | undefined;
   readonly #from: number;
@@ -101,6 +103,7 @@ export class SizeRuns {
       if (attempt.isUnfinished) totals.unfinishedSeeds.push(seed);
       totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
+      for (const key of attempt.taken) this.taken.add(key);
       if (attempt.failure) return attempt.failure;
       if (this.#mode !== "none" && attempt.summary && !attempt.isCutShort)
         this.#candidates.push({ seed, ...attempt.summary() });
@@ -152,6 +155,7 @@ export class SizeRuns {
       if (verdict.kind === "accepted") {
         validated.seeds.push(seed);
         validated.events += verdict.events;
+        for (const key of verdict.taken) this.taken.add(key);
       } else if (verdict.kind !== "violated") validated[verdict.kind].push({ seed, reason: verdict.reason });
       return failure;
     }

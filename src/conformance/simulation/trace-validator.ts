@@ -11,12 +11,14 @@ import {
   defaultLimits,
   verdictOf,
 } from "../logs/index.ts";
+import { actionKey } from "./taken-actions.ts";
 
 /** The model's source, with the settings that a trace's header does not record. */
 export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "settings" | "checkpoint">;
 
 export type TraceVerdict =
-  | { readonly kind: "accepted"; readonly events: number }
+  /** `taken` has the keys of the actions that explain the trace. */
+  | { readonly kind: "accepted"; readonly events: number; readonly taken: readonly string[] }
   /** The model does not allow the event in `line`, or one of its assertions fails there. */
   | { readonly kind: "violated"; readonly conformance: Conformance; readonly line: number; readonly why: string }
   /** A limit of the search was reached. */
@@ -71,7 +73,8 @@ export class TraceValidator {
     if (outcome.kind === "refused") return { kind: "inapplicable", reason: outcome.diagnostics[0]?.message ?? "" };
     const { conformance } = outcome;
     const { path, rejection, result, survey, damage, stop } = conformance;
-    const { name } = conformance.fitted.whole;
+    const { whole } = conformance.fitted;
+    const { name } = whole;
     const violated = (why: string, line = lastLine) => ({ kind: "violated" as const, conformance, line, why });
     if (path.failed)
       return violated(
@@ -87,6 +90,7 @@ export class TraceValidator {
       return violated(`the code takes a step that ${name} does not allow`, blocked?.item.line);
     }
     if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
-    return { kind: "accepted", events: survey.events };
+    const taken = whole.actions.filter(({ id }) => path.taken.has(id)).map((action) => actionKey(whole, action));
+    return { kind: "accepted", events: survey.events, taken };
   }
 }

@@ -5,6 +5,7 @@
  */
 
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import {
   type Bound,
   Calls,
@@ -27,6 +28,7 @@ import type { Pausable } from "../search/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./mean-delays.ts";
 import { createRandom, type Random } from "./random.ts";
+import { actionKey } from "./taken-actions.ts";
 
 export interface WalkSetup {
   readonly protocol: Protocol;
@@ -61,6 +63,8 @@ export interface WalkOutcome {
   readonly isActive: boolean;
   /** The steps taken, as labels from which the walk can be replayed. */
   readonly path: readonly string[];
+  /** The keys of the model's actions that were taken. */
+  readonly taken: readonly string[];
 }
 
 type Reached = Successor & { readonly kind: "pair" };
@@ -78,6 +82,7 @@ export class ModelWalk {
   /** The expiry times of timers that the model does not have, by node and timer. */
   readonly #due = new Map<string, number>();
   readonly #path: string[] = [];
+  readonly #taken = new Set<Action>();
   #now = 0;
   #steps = 0;
   #isActive = false;
@@ -137,6 +142,7 @@ export class ModelWalk {
         const next = choose(candidates);
         if (!next) break;
         this.#path.push(this.#textOf(next));
+        for (const { steps } of next.ways) for (const { label } of steps) this.#taken.add(label.action);
         this.#isActive ||= isActiveStep(next, this.#setup.sides.nodes);
         this.#checkStep(pair, next, random);
         const { violation } = this.#checker;
@@ -152,7 +158,13 @@ export class ModelWalk {
       if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
       throw implementationError;
     }
-    return { matchLimit: this.#fixedLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
+    return { matchLimit: this.#fixedLimit, ...this.#progress() };
+  }
+
+  #progress(): Pick<WalkOutcome, "steps" | "isActive" | "path" | "taken"> {
+    const { model } = this.#setup.sides.model.machine;
+    const taken = [...this.#taken].map((action) => actionKey(model, action));
+    return { steps: this.#steps, isActive: this.#isActive, path: this.#path, taken };
   }
 
   #noteCut(bound: Bound): void {
@@ -180,19 +192,13 @@ export class ModelWalk {
   #reported(divergence: Divergence): WalkOutcome {
     const matchLimit =
       matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached) ?? this.#outgrownLimit(divergence);
-    if (matchLimit !== undefined) return { matchLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
+    if (matchLimit !== undefined) return { matchLimit, ...this.#progress() };
     const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
     else if (implementationError)
       this.#checker.recordViolation("code", implementationError.message, implementationError.details.join("\n"), []);
     else this.#checker.recordViolation("model", "model", "the code takes a step that the model does not allow", []);
-    return {
-      violation: this.#checker.violation!,
-      divergence,
-      steps: this.#steps,
-      isActive: this.#isActive,
-      path: this.#path,
-    };
+    return { violation: this.#checker.violation!, divergence, ...this.#progress() };
   }
 
   // ----------------------------------------------------------------------------------------------------------- time

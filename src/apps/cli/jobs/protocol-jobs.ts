@@ -61,6 +61,7 @@ const seedRunSchema = z.object({
       steps: whole,
       operations: whole,
       isActive: z.boolean(),
+      taken: z.array(z.string()).readonly(),
       isUndecided: z.boolean().optional(),
       isCutShort: z.boolean().optional(),
       isUnfinished: z.boolean().optional(),
@@ -73,7 +74,7 @@ const seedRunSchema = z.object({
   /** With `--validate all`: the verdict on the whole trace. The client repeats a validation that finds a violation. */
   validation: z
     .union([
-      z.object({ kind: z.literal("accepted"), events: whole }),
+      z.object({ kind: z.literal("accepted"), events: whole, taken: z.array(z.string()).readonly() }),
       z.object({ kind: z.enum(["undecided", "inapplicable"]), reason: z.string() }),
       z.object({ kind: z.literal("violated") }),
     ])

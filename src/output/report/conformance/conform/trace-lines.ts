@@ -2,18 +2,17 @@
  * Helpers shared by the text and JSON reports of a log: names for log entries, and the actions that were never taken.
  */
 
-import { spanText } from "../../../../base/source/index.ts";
 import {
   actionName,
   type Conformance,
   type ConformancePhase,
-  faultActionKinds,
   type InvariantReport,
   type Item,
   isIgnored,
   type Mapping,
   type SearchNode,
   type Stop,
+  untakenActionNames,
 } from "../../../../conformance/logs/index.ts";
 
 export interface ConformanceReport {
@@ -77,27 +76,9 @@ export function takenByName({ path, fitted }: Exercised): ReadonlyMap<string, nu
   return counts;
 }
 
-/** The maximum number of characters shown of a guard. */
-const maxGuardLength = 40;
-
-/**
- * Lists the process actions that the log never exercises. Actions that share a name are counted separately, and
- * distinguished by their guards.
- */
-export function neverTaken(conformance: Exercised): readonly string[] {
-  const { path, fitted } = conformance;
-  const byName = takenByName(conformance);
-  const own = fitted.whole.actions.filter(({ kind }) => !faultActionKinds.has(kind));
-  const names = own.flatMap((action) => {
-    if ((path.taken.get(action.id) ?? 0) > 0) return [];
-    const name = actionName(action);
-    if (byName.get(name) === 0) return [name];
-    const guard = action.guard && spanText(action.guard.span).replace(/\s+/g, " ");
-    if (guard === undefined) return [`${name} without a guard`];
-    return [`${name} when ${guard.length > maxGuardLength ? `${guard.slice(0, maxGuardLength - 1)}…` : guard}`];
-  });
-  return [...new Set(names)];
-}
+/** Lists the process actions that the log never exercises. */
+export const neverTaken = ({ path, fitted }: Exercised): readonly string[] =>
+  untakenActionNames(fitted.whole.actions, ({ id }) => (path.taken.get(id) ?? 0) > 0);
 
 /** Lists the event names in the log that map to no action of the model, each with its first line. */
 export function unmapped({

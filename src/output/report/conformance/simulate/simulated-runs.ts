@@ -63,10 +63,17 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
     ...(isFollowed
       ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
       : []),
+    ...(open === undefined && !failure ? neverTakenNotes(runs) : []),
     ...outputNotes(checks),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };
+}
+
+function neverTakenNotes({ result: { neverTaken = [], validation }, syntax }: SimulatedRuns): readonly string[] {
+  if (neverTaken.length === 0) return [];
+  const caveat = `; the sample may have missed some, which ${optionNamer("simulate", syntax)("validate", "all")} rules out`;
+  return [`never exercised: ${neverTaken.join(", ")}${validation === "sample" ? caveat : ""}`];
 }
 
 /** Says how to turn off a check that a definition gets without asking for it, in case its failure is no bug. */
@@ -126,6 +133,7 @@ export function simulatedRunsJson(
         seconds: Math.round(seconds * 1000) / 1000,
         missing,
         sizes: sizeStatistics(result),
+        ...(result.neverTaken && !failure ? { neverTaken: result.neverTaken } : {}),
         warnings: result.warnings,
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       },
