@@ -4,7 +4,18 @@
  */
 
 import { cached, type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
-import { type Expr, isTestedByStructure, type Model, type Type, testedTypes } from "../../language/ir/index.ts";
+import {
+  type Code,
+  type CodeHolder,
+  calledBodyOf,
+  childrenOf,
+  codeOf,
+  type Expr,
+  isTestedByStructure,
+  type Model,
+  type Type,
+  testedTypes,
+} from "../../language/ir/index.ts";
 import { makeCapacities } from "./layout/capacities.ts";
 import { contentType } from "./layout/plan.ts";
 import { Shapes } from "./layout/shapes.ts";
@@ -34,7 +45,8 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   for (const { abstraction } of model.properties) if (abstraction) found.push(...limitsOf(abstraction.model));
   for (const message of model.messages) measure(message.name, contentType(message), 1, message.span);
   if (found.length > 0) return found;
-  for (const { of, span } of domainsIn([model.actions, model.properties, model.terminal, model.constraints])) {
+  const formulas = model.properties.map(({ formula }) => formula);
+  for (const { of, span } of domainsIn([model.actions, formulas, model.terminal, model.constraints])) {
     if (canEnumerate(shapes, of)) continue;
     const message = `the values of \`${spanText(span)}\` cannot be enumerated`;
     found.push({ rule: "uncounted-values", span, message, hint });
@@ -47,36 +59,32 @@ export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
   shapes.cells(expr.type) <= maxCells && domainsIn(expr).every(({ of }) => canEnumerate(shapes, of));
 
 type Domain = Extract<Expr, { kind: "domain" }>;
-type SetOperation = Extract<Expr, { kind: "setOperation" }>;
+type SetOperation = Extract<Expr, { kind: "setOperation" }> & { readonly operator: "in" | "notin" | "subset" };
 
 /** Matches `x in T` and `s subset T`, which need only inspect the value and not enumerate the type. */
-const isMembership = (value: object): value is SetOperation =>
-  "kind" in value &&
-  value.kind === "setOperation" &&
-  ["in", "notin", "subset"].includes((value as SetOperation).operator);
+const isMembership = (code: Code): code is SetOperation =>
+  code.kind === "setOperation" && ["in", "notin", "subset"].includes(code.operator);
 
-/** Returns every type that has to be enumerated as a set of values. */
-function domainsIn(code: object): readonly Domain[] {
+/** Returns every type that has to be enumerated as a set of values, also to initialize a variable that the code uses. */
+function domainsIn(holder: CodeHolder): readonly Domain[] {
   const found = new Set<Domain>();
   // A definition may be used for a membership test in one place and enumerated in another, so track visited nodes per
   // kind of use.
-  const known = new Map<ReadonlySet<Expr>, Set<object>>();
-  const visit = (value: unknown, tested: ReadonlySet<Expr>): void => {
+  const known = new Map<ReadonlySet<Expr>, Set<Code>>();
+  const visit = (code: Code, tested: ReadonlySet<Expr>): void => {
     const visited = cached(known, tested, () => new Set());
-    if (typeof value !== "object" || value === null || visited.has(value)) return;
-    visited.add(value);
-    // Source locations are not part of the model, and types contain no expressions.
-    if ("source" in value) return;
-    if ("kind" in value && value.kind === "domain" && !tested.has(value as Domain)) found.add(value as Domain);
-    if (isMembership(value)) {
-      const types = value.operator !== "subset" || isTestedByStructure(value.right) ? testedTypes(value.right) : [];
-      visit(value.left, none);
-      visit(value.right, types.length > 0 ? new Set(types) : none);
-      return;
-    }
-    for (const [name, part] of Object.entries(value)) if (name !== "type" && name !== "of") visit(part, tested);
+    if (visited.has(code)) return;
+    visited.add(code);
+    if (code.kind === "domain" && !tested.has(code)) found.add(code);
+    if (code.kind === "read") visit(code.variable.initial.value, none);
+    if (code.kind === "assign") visit(code.place.root.variable.initial.value, none);
+    if (isMembership(code)) {
+      const types = code.operator !== "subset" || isTestedByStructure(code.right) ? testedTypes(code.right) : [];
+      visit(code.left, none);
+      visit(code.right, types.length > 0 ? new Set(types) : none);
+    } else for (const part of [...calledBodyOf(code), ...childrenOf(code)]) visit(part, tested);
   };
   const none = new Set<Expr>();
-  visit(code, none);
+  for (const code of codeOf(holder)) visit(code, none);
   return [...found];
 }

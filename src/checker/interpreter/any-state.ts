@@ -5,14 +5,7 @@
  * read, so variables that the formula ignores cost nothing.
  */
 import { List } from "immutable";
-import {
-  cardinality,
-  type Expr,
-  type Message,
-  type Model,
-  type Place,
-  type Variable,
-} from "../../language/ir/index.ts";
+import { allCodeIn, cardinality, type Expr, type Message, type Model, type Variable } from "../../language/ir/index.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import { type Evaluator, holds, Scope } from "./expressions/scope.ts";
 import { initialStates } from "./initial.ts";
@@ -213,16 +206,6 @@ function onlySome<T>(some: (matches: (item: T) => boolean) => boolean): readonly
 /** The variables that some action assigns. */
 function changedIn({ actions }: Model): ReadonlySet<Variable> {
   const changed = new Set<Variable>();
-  const seen = new Set<object>();
-  const visit = (part: unknown): void => {
-    if (typeof part !== "object" || part === null || seen.has(part)) return;
-    seen.add(part);
-    if ("root" in part && "path" in part) changed.add((part as Place).root.variable);
-    for (const [name, inner] of Object.entries(part)) if (!notCode.has(name)) visit(inner);
-  };
-  for (const { body, rounds } of actions) visit([body, rounds]);
+  for (const code of allCodeIn(actions)) if (code.kind === "assign") changed.add(code.place.root.variable);
   return changed;
 }
-
-/** Properties of IR nodes that point to something other than statements. */
-const notCode = new Set(["type", "span", "variable", "message", "process", "define", "reads"]);

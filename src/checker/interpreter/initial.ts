@@ -1,7 +1,7 @@
 /** Enumerates the initial states of a model: every combination of initial values that satisfies `initially`. */
 
 import { assert, type Span, spanText } from "../../base/source/index.ts";
-import { conjunctsOf, type Expr, type Model, reachableFrom, type Variable } from "../../language/ir/index.ts";
+import { allCodeIn, conjunctsOf, type Expr, type Model, type Variable } from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
@@ -49,10 +49,11 @@ function earlyFilters({ initially, initializationOrder }: Model): ReadonlyMap<nu
   const filters = new Map<number, readonly Filter[]>();
   for (const [index, formula] of initially.entries())
     for (const conjunct of conjunctsOf(formula)) {
-      const nodes = new Set<unknown>(reachableFrom(conjunct));
+      const parts = allCodeIn(conjunct);
       // These read variables that the formula does not name.
-      if ([...nodes].some((node) => ["enabled", "urgent", "sent"].includes((node as Expr).kind))) continue;
-      const position = initializationOrder.findLastIndex((variable) => nodes.has(variable)) + 1;
+      if (parts.some(({ kind }) => ["enabled", "urgent", "sent"].includes(kind))) continue;
+      const read = new Set(parts.flatMap((part) => (part.kind === "read" ? part.variable : [])));
+      const position = initializationOrder.findLastIndex((variable) => read.has(variable)) + 1;
       filters.set(position, [...(filters.get(position) ?? []), { index, conjunct }]);
     }
   return filters;

@@ -3,8 +3,8 @@
  * claim says little about the code, however many states it has.
  */
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
-import type { Action, Model, Property, Variable } from "../../language/ir/index.ts";
-import { eachRead, eachStatement, variablesOf } from "../matching/index.ts";
+import { type Action, eachStatement, type Model, type Property, type Variable } from "../../language/ir/index.ts";
+import { eachRead, variablesOf } from "../matching/index.ts";
 import type { Pausable } from "../search/index.ts";
 import { GhostReplay } from "./ghost-replay.ts";
 import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";

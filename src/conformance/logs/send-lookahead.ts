@@ -5,8 +5,7 @@
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
-import type { Action, Message } from "../../language/ir/index.ts";
-import { eachStatement } from "../matching/index.ts";
+import { type Action, eachStatement, type Message } from "../../language/ir/index.ts";
 import { nodeActionKinds } from "./event-parser.ts";
 import type { Survey } from "./log/survey.ts";
 import type { SearchNode } from "./search-node.ts";

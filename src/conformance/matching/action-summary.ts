@@ -4,6 +4,7 @@ import {
   type Action,
   conjunctsOf,
   type Expr,
+  eachStatement,
   type Local,
   type Message,
   partsOf,
@@ -11,7 +12,7 @@ import {
   type Stmt,
   type Variable,
 } from "../../language/ir/index.ts";
-import { eachRead, eachStatement } from "./reads.ts";
+import { eachRead } from "./reads.ts";
 import { isOwn, type Trend, unchecked, writesOf } from "./trends.ts";
 
 export type Send = Extract<Stmt, { readonly kind: "send" }>;
@@ -57,8 +58,7 @@ function summarize(action: Action): ActionSummary {
   let isOpaque = false;
   const statements: Stmt[] = [];
   eachStatement(body, (statement) => statements.push(statement));
-  const owners = statements.flatMap((one) => (one.kind === "assign" ? (one.place.root.owner ?? []) : []));
-  eachRead([conditions, guard, bound, parameters, body, owners], {
+  eachRead([conditions, guard, bound, parameters, body], {
     read: (variable) => reads.add(variable),
     peek: (_kind, message) => {
       if (message) queries.add(message);

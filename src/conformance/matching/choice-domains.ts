@@ -1,8 +1,7 @@
 /** Finds the choices of an action that can be solved, and those that are too large to enumerate at every step. */
 import { cached } from "../../base/source/index.ts";
 import type { Label, StepFilter } from "../../checker/interpreter/index.ts";
-import { type Action, type Binder, cardinality, type Expr, type Type } from "../../language/ir/index.ts";
-import { eachStatement } from "./reads.ts";
+import { type Action, type Binder, cardinality, type Expr, eachStatement, type Type } from "../../language/ir/index.ts";
 
 /** The size up to which enumerating a domain costs no more than solving the choice. */
 export const maxUnsolved = 256;

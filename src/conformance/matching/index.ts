@@ -21,5 +21,5 @@ export {
   type Path,
   type TargetValue,
 } from "./problem.ts";
-export { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "./reads.ts";
+export { eachRead, readsBeyondVariables, variablesOf } from "./reads.ts";
 export { findMatches, findNearMisses } from "./search.ts";

@@ -1,13 +1,6 @@
 /** States the choices of initial values, such as `state balance in Cents`, as an action, so that they can be solved. */
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
-import {
-  type Action,
-  type Expr,
-  type Local,
-  reachableFrom,
-  type Stmt,
-  type Variable,
-} from "../../language/ir/index.ts";
+import { type Action, allCodeIn, type Expr, type Local, type Stmt, type Variable } from "../../language/ir/index.ts";
 import { variablesOf } from "./reads.ts";
 
 export interface InitialAction {
@@ -33,11 +26,7 @@ export function initialActionOf(machine: Machine, chosen: readonly Variable[]): 
   for (const one of model.initializationOrder)
     if (chosen.includes(one) || [...variablesOf(one.initial.value)].some((read) => assigned.includes(read)))
       assigned.push(one);
-  const parts = reachableFrom(
-    assigned.map(({ initial }) => initial.value),
-    "variable",
-  );
-  if ([...parts].some(({ kind }) => kind === "self")) return undefined;
+  if (allCodeIn(assigned.map(({ initial }) => initial.value)).some(({ kind }) => kind === "self")) return undefined;
 
   const domains = new Map<Local, Expr>();
   let body: readonly Stmt[] = model.initially.map((condition) => ({

@@ -8,8 +8,15 @@ import {
   type Value,
   type Variant,
 } from "../../checker/interpreter/index.ts";
-import { type Action, type Expr, type Local, partsOf, type Stmt, type Variable } from "../../language/ir/index.ts";
-import { eachStatement } from "./reads.ts";
+import {
+  type Action,
+  type Expr,
+  eachStatement,
+  type Local,
+  partsOf,
+  type Stmt,
+  type Variable,
+} from "../../language/ir/index.ts";
 
 /** A type with up to this many members is enumerated. */
 const fewMembers = 8;

@@ -18,12 +18,12 @@ import {
   blocksOf,
   conjunctsOf,
   type Expr,
+  eachStatement,
   type Place,
   type Stmt,
   type Type,
   type Variable,
 } from "../../language/ir/index.ts";
-import { eachStatement } from "./reads.ts";
 
 export type Trend = "up" | "down" | "any";
 

@@ -53,10 +53,27 @@ export {
 } from "./model/membership.ts";
 export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
-export { reachableFrom } from "./model/nodes.ts";
-export { blocksOf, boundBy, conjunctsOf, outerLocalsSetBy, partsOf, partsOfSetLocal } from "./model/parts.ts";
+export { symmetricTypesIn } from "./model/nodes.ts";
+export {
+  blocksOf,
+  boundBy,
+  conjunctsOf,
+  expressionsOf,
+  outerLocalsSetBy,
+  partsOf,
+  partsOfSetLocal,
+} from "./model/parts.ts";
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
+export {
+  allCodeIn,
+  type Code,
+  type CodeHolder,
+  calledBodyOf,
+  childrenOf,
+  codeOf,
+  eachStatement,
+} from "./model/traversal.ts";
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";

@@ -9,6 +9,7 @@ import {
   type Model,
   type ProcessType,
   type SymmetricType,
+  symmetricTypesIn,
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
@@ -42,7 +43,7 @@ export class Universe {
       }
     };
     for (const kind of model.processes) enter(kind.members, kind.firstIndex);
-    for (const type of symmetricTypes(model)) {
+    for (const type of symmetricTypesIn(model)) {
       const { members } = (model.widening?.storedType(type) ?? type) as SymmetricType;
       enter(members, Number(/\d+$/.exec(members[0] ?? "")?.[0] ?? 1));
     }
@@ -95,21 +96,3 @@ export class Universe {
 
 /** Returns the members of a process type, in order. */
 export const membersOf = (type: ProcessType): readonly string[] => type.kinds.flatMap((kind) => kind.members);
-
-/** Finds every symmetric type by walking the whole model, which has no list of its types. */
-function symmetricTypes(model: Model): readonly SymmetricType[] {
-  const found: SymmetricType[] = [];
-  const seen = new Set<object>();
-  const stack: unknown[] = [model];
-  while (stack.length > 0) {
-    const part = stack.pop();
-    if (typeof part !== "object" || part === null || seen.has(part)) continue;
-    seen.add(part);
-    if ("kind" in part && part.kind === "symmetric") found.push(part as SymmetricType);
-    // Push in reverse, so that types are found in declaration order.
-    const inner = Array.isArray(part) ? part : Object.values(part);
-    const { span } = part as { readonly span?: Span };
-    for (let at = inner.length - 1; at >= 0; at--) if (inner[at] !== span) stack.push(inner[at]);
-  }
-  return found;
-}

@@ -11,8 +11,7 @@ import {
   type State,
   type Step,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, conjunctsOf, type Expr, type Type } from "../../../language/ir/index.ts";
-import { eachStatement } from "../../matching/index.ts";
+import { type Action, conjunctsOf, type Expr, eachStatement, type Type } from "../../../language/ir/index.ts";
 import type { AttemptCauses } from "../model/bound.ts";
 import { hasSamePicks, retake } from "../model/retake.ts";
 import { type Bound, BoundNames, unknownBound } from "./bound-names.ts";

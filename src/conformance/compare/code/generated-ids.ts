@@ -3,9 +3,8 @@
  * id then becomes the value of the next member, as if the definition's `values` gave it, and the search starts again.
  */
 import { cached } from "../../../base/source/index.ts";
-import type { Model, SymmetricType } from "../../../language/ir/index.ts";
+import { eachStatement, type Model, type SymmetricType } from "../../../language/ir/index.ts";
 import { extendedMembers } from "../../logs/index.ts";
-import { eachStatement } from "../../matching/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 
 type Id = string | number;

@@ -6,8 +6,18 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
-import type { Action, Expr, Message, Model, Network, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "../../matching/index.ts";
+import {
+  type Action,
+  type CodeHolder,
+  type Expr,
+  eachStatement,
+  type Message,
+  type Model,
+  type Network,
+  type Stmt,
+  type Variable,
+} from "../../../language/ir/index.ts";
+import { eachRead } from "../../matching/index.ts";
 import type { Actor } from "../model/adversary.ts";
 
 export interface ReadSet {
@@ -150,9 +160,8 @@ export class ReadAnalysis {
     if (receives && !isOwn) reads |= this.#ofNetwork(receives.message, false);
     eachStatement(body, (statement) => {
       if (statement.kind === "assign") {
-        const { root, path } = statement.place;
+        const { root } = statement.place;
         reads |= this.variable(root.variable, isOwn && root.owner?.kind === "self");
-        reads |= this.#ofCode([root.owner, path], isOwn);
       } else if (statement.kind === "send") reads |= this.#ofSendStatement(statement, isOwn);
       else if (statement.kind === "discard") reads |= this.#ofNetwork(statement, false);
     });
@@ -182,7 +191,7 @@ export class ReadAnalysis {
     return types.reduce((reads, message) => reads | this.messages(message, isOwn), 0n);
   }
 
-  #ofCode(code: unknown, isOwn: boolean): Reads {
+  #ofCode(code: CodeHolder, isOwn: boolean): Reads {
     let reads = 0n;
     eachRead(code, {
       read: (variable, isSelf) => {

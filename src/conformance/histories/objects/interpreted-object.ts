@@ -4,8 +4,7 @@
  * that the object can be in, which makes each operation deterministic again.
  */
 import { createObjectRunner, equal, type Value } from "../../../checker/interpreter/index.ts";
-import { showType, type TypedObject } from "../../../language/ir/index.ts";
-import { eachStatement } from "../../matching/index.ts";
+import { eachStatement, showType, type TypedObject } from "../../../language/ir/index.ts";
 import { type Datum, formatDatum, isFields } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Meaning, ObjectBehaviour } from "../sequential-object.ts";

@@ -1,6 +1,5 @@
 /** Resolves a logged operation to an operation of the object, with its arguments and result. */
-import type { TypedObject, TypedOperation } from "../../../language/ir/index.ts";
-import { eachStatement } from "../../matching/index.ts";
+import { eachStatement, type TypedObject, type TypedOperation } from "../../../language/ir/index.ts";
 import { canonical, type Datum, formatDatum, isFields, isInteger, isList, sameDatum, wordOf } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";
 import { argumentsOf, hasRole } from "./logged-arguments.ts";

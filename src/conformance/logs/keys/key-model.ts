@@ -6,9 +6,8 @@
 import type { HeaderLine } from "../../../base/log/index.ts";
 import { cached } from "../../../base/source/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
-import type { Property } from "../../../language/ir/index.ts";
+import { eachStatement, type Property } from "../../../language/ir/index.ts";
 import { Ledger } from "../../input/index.ts";
-import { eachStatement } from "../../matching/index.ts";
 import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
 import type { Matches } from "../matcher.ts";

@@ -4,14 +4,15 @@
  */
 import {
   type Action,
+  allCodeIn,
+  type CodeHolder,
   conjunctsOf,
   type Expr,
-  type Local,
-  reachableFrom,
+  eachStatement,
   type Stmt,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { eachStatement, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
+import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 import { requiredValuesOf } from "./required-values.ts";
 
 export interface KnownPart {
@@ -22,7 +23,7 @@ export interface KnownPart {
 }
 
 /** Whether an expression or statement reads one of these variables, or the messages, which are never known. */
-export const readsUnknown = (part: unknown, unknown: ReadonlySet<Variable>): boolean =>
+export const readsUnknown = (part: CodeHolder, unknown: ReadonlySet<Variable>): boolean =>
   readsBeyondVariables(part) || [...variablesOf(part)].some((variable) => unknown.has(variable));
 
 /** Whether a variable has one value, and not one for each of several processes. */
@@ -36,18 +37,18 @@ export const hasOneSlot = ({ process }: Variable): boolean => (process?.members.
 export function knownPartOf(action: Action, before: ReadonlySet<Variable>, given: readonly string[]): KnownPart {
   const unknown = new Set(before);
   const unknownLocals = new Set(action.receives ? [action.receives.sender.id, action.receives.content.id] : []);
-  const isKnown = (part: unknown): boolean =>
+  const isKnown = (part: CodeHolder): boolean =>
     !readsUnknown(part, unknown) &&
-    ![...reachableFrom(part, "variable")].some(({ local }) => local && unknownLocals.has((local as Local).id));
+    !allCodeIn(part).some((code) => "local" in code && unknownLocals.has(code.local.id));
   const knownConjuncts = (condition: Expr | undefined) => conjunctsOf(condition).filter(isKnown);
 
   const canRun = (statement: Stmt): boolean =>
     isKnown(statement) &&
     nestedIn([statement]).every((one) => {
       if (one.kind !== "assign") return !["pick", "send", "discard", "leave"].includes(one.kind);
-      const { variable, owner } = one.place.root;
+      const { variable } = one.place.root;
       const replacesValue = one === statement && one.place.path.length === 0 && hasOneSlot(variable);
-      return isKnown(owner) && (replacesValue || !unknown.has(variable));
+      return replacesValue || !unknown.has(variable);
     });
   const skip = (statements: readonly Stmt[]): void => {
     for (const one of nestedIn(statements)) {

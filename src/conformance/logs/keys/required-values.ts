@@ -1,6 +1,6 @@
 /** Reads from the text of a guard which values some variables must have, as `status = Paid` or `not isHeld` says. */
-import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
-import { eachStatement, summaryOf } from "../../matching/index.ts";
+import { type Action, conjunctsOf, type Expr, eachStatement } from "../../../language/ir/index.ts";
+import { summaryOf } from "../../matching/index.ts";
 
 export interface RequiredValue {
   /** Reads a top-level variable. */

@@ -12,7 +12,7 @@ import {
   type State,
   type Value,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, declaredSizeOf, type Expr, reachableFrom, type Type } from "../../../language/ir/index.ts";
+import { type Action, allCodeIn, declaredSizeOf, type Expr, type Type } from "../../../language/ir/index.ts";
 import { limitText, typeWidener } from "./widened-types.ts";
 
 export type TypedValue = readonly [type: Type, value: Value];
@@ -81,14 +81,9 @@ export function rebuiltKeyType(
   actions: readonly Action[],
 ): Type | undefined {
   if (!keyTypes.every((types) => types !== undefined)) return undefined;
-  const domains = (
-    [
-      ...reachableFrom(
-        actions.map(({ body, rounds }) => [body, rounds]),
-        "variable",
-      ),
-    ] as unknown as readonly Expr[]
-  ).flatMap((part) => (part.kind === "mapOf" ? part.binders.map(({ domain }) => domain) : []));
+  const domains = allCodeIn(actions.map(({ body, rounds }) => [body, rounds])).flatMap((part) =>
+    part.kind === "mapOf" ? part.binders.map(({ domain }) => domain) : [],
+  );
   return keyTypes
     .flat()
     .find((type) => domains.some((one) => (one.kind === "domain" || one.kind === "range") && endsAt(one, type)));
@@ -116,7 +111,7 @@ const enumerationsOf = (action: Action): readonly Enumeration[] =>
   cached(enumerations, action, () => {
     const { kind, parameters, guard, body, rounds } = action;
     if (kind === "crash" || kind === "restart") return [];
-    const parts = [...reachableFrom([parameters, guard, body, rounds], "variable")] as unknown as readonly Expr[];
+    const parts = allCodeIn([parameters, guard, body, rounds]);
     return parts.filter((part) => part.kind === "domain" || part.kind === "range" || part.kind === "slice");
   });
 

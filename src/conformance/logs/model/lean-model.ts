@@ -4,8 +4,18 @@
  * variables that are read only to update themselves). The enabled steps are otherwise unchanged. Properties are checked
  * afterwards in the full model, along the path that was found.
  */
-import type { Action, Expr, Model, Place, Procedure, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
+import {
+  type Action,
+  type Expr,
+  eachStatement,
+  expressionsOf,
+  type Model,
+  type Place,
+  type Procedure,
+  type Stmt,
+  type Variable,
+} from "../../../language/ir/index.ts";
+import { eachRead, readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 
 export function withoutBounds(model: Model): Model {
   return {
@@ -69,7 +79,7 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
     lean.actions,
     lean.constraints,
     lean.initially,
-    lean.variables.map(({ initial }) => initial),
+    lean.variables.map(({ initial }) => initial.value),
   ]);
   return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
 }
@@ -140,7 +150,8 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
         eachStatement(body, (statement) => {
           const place = placeOf(statement);
           if (place && isDropped(place, dropped)) return;
-          eachRead(shallow(statement), read);
+          // An `assert` does not affect behaviour.
+          if (statement.kind !== "assert") eachRead(expressionsOf(statement), read);
         });
     }
     eachRead(
@@ -154,29 +165,6 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
 const isDropped = ({ root }: Place, dropped: ReadonlySet<Variable>): boolean => dropped.has(root.variable);
 
 const placeOf = (statement: Stmt): Place | undefined => (statement.kind === "assign" ? statement.place : undefined);
-
-/**
- * Returns the parts of a statement outside its nested blocks. An `assert` does not affect behaviour, so it has none.
- */
-function shallow(statement: Stmt): unknown {
-  switch (statement.kind) {
-    case "if":
-      return statement.condition;
-    case "match":
-      return statement.subject;
-    case "for":
-    case "pick":
-      return [statement.binders, statement.where];
-    case "call":
-      return statement.arguments;
-    case "assert":
-      return undefined;
-    case "assign":
-      return [statement.value, statement.place.path, statement.place.root];
-    default:
-      return statement;
-  }
-}
 
 function stripper(dropped: ReadonlySet<Variable>): (statements: readonly Stmt[]) => readonly Stmt[] {
   const procedures = new Map<Procedure, Procedure>();

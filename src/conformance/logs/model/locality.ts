@@ -3,8 +3,8 @@
  * action accesses only its own process and messages: steps of different nodes then commute and cannot disable each
  * other, so advancing one node as far as possible loses nothing.
  */
-import type { Action, Model, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "../../matching/index.ts";
+import { type Action, eachStatement, type Model, type Stmt, type Variable } from "../../../language/ir/index.ts";
+import { eachRead } from "../../matching/index.ts";
 
 /** Returns the first reason why some action is not local, or undefined if all are. */
 export function whyNotLocal(model: Model): string | undefined {
@@ -49,7 +49,6 @@ function reasonOf(action: Action, written: ReadonlySet<Variable>): string | unde
     if (statement.kind !== "assign") return;
     const { variable, owner } = statement.place.root;
     if (owner?.kind !== "self") reason ??= `writes \`${variable.name}\`, which its process does not own`;
-    eachRead(statement.place.path, reader);
   });
   return reason;
 }

@@ -1,14 +1,14 @@
 /** Tells the ends of a range that state a rule from those that only keep the model small. */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import {
-  type Define,
+  type CodeHolder,
   declaredSizeOf,
   type Expr,
-  reachableFrom,
+  eachStatement,
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { choicesOf, eachStatement, type OpenModel, summaryOf, variablesOf } from "../../matching/index.ts";
+import { choicesOf, type OpenModel, summaryOf, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 
 type End = "low" | "high";
@@ -52,7 +52,7 @@ export function recordBoundedEnds({ actions, choices }: OpenModel): void {
 function limitedEnds(expr: Expr, end: End): readonly (readonly [Variable, End])[] {
   const same = (part: Expr) => limitedEnds(part, end);
   const opposite = (part: Expr) => limitedEnds(part, end === "low" ? "high" : "low");
-  const both = (part: unknown) =>
+  const both = (part: CodeHolder) =>
     [...variablesOf(part)].flatMap(
       (one) =>
         [
@@ -74,7 +74,7 @@ function limitedEnds(expr: Expr, end: End): readonly (readonly [Variable, End])[
     case "quantifier":
       return [...same(expr.body), ...both(expr.binders)];
     case "apply":
-      return isRecursive(expr.define) ? both(expr) : [...same(expr.define.body), ...both(expr.arguments)];
+      return [...same(expr.define.body), ...both(expr.arguments)];
     case "builtin":
       return expr.name === "len" && expr.arguments[0]!.kind === "read" ? [] : both(expr);
     case "logic":
@@ -88,8 +88,6 @@ function limitedEnds(expr: Expr, end: End): readonly (readonly [Variable, End])[
       return both(expr);
   }
 }
-
-const isRecursive = (define: Define): boolean => [...reachableFrom(define.body)].some((one) => one.define === define);
 
 const isNumber = (text: string): boolean => /^\s*-?[\d_]+\s*$/.test(text);
 

@@ -5,17 +5,20 @@
 
 import { spanText } from "../../../base/source/index.ts";
 import {
+  allCodeIn,
   type Binder,
+  type Code,
+  type CodeHolder,
   declaredSizeOf,
   type Expr,
+  eachStatement,
   integer,
   type Local,
   type Model,
-  reachableFrom,
   type Stmt,
   type Type,
 } from "../../../language/ir/index.ts";
-import { type ChoiceHints, eachStatement, integerTypesIn, type OpenModel, variablesOf } from "../../matching/index.ts";
+import { type ChoiceHints, integerTypesIn, type OpenModel, variablesOf } from "../../matching/index.ts";
 import { sizedTypesIn } from "./enumerated-limits.ts";
 import { extendedMembers, extensionOf } from "./further-members.ts";
 import { isSizedBy } from "./widened-types.ts";
@@ -107,15 +110,15 @@ const isFreshValueLeft = (one: Stmt): boolean => one.kind === "require" && one.c
  */
 function widerDomain(
   { local, domain }: Binder,
-  condition: unknown,
+  condition: CodeHolder,
   body: readonly Stmt[],
   stored: readonly Type[],
   raised: ReadonlySet<string>,
   isBounded: boolean,
 ): Expr | undefined {
   if ((domain.kind !== "domain" && domain.kind !== "range") || domain.type.kind !== "set") return undefined;
-  const parts = [...reachableFrom(condition)] as unknown as readonly Expr[];
-  const isChosen = (part: Expr): boolean =>
+  const parts = allCodeIn(condition);
+  const isChosen = (part: Code): boolean =>
     part.kind === "checked" ? isChosen(part.operand) : part.kind === "local" && part.local === local;
   if (domain.kind === "domain" && !isBounded && !parts.some(isChosen)) return undefined;
   const {

@@ -8,8 +8,8 @@ import {
   type Expr,
   type Field,
   type Model,
+  mentions,
   type NewEntry,
-  reachableFrom,
   recordSize,
   type Type,
 } from "../../../language/ir/index.ts";
@@ -93,7 +93,7 @@ function newEntries(type: Type, given: Expr | undefined): readonly (readonly [Ty
   if (!entry) return [];
   // The key of this map is not bound where an inner map gets a further key.
   const inner = newEntries(type.value, entry.value).filter(
-    ([, { value }]) => key.kind !== "local" || ![...reachableFrom(value)].some(({ local }) => local === key.local),
+    ([, { value }]) => key.kind !== "local" || !mentions(value, new Set([key.local.id])),
   );
   return [[type, entry], ...inner];
 }

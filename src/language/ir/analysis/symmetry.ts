@@ -9,8 +9,9 @@
  */
 
 import type { Span } from "../../../base/source/index.ts";
-import type { Action, Expr, Model, Property } from "../model/model.ts";
-import { type ModelNode, reachableFrom } from "../model/nodes.ts";
+import type { Action, Binder, Expr, Model, Property } from "../model/model.ts";
+import { reachableFrom, symmetricTypesIn } from "../model/nodes.ts";
+import { allCodeIn, type Code, type CodeHolder } from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
 import { type NamedOrder, namedOrderOf } from "./loop-order.ts";
@@ -56,17 +57,15 @@ export function sortsOf(model: Model): readonly Sort[] {
     .filter(({ ordered, members }) => !ordered && members.length > 1)
     .map((process): Sort => ({ name: process.name, members: process.members, process }));
   const types = new Map<string, Sort>();
-  for (const node of reachableFrom([model.variables, model.messages, model.actions, model.properties])) {
-    if (node.kind !== "symmetric" || node.ordered !== false) continue;
-    const members = node.members as readonly string[];
-    if (members.length > 1) types.set(String(node.name), { name: String(node.name), members });
-  }
+  const parts = [model.variables, model.messages, model.actions, model.properties];
+  for (const { name, members, ordered } of symmetricTypesIn(parts))
+    if (!ordered && members.length > 1) types.set(name, { name, members });
   return [...kinds, ...types.values()];
 }
 
 interface Part {
   readonly name: string;
-  readonly content: unknown;
+  readonly content: CodeHolder;
   /** The model whose steps this part belongs to, if any. */
   readonly steps?: Model;
 }
@@ -91,15 +90,15 @@ function partsOf(model: Model, properties: readonly Property[]): readonly Part[]
 }
 
 /** A refinement mapping applies the same definition to every member, so only that definition needs to be searched. */
-function mappingOf(formula: Expr): unknown {
+function mappingOf(formula: Expr): CodeHolder {
   if (formula.kind !== "tuple") return formula;
   return formula.items.map((item) =>
-    item.kind === "apply" && item.self?.kind === "member" && item.arguments.length === 0 ? item.define : item,
+    item.kind === "apply" && item.self?.kind === "member" && item.arguments.length === 0 ? item.define.body : item,
   );
 }
 
 const stepParts = (model: Model): readonly Part[] => [
-  ...model.variables.map(({ name, initial }) => ({ name: `the initial value of ${name}`, content: initial })),
+  ...model.variables.map(({ name, initial }) => ({ name: `the initial value of ${name}`, content: initial.value })),
   ...model.initially.map((content) => ({ name: "`initially`", content })),
   ...model.actions.map((action) => ({
     name: action.process ? `${action.process.name}.${action.name}` : action.name,
@@ -111,17 +110,22 @@ const stepParts = (model: Model): readonly Part[] => [
 
 /** The loops and rounds that run in name order although their members are unordered. */
 export function namedOrders(model: Model): readonly NamedOrder[] {
-  return [...reachableFrom(model.actions)].flatMap((node) => namedOrderIn(node, model) ?? []);
+  return [...new Set(model.actions.flatMap(nodesOf))]
+    .filter(hasOrder)
+    .flatMap((node) => namedOrderOf(node, model) ?? []);
 }
+
+/** The code in `content`, after the action itself if it is one, since a round has an order too. */
+const nodesOf = (content: CodeHolder): readonly (Action | Code)[] =>
+  content && isAction(content) ? [content, ...allCodeIn(content)] : allCodeIn(content);
 
 const isLoop = (node: object): node is Loop => "binders" in node && "unordered" in node;
 const isAction = (node: object): node is Action => "rounds" in node && "parameters" in node;
 
-const namedOrderIn = (node: object, model: Model): NamedOrder | undefined =>
-  isLoop(node) || isAction(node) ? namedOrderOf(node, model) : undefined;
+const hasOrder = (node: Action | Code): node is Action | Loop => isLoop(node) || isAction(node);
 
 /** Whether a loop or round iterates over some of `members` in name order. */
-function iteratesOver(node: ModelNode, members: readonly string[]): boolean {
+function iteratesOver(node: Action | Loop, members: readonly string[]): boolean {
   if (!isAction(node)) return bindsUnordered(node, members);
   return (node.rounds ?? []).some(({ process }) => process.members.some((one) => members.includes(one)));
 }
@@ -133,13 +137,14 @@ export function asymmetryOf(
   properties: readonly Property[],
 ): Asymmetry | undefined {
   for (const part of partsOf(model, properties)) {
-    for (const node of reachableFrom(part.content)) {
-      const span = node.span as Span | undefined;
-      if (node.kind === "member" && members.includes(String(node.name)))
-        return { type: name, reason: `${part.name} refers to ${String(node.name)} by name`, span };
+    for (const node of nodesOf(part.content)) {
+      const { span } = node;
+      if (node.kind === "member" && members.includes(node.name))
+        return { type: name, reason: `${part.name} refers to ${node.name} by name`, span };
       if (node.kind === "sequenceOf" && bindsUnordered(node, members))
         return { type: name, reason: `${part.name} builds a sequence from a set of members`, span };
-      const namedOrder = part.steps && namedOrderIn(node, part.steps);
+      if (!part.steps || !hasOrder(node)) continue;
+      const namedOrder = namedOrderOf(node, part.steps);
       if (namedOrder && iteratesOver(node, members))
         return { type: name, reason: `${namedOrder.what} in ${part.name} runs in name order`, span };
     }
@@ -148,8 +153,7 @@ export function asymmetryOf(
 }
 
 /** Whether a sequence comprehension or loop iterates over an unordered collection that involves `members`. */
-function bindsUnordered(node: ModelNode, members: readonly string[]): boolean {
-  const { binders } = node as unknown as Extract<Expr, { kind: "sequenceOf" }>;
+function bindsUnordered({ binders }: { readonly binders: readonly Binder[] }, members: readonly string[]): boolean {
   return binders.some(
     ({ domain, local }) =>
       domain.type.kind !== "seq" &&

@@ -7,7 +7,7 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { handshakeReceiversOf } from "../model/handshakes.ts";
 import type { Action, Expr } from "../model/model.ts";
-import { reachableFrom } from "../model/nodes.ts";
+import { allCodeIn } from "../model/traversal.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
@@ -71,13 +71,13 @@ export function rejectEnabledCycle(
   const tried = new Set(referenced());
   for (const action of tried) {
     for (const { handlers } of handshakeReceiversOf(names, action)) for (const handler of handlers) tried.add(handler);
-    for (const { kind, actions } of reachableFrom(action)) {
-      if (kind !== "enabled") continue;
-      if (actions === referenced)
+    for (const code of allCodeIn(action)) {
+      if (code.kind !== "enabled") continue;
+      if (code.actions === referenced)
         context.report("recursion", span, "whether this action is enabled depends on itself", {
           hint: "name the intended condition with `define`, and use that instead",
         });
-      for (const other of (actions as typeof referenced)()) tried.add(other);
+      for (const other of code.actions()) tried.add(other);
     }
   }
 }

@@ -8,17 +8,14 @@ import type { Action, Define, Expr, Procedure } from "../model/model.ts";
 import {
   type Binding,
   bindingsOf,
-  bodyOf,
-  type Code,
   calledCode,
   calleeOf,
-  childrenOf,
   comparesWith,
-  isExpr,
   type OtherStateUse,
   reaches,
   usesInOtherStates,
 } from "../model/other-states.ts";
+import { bodyOf, type Code, childrenOf, isExpr } from "../model/traversal.ts";
 import type { Reporter } from "../program/reporter.ts";
 import { shorten } from "./expected.ts";
 

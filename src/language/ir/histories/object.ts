@@ -8,9 +8,9 @@ import { block } from "../code/statements.ts";
 import { declareField } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
 import type { Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
-import { reachableFrom } from "../model/nodes.ts";
 import { blocksOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
+import { allCodeIn } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope, declareLocal, type Scope } from "../names/scope.ts";
@@ -104,9 +104,11 @@ const returns = (statements: readonly Stmt[]): boolean =>
 /** Reports dependencies on anything but the object's fields: the model's state, or the order of unordered members. */
 function rejectExternalDependencies(context: Context, object: TypedObject): void {
   const own = new Set<unknown>([...object.fields, ...object.operations.map(({ result }) => result)]);
-  for (const part of reachableFrom(object)) {
-    const span = (part.span as Span | undefined) ?? object.span;
-    if ((part.variable && !own.has(part.variable)) || part.kind === "sent" || part.kind === "enabled")
+  const code = [object.fields.map(({ initial }) => initial.value), object.operations.map(({ body }) => body)];
+  for (const part of allCodeIn(code)) {
+    const { span } = part;
+    const variable = part.kind === "read" ? part.variable : part.kind === "assign" && part.place.root.variable;
+    if ((variable && !own.has(variable)) || part.kind === "sent" || part.kind === "enabled")
       context.report("object", span, `${object.name} can access only its own fields, not the state of the model`, {
         hint: "pass the value as an argument",
       });

@@ -4,8 +4,8 @@
  */
 import { InternalError } from "../../../base/source/index.ts";
 import { comparison, countOf, isIn, literalOf, localOf } from "../model/builders.ts";
-import type { Define, Expr, Local, Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
-import { blocksOf } from "../model/parts.ts";
+import type { Define, Expr, Local, PathStep, Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
+import { blocksOf, mapParts } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { sizeOf } from "../model/type-facts.ts";
 import type { Case, Type, VariantType } from "../model/types.ts";
@@ -120,7 +120,7 @@ class Translation {
           span,
         } = statement;
         return this.#ifInRange(substitute(statement.value, values), (value) => {
-          const changes = [{ path: substitute(path, values), value }];
+          const changes = [{ path: substituteInPath(path, values), value }];
           const whole: Expr = path.length === 0 ? value : { kind: "with", base: values.get(id)!, changes, type, span };
           const next = terms.name(name, type);
           return terms.bind(next, whole, rest(new Map(values).set(id, next)));
@@ -131,7 +131,7 @@ class Translation {
         const { type } = root.variable;
         return this.#ifInRange(substitute(statement.value, values), (value) => {
           if (path.length === 0) return named(root.variable, terms.as(type, value));
-          const changes = [{ path: substitute(path, values), value }];
+          const changes = [{ path: substituteInPath(path, values), value }];
           return named(root.variable, { kind: "with", base: values.get(root.variable)!, changes, type, span });
         });
       }
@@ -207,20 +207,11 @@ class Translation {
   }
 }
 
-/** The properties of an expression node that are references, not subexpressions. */
-const references = new Set(["type", "of", "span", "define", "local", "binds"]);
-
-function substitute<Part>(part: Part, values: Values): Part {
-  if (typeof part !== "object" || part === null) return part;
-  if (Array.isArray(part)) return part.map((item) => substitute(item, values)) as Part;
-  const expr = part as unknown as Expr;
-  if (expr.kind === "read" || expr.kind === "local") {
-    const value = values.get(expr.kind === "read" ? expr.variable : expr.local.id);
-    return value ? ({ ...value, span: expr.span } as Part) : part;
-  }
-  const entries = Object.entries(part).map(([key, inner]) => [
-    key,
-    references.has(key) ? inner : substitute(inner, values),
-  ]);
-  return Object.fromEntries(entries) as Part;
+function substitute(expr: Expr, values: Values): Expr {
+  if (expr.kind !== "read" && expr.kind !== "local") return mapParts(expr, (part) => substitute(part, values));
+  const value = values.get(expr.kind === "read" ? expr.variable : expr.local.id);
+  return value ? { ...value, span: expr.span } : expr;
 }
+
+const substituteInPath = (path: readonly PathStep[], values: Values): readonly PathStep[] =>
+  path.map((step) => (step.kind === "index" ? { ...step, index: substitute(step.index, values) } : step));

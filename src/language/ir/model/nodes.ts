@@ -1,12 +1,14 @@
 /**
- * A reflective traversal of the typed model. It does not depend on node shapes, so it automatically covers new kinds of
- * nodes.
+ * A search through all objects of a model, for what may also occur outside its code: in types, scenarios and temporal
+ * formulas. To search expressions and statements, use `traversal.ts`.
  */
 
-export type ModelNode = Readonly<Record<string, unknown>>;
+import type { SymmetricType } from "./types.ts";
 
-/** Yields each object that is reachable from `start`, once. The field `skipped` is not followed. */
-export function* reachableFrom(start: unknown, skipped?: string): Generator<ModelNode> {
+type ModelNode = Readonly<Record<string, unknown>>;
+
+/** Yields each object that is reachable from `start`, once. */
+export function* reachableFrom(start: unknown): Generator<ModelNode> {
   const seen = new Set<object>();
   const waiting: unknown[] = [start];
   while (waiting.length > 0) {
@@ -16,6 +18,10 @@ export function* reachableFrom(start: unknown, skipped?: string): Generator<Mode
     if (!Array.isArray(value)) yield value as ModelNode;
     const keys = Object.keys(value);
     for (let at = keys.length - 1; at >= 0; at--)
-      if (keys[at] !== "span" && keys[at] !== skipped) waiting.push((value as ModelNode)[keys[at]!]);
+      if (keys[at] !== "span") waiting.push((value as ModelNode)[keys[at]!]);
   }
 }
+
+/** The symmetric types in these parts of a model, in order of occurrence. A model has no list of its types. */
+export const symmetricTypesIn = (parts: unknown): readonly SymmetricType[] =>
+  [...reachableFrom(parts)].filter(({ kind }) => kind === "symmetric") as unknown as readonly SymmetricType[];

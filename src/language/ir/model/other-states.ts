@@ -5,10 +5,9 @@
 import { cached } from "../../../base/source/index.ts";
 import { localOf } from "./builders.ts";
 import { mentions } from "./mentions.ts";
-import type { Define, Expr, Local, Procedure, Stmt } from "./model.ts";
-import { blocksOf, expressionsOf, mapParts, partsOf } from "./parts.ts";
-
-export type Code = Expr | Stmt;
+import type { Define, Expr, Local, Procedure } from "./model.ts";
+import { mapParts, partsOf } from "./parts.ts";
+import { bodyOf, type Code, childrenOf, isExpr } from "./traversal.ts";
 
 /** A name, and the expression that gives it its value. The value of an `element` is the collection that it ranges over. */
 export interface Binding {
@@ -26,18 +25,11 @@ export interface OtherStateUse {
   readonly comparison?: Expr;
 }
 
-export const isExpr = (code: Code): code is Expr => "type" in code;
-
-export const childrenOf = (code: Code): readonly Code[] =>
-  isExpr(code) ? partsOf(code) : [...expressionsOf(code), ...(code.kind === "call" ? [] : blocksOf(code).flat())];
-
 export function calleeOf(code: Code): Define | Procedure | undefined {
   if (code.kind === "apply") return code.define;
   if (code.kind === "recurse") return code.target();
   return code.kind === "call" ? code.procedure : undefined;
 }
-
-export const bodyOf = ({ body }: Define | Procedure): readonly Code[] => ("kind" in body ? [body] : body);
 
 /** The `p` of a call `p.f(…)`, as a parameter of `f`. No real local has a negative id. */
 const ownerOf = ({ id }: Define, { type }: Expr): Local => ({ id: -1 - id, name: "self", type });

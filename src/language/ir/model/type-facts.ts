@@ -88,7 +88,7 @@ export function hasInterchangeable(type: Type): boolean {
 }
 
 /** Whether the type is a bag or contains one. */
-export const hasBag = (type: Type): boolean => [...reachableFrom(type, "kinds")].some(({ kind }) => kind === "bag");
+export const hasBag = (type: Type): boolean => [...reachableFrom(type)].some(({ kind }) => kind === "bag");
 
 const optionCaseIndices: ReadonlyMap<string, number> = new Map([
   ["None", 0],

@@ -9,8 +9,9 @@ import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } f
 import { isIn, localOf } from "../model/builders.ts";
 import { isFixed, isTemporal, readsState } from "../model/mentions.ts";
 import type { Action, ActionReference, Binder, Connective, Expr, Local, TemporalFormula } from "../model/model.ts";
-import { type Code, reaches } from "../model/other-states.ts";
+import { reaches } from "../model/other-states.ts";
 import { partsOf } from "../model/parts.ts";
+import type { Code } from "../model/traversal.ts";
 import { valuesOf } from "../model/type-values.ts";
 import { bool } from "../model/types.ts";
 import type { Context } from "../names/context.ts";

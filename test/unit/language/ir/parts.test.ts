@@ -3,7 +3,8 @@
  * subexpression. This test finds the subexpressions by reflection, in models that use the whole language.
  */
 import { expect, it } from "vitest";
-import { type Expr, partsOf } from "../../../../src/language/ir/index.ts";
+import { variablesOf } from "../../../../src/conformance/matching/index.ts";
+import { allCodeIn, type Expr, partsOf } from "../../../../src/language/ir/index.ts";
 import { constructs } from "../../checker/engine/constructs.ts";
 import { modelOf } from "./program.ts";
 
@@ -20,6 +21,8 @@ function expressionsIn(value: unknown): readonly Expr[] {
 const insideOf = (value: object): readonly Expr[] =>
   Object.entries(value).flatMap(([name, part]) => (apart.has(name) ? [] : expressionsIn(part)));
 
+const models = constructs.map(([name, text]) => [name, modelOf(text)] as const);
+
 it("partsOf returns exactly the subexpressions of every expression", () => {
   const kinds = new Set<string>();
   const wrong = new Set<string>();
@@ -34,8 +37,31 @@ it("partsOf returns exactly the subexpressions of every expression", () => {
     }
     for (const [name, part] of Object.entries(value)) if (name !== "span") visit(part);
   };
-  for (const [, text] of constructs) visit(modelOf(text));
+  for (const [, model] of models) visit(model);
   expect([...wrong]).toEqual([]);
   // All kinds except `temporal` and `taken`, which never occur in a fully lowered model.
   expect(kinds.size).toBe(44);
+});
+
+it("allCodeIn reaches every expression of every action", () => {
+  const declarations = new Set(["type", "of", "span", "local", "variable", "message"]);
+  for (const [name, { actions }] of models) {
+    // The set grows during the iteration.
+    const objects = new Set<object>([actions]);
+    for (const object of objects)
+      for (const [key, part] of Object.entries(object))
+        if (typeof part === "object" && part !== null && !declarations.has(key)) objects.add(part);
+    const reached = new Set<object>(allCodeIn(actions));
+    const missed = [...objects].filter((part) => isExpression(part) && !reached.has(part));
+    expect(missed, name).toHaveLength(0);
+  }
+});
+
+it("an assignment reads its owner and its indices, but not its variable", () => {
+  const { actions } = modelOf(`model M
+process Server as s[1..2] { shared seen: Map<Bool, Bool> = { b: False for b in Bool } }
+state leader: Server in Server
+state key: Bool = False
+action mark { leader.seen[key] := True }`);
+  expect([...variablesOf(actions)].map(({ name }) => name)).toEqual(["leader", "key"]);
 });

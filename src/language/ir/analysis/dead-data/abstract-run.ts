@@ -8,6 +8,7 @@ import { canFail } from "../../model/failing.ts";
 import { mentions } from "../../model/mentions.ts";
 import type { Action, ArithmeticOperator, ComparisonOperator, Expr, Local, Stmt, Variable } from "../../model/model.ts";
 import { conjunctsOf } from "../../model/parts.ts";
+import type { CodeHolder } from "../../model/traversal.ts";
 import type { Field } from "../../model/types.ts";
 import { euclidean } from "../../program/constants.ts";
 import { accessesOf } from "./accesses.ts";
@@ -226,7 +227,7 @@ class AbstractRun {
    * Accounts for code without executing it. What it writes counts as read too: a partial update keeps the rest of the
    * value, and the order check of a loop compares it.
    */
-  #effect(code: object, path: Path): Path {
+  #effect(code: NonNullable<CodeHolder>, path: Path): Path {
     const { reads, writes } = accessesOf(code);
     this.#effects += 1;
     for (const variable of reads) this.#read(variable, path);

@@ -1,8 +1,6 @@
-/**
- * Collects what a piece of code may read and write, including through definitions and procedures. The traversal is
- * reflective, so it also covers the children of nodes that it does not know.
- */
+/** Collects what a piece of code may read and write, including through definitions and procedures. */
 import type { Expr, Message, StateRead, Stmt, Variable } from "../../model/model.ts";
+import { allCodeIn, type Code, type CodeHolder } from "../../model/traversal.ts";
 
 export interface Accesses {
   readonly reads: Set<Variable>;
@@ -23,19 +21,15 @@ export interface Accesses {
   runsActions: boolean;
 }
 
-/** The fields that hold declarations, and no code that the node runs. */
-const skippedFields = new Set(["type", "span", "variable", "message", "of", "affectedMessages"]);
-
 const known = new WeakMap<object, Accesses>();
 
-/** `code` is an expression, a statement, an action, or any structure of them. */
-export function accessesOf(code: object): Accesses {
+export function accessesOf(code: NonNullable<CodeHolder>): Accesses {
   const found = known.get(code) ?? collect(code);
   known.set(code, found);
   return found;
 }
 
-function collect(code: object): Accesses {
+function collect(code: CodeHolder): Accesses {
   const found: Accesses = {
     reads: new Set(),
     writes: new Set(),
@@ -48,28 +42,21 @@ function collect(code: object): Accesses {
     loops: [],
     runsActions: false,
   };
-  const [visitedOwn, visitedShared] = [new Set<object>(), new Set<object>()];
-  const visit = (value: object, isShared: boolean): void => {
-    const visited = isShared ? visitedShared : visitedOwn;
-    if (visited.has(value)) return;
-    visited.add(value);
-    const node = value as Expr | Stmt;
-    record(node, isShared, found);
-    const isElsewhere = node.kind === "old" || (node.kind === "apply" && (node.self?.kind ?? "self") !== "self");
-    for (const key of Object.keys(value)) {
-      const child = (value as Record<string, unknown>)[key];
-      if (typeof child === "object" && child !== null && !skippedFields.has(key)) visit(child, isShared || isElsewhere);
-    }
-  };
-  visit(code, false);
+  const nodes = allCodeIn(code);
+  for (const node of nodes) record(node, found);
+  for (const node of allCodeIn(nodes.filter(readsElsewhere))) if (node.kind === "read") found.shared.add(node.variable);
   return found;
 }
 
-function record(node: Expr | Stmt, isShared: boolean, found: Accesses): void {
+/** Whether `self` or the state differs within this node. */
+const readsElsewhere = (node: Code): boolean =>
+  node.kind === "old" || (node.kind === "apply" && (node.self?.kind ?? "self") !== "self");
+
+function record(node: Code, found: Accesses): void {
   switch (node.kind) {
     case "read":
       found.reads.add(node.variable);
-      if (isShared || node.owner?.kind !== "self") found.shared.add(node.variable);
+      if (node.owner?.kind !== "self") found.shared.add(node.variable);
       break;
     case "assign": {
       const { variable, owner } = node.place.root;

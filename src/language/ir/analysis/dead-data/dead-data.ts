@@ -49,7 +49,12 @@ export function deadDataOf(model: Model, checksDeadlock: boolean): DeadData | un
   if (model.networks.some(({ handshake }) => handshake) || model.actions.some(({ rounds }) => rounds)) return undefined;
   const terminal = checksDeadlock ? model.terminal : [];
   const formulas = model.properties.map(({ formula }) => formula);
-  const observed = accessesOf([formulas, model.constraints, terminal, [...(model.attacker?.forgeries.values() ?? [])]]);
+  const forged = [...(model.attacker?.forgeries.values() ?? [])].map((one) => [
+    one.binders,
+    one.content,
+    one.derivable,
+  ]);
+  const observed = accessesOf([formulas, model.constraints, terminal, forged]);
   const code = accessesOf(model.actions);
   if (observed.runsActions || code.runsActions) return undefined;
   const canDeadlock = checksDeadlock && !terminal.some((formula) => formula.kind === "literal" && formula.value);
