@@ -6,32 +6,46 @@ const maxTries = 100;
 const within = 1000;
 const longestPause = 300;
 
+// biome-ignore lint/suspicious/noExplicitAny: each request has its own kind of answer
+type Exchange<Result> = Generator<Ask, Result | undefined, any>;
+
 /** Returns the gateway's answer, or undefined if none arrives in time. */
 function* ask<Reply extends Pick<Key, "sequence">>(
   request: { readonly type: string; readonly sequence: number },
   patience = 10 * within,
-): Generator<Ask, Reply | undefined, Reply | undefined> {
+): Exchange<Reply> {
   let answer = yield { to: "gateway", request, within: patience };
   while (answer && answer.sequence !== request.sequence) answer = yield { within: patience };
   return answer;
 }
 
+/** The result of an operation, or why it has none. */
+type Outcome = { readonly result: Answer["result"] } | { readonly failure: string };
+
 /** Repeats the same key after a fallback or a timeout, so that the operation takes effect once. */
-function* insist(caller: Key, operation: Operation, random: () => number) {
+function* insist(caller: Key, operation: Operation, random: () => number): Exchange<Outcome> {
   const request = { type: "request", ...caller, operation };
+  let answer: Answer | Refusal | undefined;
   for (let tries = 0; tries < maxTries; tries++) {
-    const answer = yield* ask<Answer | Refusal>(request, within);
-    if (answer && (answer.type === "refused" || !answer.isFallback)) return answer;
+    answer = yield* ask<Answer | Refusal>(request, within);
+    if (answer?.type === "refused") {
+      // The policy may have changed since an attempt that ended in a timeout or a fallback.
+      const doubt = tries > 0 && operation.kind === "add" ? "; an earlier attempt may have taken effect" : "";
+      return { failure: `refused: ${answer.reason}${doubt}` };
+    }
+    if (answer?.result === false) return { failure: "refused: the counter would overflow" };
+    if (answer && !answer.isFallback) return { result: answer.result };
     if (answer) yield { within: Math.ceil(random() * longestPause) };
   }
-  return undefined;
+  const doubt = operation.kind === "add" ? "; the operation may or may not have taken effect" : "";
+  return answer && { failure: `unavailable: the gateway is full, or no backend can serve the request${doubt}` };
 }
 
-/** The counter's history has no refusals, so a refused operation ends without a result. */
-export function* workload(operation: Operation, { name: session, operation: sequence, random }: Client) {
-  if (!isValid(operation)) return undefined;
-  const answer = yield* insist({ session, sequence }, operation, random);
-  return answer?.type === "answer" ? answer.result : undefined;
+export function* workload(operation: Operation, client: Client): Exchange<Answer["result"]> {
+  const { name: session, operation: sequence, random } = client;
+  if (!isValid(operation)) return client.fail?.("expected `read` or `add NUMBER`");
+  const outcome = yield* insist({ session, sequence }, operation, random);
+  return outcome && "failure" in outcome ? client.fail?.(outcome.failure) : outcome?.result;
 }
 
 const callerOf = ({ session, operation: sequence, user }: CommandClient) => ({
@@ -40,8 +54,10 @@ const callerOf = ({ session, operation: sequence, user }: CommandClient) => ({
   ...(user && { user }),
 });
 
-const operate = (client: CommandClient, type: string, fields = {}) =>
-  ask<Report>({ type, sequence: client.operation, ...fields });
+function* operate(client: CommandClient, type: string, fields = {}): Exchange<Report> {
+  const answer = yield* ask<Report | Refusal>({ type, sequence: client.operation, ...fields });
+  return answer?.type === "refused" ? client.fail(`refused: ${answer.reason}`) : answer;
+}
 
 const accessCommand = (usage: string, help: string, isAllowed: boolean): Command => ({
   usage,
@@ -60,7 +76,7 @@ export const commands: Protocol["commands"] = {
     *run(_words, client) {
       const request = { type: "request", ...callerOf(client), operation: { kind: "read" } };
       const answer = yield* ask<Answer | Refusal>(request);
-      if (answer?.type === "refused") return client.fail(answer.reason);
+      if (answer?.type === "refused") return client.fail(`refused: ${answer.reason}`);
       return answer && `${answer.result ?? "unavailable"}${answer.isFallback ? " (fallback)" : ""}`;
     },
   },
@@ -72,8 +88,8 @@ export const commands: Protocol["commands"] = {
       const operation = { kind, ...(value && { value: Number(value) }) } as Operation;
       if (!isValid(operation) || (kind === "read" && value))
         return client.reject("expected `call read` or `call add NUMBER`");
-      const answer = yield* insist(callerOf(client), operation, client.random);
-      return answer?.type === "refused" ? client.fail(answer.reason) : answer && String(answer.result);
+      const outcome = yield* insist(callerOf(client), operation, client.random);
+      return outcome && ("failure" in outcome ? client.fail(outcome.failure) : String(outcome.result));
     },
   },
 

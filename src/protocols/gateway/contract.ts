@@ -241,12 +241,13 @@ export const contract = {
     if (input.type !== "Apply") return undefined;
     const last = before.sessions.get(input.session);
     const isNew = input.sequence > (last?.sequence ?? 0);
+    const fits = Number.isFinite(before.total + (input.operation.value ?? 0));
     const results = isNew
-      ? [input.operation.kind === "add" || before.total]
+      ? [input.operation.kind === "add" ? fits : before.total]
       : last.sequence === input.sequence
         ? [last.result]
         : [];
-    const total = before.total + (isNew ? (input.operation.value ?? 0) : 0);
+    const total = before.total + (isNew && fits ? (input.operation.value ?? 0) : 0);
     const actual = sentOf(call, "Applied").map(({ result }) => result);
     return expectSame("total and results", [after.total, actual], [total, results]);
   }),

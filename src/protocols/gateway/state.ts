@@ -66,7 +66,8 @@ export interface Answer {
   readonly sequence: number;
   /** A fallback has a stale value or none, and leaves open whether the operation took effect. */
   readonly isFallback: boolean;
-  readonly result: number | true | null;
+  /** An addition gets `true`, or `false` if the counter would overflow. */
+  readonly result: number | boolean | null;
 }
 
 export interface Refusal {

@@ -6,7 +6,7 @@ import type { Operation } from "./state.ts";
 /** The last operation of a client, whose result is repeated if the same key arrives again. */
 interface Session {
   readonly sequence: number;
-  readonly result: number | true;
+  readonly result: number | boolean;
 }
 
 interface Totals {
@@ -26,7 +26,7 @@ interface Own {
     readonly type: "Applied";
     readonly to: string;
     readonly id: number;
-    readonly result: number | true;
+    readonly result: number | boolean;
   };
 }
 
@@ -45,9 +45,10 @@ export const store: Process<Names, Own> = {
       const { total, effects, sessions } = turn.state;
       let last = sessions.get(session);
       if (!last || last.sequence < sequence) {
-        const isAdd = operation.kind === "add";
-        last = { sequence, result: isAdd || total };
-        turn.keep({ total: isAdd ? total + operation.value : total, effects: effects + 1 });
+        const sum = operation.kind === "add" ? total + operation.value : total;
+        const fits = Number.isFinite(sum);
+        last = { sequence, result: operation.kind === "add" ? fits : total };
+        turn.keep({ total: fits ? sum : total, effects: effects + 1 });
         turn.store({ [`${prefix}${session}`]: last });
         turn.update({ sessions: sessions.set(session, last) });
       }

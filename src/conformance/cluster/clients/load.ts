@@ -8,13 +8,15 @@ export interface LoadResult {
   readonly latencies: readonly number[];
   /** Operations that timed out. They may have taken effect. */
   readonly unknown: number;
+  /** For each operation that the workload ended with `client.fail`, its reason. */
+  readonly failures: readonly string[];
   /** Operations that the workload skipped. */
   readonly passed: number;
   /** Operations that were never started. */
   readonly left: number;
   /**
-   * True if they were not started because no operation completed within a client's timeout; false if the clients ran
-   * out.
+   * True if they were not started because no operation completed while another one timed out or failed; false if the
+   * clients ran out.
    */
   readonly isUnresponsive: boolean;
 }
@@ -34,6 +36,7 @@ export async function runLoad(
 ): Promise<LoadResult> {
   let [left, done, unknown, skipped, isUnresponsive] = [operations, 0, 0, 0, false];
   const latencies: number[] = [];
+  const failures: string[] = [];
   const work = async (first: Worker) => {
     for (let worker: Worker | undefined = first; worker && left > 0 && !isUnresponsive; ) {
       worker.isReserved = true;
@@ -42,7 +45,8 @@ export async function runLoad(
       const from = performance.now();
       if ((await worker.perform(undefined, shape)) !== undefined) done = latencies.push(performance.now() - from);
       else if (worker.isRetired) {
-        unknown++;
+        if (worker.failure === undefined) unknown++;
+        else failures.push(worker.failure);
         isUnresponsive ||= done === before;
       } else skipped++;
       worker.isReserved = false;
@@ -59,5 +63,5 @@ export async function runLoad(
     ),
   );
   for (const end of ends) if (end.status === "rejected") throw end.reason;
-  return { done, latencies, unknown, passed: skipped, left, isUnresponsive };
+  return { done, latencies, unknown, failures, passed: skipped, left, isUnresponsive };
 }

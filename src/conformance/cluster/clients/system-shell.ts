@@ -44,6 +44,8 @@ export interface SystemShellSettings extends ShellSettings {
 const defaultClients = 10;
 const defaultAnswerTimeout = 10_000;
 const minControlTimeout = 1000;
+/** The number of different reasons that `load` prints for its failed operations. */
+const maxReasons = 5;
 
 export function createSystemShell(protocol: Protocol, system: System, settings: SystemShellSettings): Shell {
   return new SystemShell(protocol, system, settings);
@@ -226,9 +228,9 @@ class SystemShell implements Shell {
     if (!worker) return this.#refuse(1, 0);
     const result = await worker.perform(operation);
     if (result === undefined && !worker.isRetired)
-      return { lines: ["the workload skips this operation: no request was sent"], mistaken: true };
+      return { lines: [worker.failure ?? "the workload skips this operation: no request was sent"], mistaken: true };
     return result === undefined
-      ? { lines: ["no answer: the operation may or may not have taken effect"], unknown: true }
+      ? { lines: [worker.failure ?? "no answer: the operation may or may not have taken effect"], unknown: true }
       : { lines: [resultText(result)] };
   }
 
@@ -239,20 +241,23 @@ class SystemShell implements Shell {
     if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
     const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
-    const { done, latencies, unknown, passed, left, isUnresponsive } = await runLoad(load, workers, () =>
+    const { done, latencies, unknown, failures, passed, left, isUnresponsive } = await runLoad(load, workers, () =>
       this.#workers.add(),
     );
     const seconds = (performance.now() - from) / 1000;
-    const why = isUnresponsive ? "the nodes stopped answering" : `no client is left: ${this.#names.shortageHint}`;
+    const stall = unknown === 0 && failures.length > 0 ? "operations fail" : "the nodes stopped answering";
+    const why = isUnresponsive ? stall : `no client is left: ${this.#names.shortageHint}`;
     const rest = left === 0 ? "" : `, ${left} not started because ${why}`;
+    const failed = failures.length === 0 ? "" : `, ${failures.length} failed`;
     const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
     const rate = Math.round(done / seconds);
     return {
       lines: [
-        `${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`,
+        `${done} done, ${unknown} unknown${failed}${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`,
         ...(done > 0 ? [describeLatencies(latencies)] : []),
+        ...[...new Set(failures)].slice(0, maxReasons),
       ],
-      unknown: unknown > 0 || left > 0 || done === 0,
+      unknown: unknown > 0 || failures.length > 0 || left > 0 || done === 0,
     };
   }
 

@@ -23,6 +23,8 @@ export class Worker {
   readonly name: string;
   /** The outcome of its last operation is unknown, so it performs no more. */
   isRetired = false;
+  /** Why its last operation has no result, if the workload has said so with `client.fail`. */
+  failure: string | undefined;
   /** A `load` is using it, also between its operations. */
   isReserved = false;
   /** Identifies this client among all clients of all runs. */
@@ -128,7 +130,8 @@ export class Worker {
     this.#timeoutTimer = setTimeout(() => this.#act(() => this.#client.timeOut()), isHopeless ? 0 : within);
   }
 
-  #execute({ historyLines, ask, within, returned }: ClientAction): void {
+  #execute({ historyLines, ask, within, returned, failure }: ClientAction): void {
+    this.failure = failure;
     clearTimeout(this.#timeoutTimer);
     clearTimeout(this.#retryTimer);
     this.#timeoutTimer = undefined;

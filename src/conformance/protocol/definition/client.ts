@@ -33,6 +33,11 @@ export interface Client {
   readonly memory: { [name: string]: any };
   /** Whether this is a simulation, in which a workload may add disturbances that a real user would not want. */
   readonly isSimulated?: boolean;
+  /**
+   * Ends the operation without a result, like returning `undefined`, and gives the shell a reason to print, such as a
+   * refusal. Lockstep always provides it; a client that a test builds may omit it.
+   */
+  fail?(message: string): never;
 }
 
 /** What a {@link Workload} yields: a request and a timeout. Without `request`, the client only waits for a message. */

@@ -49,6 +49,15 @@ export interface ClientAction {
   readonly within?: number;
   /** The return value of a command that has ended. */
   readonly returned?: unknown;
+  /** The reason that the workload gave for ending its operation without a result. */
+  readonly failure?: string;
+}
+
+/** Thrown through a workload's code by `client.fail`. */
+class OperationFailure extends Error {}
+
+function fail(message: string): never {
+  throw new OperationFailure(message);
 }
 
 /** Supplies a client's operations and receives their results. */
@@ -115,6 +124,7 @@ export class WorkloadClient {
       random,
       memory: this.#memory,
       isSimulated,
+      fail,
     };
     const code = this.#guarded(() => workload(operation as never, client as never));
     this.#running = { code, operation, isCommand: false, hasBegun: false };
@@ -161,7 +171,16 @@ export class WorkloadClient {
     const running = this.#running as Running;
     const { name: client } = this;
     const id = this.#count;
-    const { done, value } = this.#guarded(() => running.code.next(answer as never));
+    const next = this.#guarded(() => {
+      try {
+        return running.code.next(answer as never);
+      } catch (problem) {
+        if (problem instanceof OperationFailure) return problem;
+        throw problem;
+      }
+    });
+    if (next instanceof OperationFailure) return { historyLines: this.#end(running, undefined), failure: next.message };
+    const { done, value } = next;
     if (done && running.isCommand) {
       this.#running = undefined;
       return { historyLines: [], returned: value };
