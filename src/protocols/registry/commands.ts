@@ -1,11 +1,10 @@
 /** The commands of `check cluster registry`. */
 import type { Command, CommandClient, Protocol } from "lockstep";
-import { type Call, read, write } from "./client.ts";
-import { isProbing } from "./links.ts";
+import { ask, type Call, pause, read, readMembers, write } from "./client.ts";
 import type { AuditEvent, Members, Operation, Value } from "./machine.ts";
-import { alarmsOf, eventText, instancesText, memberText, textOf } from "./reports.ts";
+import { alarms, metrics } from "./monitor.ts";
+import { eventText, instancesText, memberText, textOf } from "./reports.ts";
 import { lease } from "./timing.ts";
-import type { LinkStatus, ServerState } from "./types.ts";
 import { advance, type View } from "./watcher.ts";
 
 /** How long to wait for an agent or a watcher, and for a registration to take effect, in milliseconds. */
@@ -22,31 +21,6 @@ function parseValue(word: string): Value | null {
 }
 
 const userOf = ({ user = "admin" }: CommandClient): string | null => (user === "admin" ? null : user);
-
-/** Returns the first message that `accepts` takes, or `undefined` after `duration` milliseconds. */
-function* receive<Message>(client: CommandClient, duration: number, accepts: (message: Message) => boolean) {
-  for (const end = client.now() + duration; client.now() < end; ) {
-    const message: Message | undefined = yield { within: end - client.now() };
-    if (message && accepts(message)) return message;
-  }
-  return undefined;
-}
-
-const pause = (client: CommandClient, duration: number) => receive(client, duration, () => false);
-
-/** Sends a request to one node until it answers with a message of this type. */
-function* ask<Answer>(client: CommandClient, to: string, request: { type: string }, type: string, duration: number) {
-  type Message = Answer & { readonly type: string; readonly from: string };
-  for (const end = client.now() + duration; client.now() < end; ) {
-    const answer: Message | undefined = yield { to, request, within: 500 };
-    if (answer?.type === type && answer.from === to) return answer;
-  }
-  return undefined;
-}
-
-function* readMembers(client: CommandClient): Call<Members> {
-  return (yield* read<{ readonly members: Members }>(client, { of: "members" }))?.members;
-}
 
 /** A refusal is an answer like any other, so it does not affect the exit code. */
 function* change(client: CommandClient, operation: Operation): Call<string> {
@@ -115,26 +89,6 @@ const entitle = (name: string, allowed: boolean): Command => ({
     });
   },
 });
-
-/** Probes the links between these servers, and describes the slow and the broken ones. */
-function* linkAlarms(client: CommandClient, servers: readonly string[]): Call<readonly string[]> {
-  const pairs = servers.flatMap((server, at) =>
-    servers.slice(at + 1).map((peer) => ({ server, peer, status: "Untested" as LinkStatus })),
-  );
-  for (const pair of pairs) {
-    const request = { type: "probe", peer: pair.peer };
-    if (yield* ask(client, pair.server, request, "probing", lease)) pair.status = "Probing";
-  }
-  for (const pair of pairs)
-    while (isProbing(pair.status)) {
-      yield* pause(client, 50);
-      const pong = yield* ask<Pick<ServerState, "links">>(client, pair.server, { type: "ping" }, "pong", lease);
-      pair.status = pong?.links[pair.peer] ?? "Untested";
-    }
-  return pairs
-    .filter(({ status }) => status !== "Healthy")
-    .map(({ server, peer, status }) => `the link between ${server} and ${peer} is ${status.toLowerCase()}`);
-}
 
 /** Prints each change of a service's instances. If events are missed, the watcher's next full view says so. */
 function* watch(client: CommandClient, service: string): Call<string> {
@@ -253,24 +207,6 @@ export const commands: Protocol["commands"] = {
       return events.length > 0 ? [...gap, ...events.map(eventText)] : "no events";
     },
   },
-  alarms: {
-    usage: "alarms",
-    help: "wait for the current leases to end, and list the failed servers, members and services, and slow or broken links",
-    *run(_, client) {
-      const unreachable: string[] = [];
-      for (const server of client.nodes.Server!)
-        if (!(yield* ask(client, server, { type: "ping" }, "pong", lease))) unreachable.push(server);
-      for (const server of unreachable) client.print(`alarm: ${server} does not answer`);
-      const reachable = client.nodes.Server!.filter((server) => !unreachable.includes(server));
-      const links = (yield* linkAlarms(client, reachable))!;
-      for (const link of links) client.print(`alarm: ${link}`);
-      // The first read waits for a leader. That leader then needs two sweeps to notice an agent that has just died.
-      if (!(yield* readMembers(client))) return client.fail("alarm: no majority of the servers answers");
-      yield* pause(client, 2.2 * lease);
-      const members = yield* readMembers(client);
-      if (!members) return undefined;
-      const alarms = alarmsOf(members).map((alarm) => `alarm: ${alarm}`);
-      return alarms.length + unreachable.length + links.length > 0 ? alarms : "no alarms";
-    },
-  },
+  alarms,
+  metrics,
 };

@@ -44,3 +44,15 @@ it("registry honours roles, prints a large audit log, and reports a broken link"
   expect(audit.filter((line) => line.endsWith("(denied)"))).toEqual(["7  ann: set k 1 (denied)"]);
   expect(answers).toContain("alarm: the link between s1 and s2 is broken");
 });
+
+it("registry's metrics count a failed member and a broken link, but not an agent that has left", async () => {
+  const script = "register web a1; register web a2; register db a3; deregister a3; kill a2; cut s1 s2; metrics";
+  const answers = await answersTo("registry", script);
+  expect(answers.filter((line) => /^\w+: \d/.test(line))).toEqual([
+    "servers: 3 of 3 up",
+    "connections: 2 of 3 up",
+    "members: 1 of 2 up",
+    "nodes: 4 of 5 up",
+    "availability: 80.0%",
+  ]);
+});

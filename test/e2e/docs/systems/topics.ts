@@ -275,8 +275,9 @@ export const systems: readonly Topic[] = [
     implementation: "registry",
   },
   {
-    topic: "Monitoring and alarms",
-    lines: { day49: [1232], architecture: [541] },
+    topic: "Monitoring: alarms, and metrics of nodes, connections and availability",
+    lines: { day49: [1232], architecture: [541, 572] },
+    notCovered: "message counts, consensus latency and replication lag, which the sketch never computes",
     models: ["registry"],
     implementation: "registry",
   },

@@ -26,9 +26,9 @@ export const registry: Subject = {
     // Every server is killed once, so the leader is too.
     script:
       "register web a1; watch web; grant ann; ann: set limit 4; kill s1; load 6 2; start s1; kill s2; kill s3; start s2; " +
-      "kill a1; revoke ann; ann: set limit 5; get limit; alarms; audit 100",
+      "kill a1; revoke ann; ann: set limit 5; get limit; alarms; metrics; audit 100",
     answers:
-      /^denied: ann may not write.*^4$.*^alarm: s3 does not answer$.*^alarm: a1 \(web\) has failed$.* ann: set limit 5 \(denied\)$/ms,
+      /^denied: ann may not write.*^4$.*^alarm: s3 does not answer$.*^alarm: a1 \(web\) has failed$.*^servers: 2 of 3 up$.*^connections: 1 of 3 up$.* ann: set limit 5 \(denied\)$/ms,
   },
   bugs: plantedBugs,
 };
