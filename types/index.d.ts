@@ -992,6 +992,11 @@ export interface Client {
   };
   /** Whether this is a simulation, in which a workload may add disturbances that a real user would not want. */
   readonly isSimulated?: boolean;
+  /**
+   * Ends the operation without a result, like returning `undefined`, and gives the shell a reason to print, such as a
+   * refusal. Lockstep always provides it; a client that a test builds may omit it.
+   */
+  fail?(message: string): never;
 }
 /**
  * A shell command that a protocol defines.
