@@ -1,13 +1,13 @@
 /** The shell commands of a cluster: they feed the sources, select the merged ones, and read the published output. */
 import { type CommandClient, isSame, type Protocol } from "lockstep";
 import { append, ask, type Exchange } from "./client.ts";
+import { parseEvent, readEvents } from "./input.ts";
 import type { Page } from "./operator.ts";
 import type { Matches } from "./source.ts";
 import type { Predicate } from "./stages.ts";
 import type { Result, StreamEvent } from "./windows.ts";
 
 const batchSize = 200;
-const maxKeyLength = 100;
 /** The job counts as stuck after this many polls without a new checkpoint. */
 const maxPolls = 200;
 const pollInterval = 100;
@@ -23,25 +23,10 @@ interface Job {
 
 const is = (wanted: string) => (answer: { readonly type: string }) => answer.type === wanted;
 
-function sourceNamed(name: string | undefined, client: CommandClient, where = ""): string {
+function sourceNamed(name: string | undefined, client: CommandClient): string {
   const sources = client.nodes.Source!;
   if (name !== undefined && sources.includes(name)) return name;
-  return client.reject(`${where}there is no source \`${name}\``, `the sources are ${sources.join(", ")}`);
-}
-
-/** Parses `SOURCE TIME KEY [VALUE]`. `where` begins an error message. */
-function parseEvent(words: readonly string[], client: CommandClient, where = ""): readonly [string, StreamEvent] {
-  const [source, time = "", key = "", value] = words;
-  const hasValue = words.length === 4 && /^[1-9]\d{0,8}$/.test(value!);
-  if ((words.length !== 3 && !hasValue) || !/^\d{1,15}$/.test(time) || key.length > maxKeyLength)
-    client.reject(
-      `${where}expected SOURCE TIME KEY [VALUE]`,
-      `TIME is a non-negative integer, KEY is a word of at most ${maxKeyLength} characters, and VALUE is an integer from 1 to 999999999`,
-    );
-  return [
-    sourceNamed(source, client, where),
-    { time: Number(time), key, ...(hasValue ? { value: Number(value) } : {}) },
-  ];
+  return client.reject(`there is no source \`${name}\``, `the sources are ${sources.join(", ")}`);
 }
 
 function parsePredicate(text: string, client: CommandClient): Predicate {
@@ -147,15 +132,10 @@ export const commands: Protocol["commands"] = {
   },
 
   ingest: {
-    usage: "ingest FILE",
-    help: "append the events of a file that has one `SOURCE TIME KEY [VALUE]` on each line",
-    *run([file], client) {
-      const events = client
-        .readFile(file!)
-        .split("\n")
-        .flatMap((line, at) =>
-          line.trim() ? [parseEvent(line.trim().split(/\s+/), client, `${file}:${at + 1}: `)] : [],
-        );
+    usage: "ingest FILE [FORMAT]",
+    help: "append the events of a file: text (`SOURCE TIME KEY [VALUE]` on each line), json, csv, avro or parquet",
+    *run([file, format], client) {
+      const events = readEvents(file!, format, client);
       // Feed the sources in turns, so that none holds back the watermark for long.
       for (let first = 0; first < events.length; first += batchSize)
         for (const source of client.nodes.Source!) {

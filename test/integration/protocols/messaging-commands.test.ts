@@ -1,5 +1,5 @@
 /** Runs the commands of `stream`, `channel` and `registry` as processes, with replies that need several pages. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -55,4 +55,20 @@ it("registry's metrics count a failed member and a broken link, but not an agent
     "nodes: 4 of 5 up",
     "availability: 80.0%",
   ]);
+});
+
+it("stream ingests each format, and appends nothing of a malformed file", async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "lockstep-formats-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  for (const name of ["deflate.avro", "default.parquet"])
+    cpSync(`test/fixtures/stream-formats/${name}`, join(cwd, name));
+  writeFileSync(join(cwd, "good.csv"), "source,time,key,value\ns1,1,csv,150\n");
+  writeFileSync(join(cwd, "bad.csv"), "source,time,key,value\ns1,1,bad,150\ns1,-1,bad,150\n");
+  writeFileSync(join(cwd, "events"), '{"source": "s2", "time": 2, "key": "json", "value": 150}');
+  const files = ["bad.csv", "good.csv", "events json", "deflate.avro", "default.parquet"];
+  const input = [...files.map((file) => `ingest ${file}`), "match all value >= 150"].join("\n");
+  const { output, errors } = await runProgram(["cluster", "stream"], { cwd, input });
+  expect(errors).toContain("bad.csv:3: the time must be a non-negative integer");
+  const last = "s2 1700000000043 状态 150";
+  expect(output.match(/^s\d \d+ .*/gm)).toEqual(["s1 1 csv 150", "s2 2 json 150", last, last]);
 });

@@ -7,30 +7,43 @@ import { codeOf, type Failure, failureOf } from "../outside/failure.ts";
 
 const maxBytes = constants.MAX_STRING_LENGTH;
 
-/** Returns the text with its own line ends, and without a byte order mark. */
-export function readDataFile(path: string): string | Failure {
-  const what = `cannot read \`${path}\``;
-  const refuse = (reason: string, hint?: string): Failure => ({ about: "usage", failure: `${what}: ${reason}`, hint });
-  const tooLarge = refuse(`it is larger than the limit of ${megabytes(maxBytes)}`, "split the file");
+const refusal = (path: string, reason: string, hint?: string): Failure => ({
+  about: "usage",
+  failure: `cannot read \`${path}\`: ${reason}`,
+  hint,
+});
+
+/** Passes the bytes of a file to `decode`, after decompressing gzip. */
+function readWith<Data>(path: string, decode: (bytes: Buffer) => Data): Data | Failure {
+  const tooLarge = refusal(path, `it is larger than the limit of ${megabytes(maxBytes)}`, "split the file");
   try {
     const stored = readFileSync(path);
     const bytes = stored[0] === 0x1f && stored[1] === 0x8b ? gunzipSync(stored, { maxOutputLength: maxBytes }) : stored;
-    if (bytes.length > maxBytes) return tooLarge;
+    return bytes.length > maxBytes ? tooLarge : decode(bytes);
+  } catch (error) {
+    if (error instanceof InputError) return refusal(path, error.message, "save it as plain UTF-8 text");
+    const code = codeOf(error);
+    if (code === "") throw error;
+    if (code.endsWith("_TOO_LARGE")) return tooLarge;
+    if (code.startsWith("Z_")) return refusal(path, "its gzip data is damaged");
+    return failureOf("usage", `cannot read \`${path}\``, error);
+  }
+}
+
+export const readDataBytes = (path: string): Uint8Array | Failure => readWith(path, (bytes) => bytes);
+
+/** Returns the text with its own line ends, and without a byte order mark. */
+export const readDataFile = (path: string): string | Failure =>
+  readWith(path, (bytes) => {
     const open = () => [bytes];
     for (const { number, problem } of readLines(open))
       if (problem !== undefined)
-        return refuse(
+        return refusal(
+          path,
           problem.replace("this line", `line ${number}`),
           "convert the file to UTF-8, for example with `iconv`",
         );
     return Array.from(decodeText(open), ({ text }) => text)
       .join("")
       .replace(/^\ufeff/, "");
-  } catch (error) {
-    if (error instanceof InputError) return refuse(error.message, "save it as plain UTF-8 text");
-    const code = codeOf(error);
-    if (code === "") throw error;
-    if (code.endsWith("_TOO_LARGE")) return tooLarge;
-    return code.startsWith("Z_") ? refuse("its gzip data is damaged") : failureOf("usage", what, error);
-  }
-}
+  });

@@ -5,7 +5,7 @@ import type { Ask, Command, CommandClient, CommandRun } from "../../protocol/def
 import { canonicalText, ImplementationError, type WorkloadContext } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
-import { readDataFile } from "./data-file.ts";
+import { readDataBytes, readDataFile } from "./data-file.ts";
 import type { FailedRequest, Feedback } from "./shell.ts";
 import type { Worker } from "./worker.ts";
 
@@ -134,6 +134,10 @@ export class ProtocolCommands {
       readFile(path) {
         read.add(path);
         return orReject(readDataFile(path));
+      },
+      readBytes(path) {
+        read.add(path);
+        return orReject(readDataBytes(path));
       },
       writeFile: (path, text) => {
         const refusal = read.has(path) ? undefined : this.#checkOutput?.(path);

@@ -52,6 +52,8 @@ export interface CommandClient extends Client {
   detach(): void;
   /** Reads a UTF-8 file. If that fails, the command ends with a usage error. */
   readFile(path: string): string;
+  /** Like `readFile`, for a binary file. Lockstep always provides it; a client that a test builds may omit it. */
+  readBytes?(path: string): Uint8Array;
   /** Creates or replaces a file. If that fails, the command ends with a usage error. */
   writeFile(path: string, text: string): void;
   /** Ends the command with a usage error. */

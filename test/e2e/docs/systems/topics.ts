@@ -332,8 +332,8 @@ export const systems: readonly Topic[] = [
   { topic: "Task scheduling", lines: { day49: [137] }, models: ["jobs"], implementation: "jobs" },
   { topic: "Graph computation", lines: { day49: [251] }, models: ["jobs"], implementation: "jobs" },
   {
-    topic: "Streams and windows",
-    lines: { day49: [414, 908] },
+    topic: "Streams and windows, with input in JSON, CSV, Avro and Parquet",
+    lines: { day49: [414, 908, 939] },
     models: ["stream"],
     implementation: "stream",
   },
