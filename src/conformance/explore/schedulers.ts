@@ -1,4 +1,8 @@
-/** The two ways in which a random run chooses its moves. */
+/**
+ * The two ways in which a random run chooses its moves. Their constants spread the runs over several orders of magnitude,
+ * and affect only how soon a bug is found. Users' tests name seeds, so a change to a constant of `WeightedScheduler`, or to
+ * the order of its draws, changes what those tests run.
+ */
 import { sfc32 } from "../../base/random/index.ts";
 import { cached } from "../../base/source/index.ts";
 import type { NodeMove } from "./node-column.ts";
@@ -8,6 +12,7 @@ export abstract class Scheduler {
   readonly #next: () => number;
 
   constructor(seed: number) {
+    // The low and high words of the seed and an arbitrary constant, mixed for 12 rounds so that adjacent seeds diverge.
     this.#next = sfc32([seed, Math.floor(seed / 2 ** 32), 0x6a09e667], 12);
   }
 
@@ -26,7 +31,9 @@ export abstract class Scheduler {
  * for each pair of node and target, because many bugs need one party to be much slower than the others.
  */
 export class WeightedScheduler extends Scheduler {
+  /** The chance of a fault at each step: 1/2, 1/4, … or 1/64. */
   readonly #faultRate = 2 ** -(1 + this.below(6));
+  /** Each speed is 1, this factor or its square. So all parties are equally fast, or differ by up to 16 or 256 times. */
   readonly #skew = [1, 4, 16][this.below(3)]!;
   readonly #speeds = new Map<string, number>();
   readonly #reachesExpiries: boolean;
@@ -42,6 +49,7 @@ export class WeightedScheduler extends Scheduler {
     const faults = moves.slice(regularCount).filter(({ kind }) => this.#reachesExpiries || kind !== "expire");
     const extension = faults.find((move) => checked.system.clock.extendsDelay(move));
     // A delayed call may stay slow for many timers, which independent choices would hardly ever produce.
+    // So half of the chances to extend a delay begin a hold, which lasts four times the mean distance between faults.
     if (!this.#isHolding && extension) this.#isHolding = this.fraction() < 0.5;
     if (this.#isHolding) {
       const other = moves.slice(0, regularCount).filter(({ call, kind }) => !call?.delay && kind !== "advance");
@@ -68,20 +76,26 @@ export class WeightedScheduler extends Scheduler {
 /**
  * Probabilistic concurrency testing (PCT). Each chain of steps has a random priority, and the highest one runs. At a few
  * random steps, the running chain drops below all others. A bug that needs only a few events in a certain order is then
- * likely to be hit, however long the run is.
+ * far more likely to be hit than by uniform choices.
+ *
+ * The algorithm is from Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with Probabilistic
+ * Guarantees of Finding Bugs", ASPLOS 2010. With n threads, k steps and d - 1 change points, one of its runs finds a bug that
+ * needs d ordering constraints with a probability of at least 1 / (n * k^(d - 1)). That bound is not claimed here: chains
+ * take the place of threads, k is estimated from the previous run, and faults and slow calls are added.
  */
 export class PriorityScheduler extends Scheduler {
   readonly #priorities = new Map<number, number>();
   readonly #changePoints: readonly number[];
   /** The steps from which a fault is injected, in descending order. */
   readonly #faultPoints: number[];
-  /** The number of further timers that delayed work outlasts. */
+  /** The number of further timers that delayed work outlasts: 0, 1, 3, 7, … or 511. */
   #patience = 2 ** this.below(10) - 1;
 
   /** `length` estimates the number of steps, and `faults` is the sum of the budgets. */
   constructor(seed: number, length: number, faults: number) {
     super(seed);
     const points = (count: number) => Array.from({ length: count }, () => this.below(length));
+    // The depth of a bug is unknown, so successive runs have 0 to 3 change points, for the depths 1 to 4.
     this.#changePoints = points(seed % 4);
     this.#faultPoints = points(this.below(faults + 1)).sort((one, other) => other - one);
   }
