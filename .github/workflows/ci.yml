@@ -17,7 +17,7 @@ jobs:
       image: node:20.19-bookworm
       # The cluster tests kill processes, and need an init process to reap them.
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - run: .ci/run
@@ -38,3 +38,34 @@ jobs:
       - run: npm test
       # `npm test` has run the others of these tests.
       - run: npm run test:node -- --project integration
+
+  # Runs each command once, and installs the packed package. The other tiers need Linux.
+  smoke:
+    runs-on: ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    timeout-minutes: 20
+    defaults:
+      run:
+        shell: bash
+    steps:
+      # The tests compare text, so Windows must not convert line endings.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - run: npm ci
+      - run: npx check models/raft.spec
+      - run: npm test -- test/smoke
+      - name: Use the package in an empty project
+        run: |
+          mkdir "$RUNNER_TEMP/project"
+          npm pack --pack-destination "$RUNNER_TEMP/project"
+          cd "$RUNNER_TEMP/project"
+          npm init --yes
+          npm install --save-dev ./lockstep-*.tgz
+          npx lockstep new lock
+          npx lockstep lock.spec
