@@ -45,6 +45,13 @@ export function packagesNamedInJiti(folder) {
   return [...new Set(Array.from(paths, ([, id]) => id.replace("+", "/")))];
 }
 
+/** Returns the name and version of each package that a text of notices covers. */
+export function packagesIn(notices) {
+  const ids = notices.split(separator).flatMap((entry) => entry.split("\n\n")[0].split("\n"));
+  const matches = [...new Set(ids)].map((id) => /^((?:@[^\s@/]+\/)?[^\s@/]+)@(\d\S*)$/.exec(id));
+  return matches.filter(Boolean).map(([, name, version]) => ({ name, version }));
+}
+
 export const jitiHeading = (folder) => `The following packages are embedded in ${idOf(folder)}.`;
 
 /** Returns the committed notices of what jiti embeds, if they cover the copy of jiti in `folder`. */
