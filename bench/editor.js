@@ -1,15 +1,17 @@
-// Benchmarks the language server over LSP from a cold start. It types a line into the longest bundled model and sends
-// queries after every keystroke. Times are wall-clock milliseconds, and the targets apply to the slowest response.
+// `node bench/editor.js`, after a build: benchmarks the language server over LSP from a cold start. It types a line into
+// the longest bundled model and sends queries after every keystroke. Times are wall-clock milliseconds, and the targets
+// apply to the slowest response.
 import { spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { createMessageConnection } from "vscode-languageserver/node";
+import { root } from "./measure.js";
 
 const questions = ["hover", "completion", "definition"];
 
-export async function measureEditor(root) {
+async function measureEditor() {
   const [{ path, lines }] = readdirSync(join(root, "models"), { recursive: true })
     .filter((name) => name.endsWith(".spec"))
     .map((name) => join(root, "models", name))
@@ -67,3 +69,5 @@ export async function measureEditor(root) {
     console.log(`  ${label.padEnd(14)}${cells.join("")}  ${note}`);
   }
 }
+
+await measureEditor();

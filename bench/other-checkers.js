@@ -1,8 +1,17 @@
 // Runs SPIN and TLC on the benchmark models. Each returns the result of `measure` and the number of distinct states.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
+
+export const hasSpin = () => spawnSync("spin", ["-V"], { stdio: "ignore" }).error === undefined;
+export const hasTlc = () => Boolean(process.env.TLA2TOOLS);
+
+/** Says what to do for each tool that is missing. */
+export const missingCheckers = () => [
+  ...(hasSpin() ? [] : ["Install SPIN."]),
+  ...(hasTlc() ? [] : ["Set TLA2TOOLS to the path of tla2tools.jar."]),
+];
 
 /** SPIN's options for speed: safety only, no index checks, and no compression of states. */
 const spinFlags = ["-O3", "-march=native", "-DSAFETY", "-DNOFAIR", "-DNOBOUNDCHECK", "-DNOCOMP"];
@@ -23,17 +32,15 @@ export function spin({ file, defines, depth = 10_000, hashBits = 24, flags = ["-
   };
 }
 
-/** Returns a function that runs TLC from the jar in `TLA2TOOLS`, with one worker and no checkpoints or deadlock check. */
+/** Runs TLC from the jar in `TLA2TOOLS`, with one worker and no checkpoints or deadlock check. */
 export function tlc({ module, constants, invariant }, folder) {
   copyFileSync(join(import.meta.dirname, "tla", `${module}.tla`), join(folder, `${module}.tla`));
   writeFileSync(join(folder, `${module}.cfg`), `CONSTANTS ${constants}\nSPECIFICATION Spec\nINVARIANT ${invariant}\n`);
   const java = ["-XX:+UseParallelGC", "-Xms4g", "-Xmx4g", "-cp", resolve(process.env.TLA2TOOLS), "tlc2.TLC"];
-  return () => {
-    const options = ["-workers", "1", "-deadlock", "-checkpoint", "0", "-cleanup"];
-    const result = measure("java", [...java, ...options, module], { cwd: folder });
-    if (!result.stdout.includes("No error has been found"))
-      throw new Error(`TLC did not verify ${module}:\n${result.stdout}${result.stderr}`);
-    const states = Number(/^\d+ states generated, (\d+) distinct states found/m.exec(result.stdout)?.[1]);
-    return { ...result, states, version: /Version (.*)/.exec(result.stdout)?.[1] };
-  };
+  const options = ["-workers", "1", "-deadlock", "-checkpoint", "0", "-cleanup"];
+  const result = measure("java", [...java, ...options, module], { cwd: folder });
+  if (!result.stdout.includes("No error has been found"))
+    throw new Error(`TLC did not verify ${module}:\n${result.stdout}${result.stderr}`);
+  const states = Number(/^\d+ states generated, (\d+) distinct states found/m.exec(result.stdout)?.[1]);
+  return { ...result, states };
 }

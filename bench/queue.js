@@ -1,4 +1,4 @@
-// `npm run bench -- --queue`: how many states a second a Redis server could carry if one search were spread over
+// `node bench/queue.js`, after a build: how many states a second a Redis server could carry if one search were spread over
 // several machines, beside how many one core finds. It starts `redis-server` on loopback. All rates are per second of
 // CPU time, and the server's is an upper bound for a whole cluster, because Redis runs commands on one thread.
 import { spawn } from "node:child_process";
@@ -76,7 +76,7 @@ const rate = (count, seconds) =>
     .toLocaleString("en-US")
     .padStart(14);
 
-export async function measureQueue() {
+async function measureQueue() {
   console.log(`${"one core finds".padEnd(32)}${"states/s".padStart(14)}${"successors/s".padStart(14)}`);
   for (const [name, file, ...args] of models) {
     const command = [join(root, "dist/cli.js"), join(root, file), ...args];
@@ -103,3 +103,5 @@ export async function measureQueue() {
     server.removeAllListeners("exit").kill();
   }
 }
+
+await measureQueue();

@@ -1,0 +1,57 @@
+/** The tables that compare Lockstep with SPIN and TLC. A tool that is not installed leaves its cells empty. */
+import { check, count, medianRun, rounded } from "../measure.js";
+import { hasSpin, hasTlc, spin, tlc } from "../other-checkers.js";
+
+const unreduced = ["--workers", "1", "--symmetry", "off", "--reduce", "off"];
+const ours = (build, file, setting) => check(build, [`bench/models/${file}.spec`, "--set", setting, ...unreduced]);
+
+const models = [
+  {
+    name: "Two-phase commit, 8 managers",
+    file: "two-phase-commit",
+    setting: "Managers=8",
+    promela: { defines: ["-DN=8"] },
+    tla: { module: "TwoPhaseCommit", constants: "Managers = 8", invariant: "Consistent" },
+  },
+  {
+    name: "Peterson's filter lock, 6 processes",
+    file: "peterson",
+    setting: "N=6",
+    promela: { defines: ["-DN=6"], depth: 1_000_000 },
+    tla: { module: "Peterson", constants: "N = 6", invariant: "Exclusion" },
+  },
+  {
+    name: "Lamport's mutex, 3 processes",
+    file: "lamport-mutex",
+    setting: "MaxClock=7",
+    promela: { defines: ["-DMAX=7"] },
+    tla: { module: "LamportMutex", constants: "N = 3 MaxClock = 7", invariant: "Exclusion" },
+  },
+];
+
+export const checkers = {
+  columns: ["model", "states", "Lockstep", "SPIN", "TLC", "SPIN ÷ Lockstep", "TLC ÷ Lockstep"],
+  rows: models.map(({ name, file, setting, promela, tla }) => (build, folder) => {
+    const verifier = hasSpin() ? spin({ file, ...promela }, folder) : undefined;
+    const rounds = [1, 2, 3].map(() => [ours(build, file, setting), verifier?.()]);
+    const { states, cpu } = medianRun(rounds.map(([own]) => own));
+    // TLC takes minutes, and runs once.
+    const others = [verifier && medianRun(rounds.map(([, other]) => other)), hasTlc() ? tlc(tla, folder) : undefined];
+    if (others.some((other) => other && other.states !== states))
+      throw new Error(`${name}: the tools found different numbers of states`);
+    const cells = (unit) => others.map((other) => (other ? rounded(other.cpu / unit) : ""));
+    return { cpu, cells: [name, count(states), rounded(cpu), ...cells(1), ...cells(cpu)] };
+  }),
+};
+
+/** SPIN's partial-order reduction is at its best here, so the numbers of states differ. */
+export const ring = {
+  columns: ["nodes", "Lockstep: states", "CPU seconds", "SPIN: states", "CPU seconds"],
+  rows: [12, 14].map((size) => (build, folder) => {
+    const own = ours(build, "ring", `N=${size}`);
+    const promela = { file: "ring", defines: [`-DN=${size}`], flags: ["-DVECTORSZ=4096"] };
+    const runs = [own, hasSpin() ? spin(promela, folder)() : undefined];
+    const cells = runs.flatMap((run) => (run ? [count(run.states), rounded(run.cpu)] : ["", ""]));
+    return { cpu: own.cpu, cells: [size, ...cells] };
+  }),
+};

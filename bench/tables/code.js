@@ -1,0 +1,39 @@
+/** The tables about running code: `explore`, `compare` and `cluster`. */
+import { join } from "node:path";
+import { cases } from "../explore-cases.js";
+import { count, lockstep, measure, rounded, settings } from "../measure.js";
+
+export const explore = {
+  columns: ["system", "result", "searched", "CPU seconds", "peak MiB"],
+  rows: Object.keys(cases).map((name) => (build) => {
+    const { stdout, stderr, status } = measure(process.execPath, ["bench/explore-case.js", build, name]);
+    if (status !== 0) throw new Error(`${name}:\n${stdout}${stderr}`);
+    const { result, searched, cpu, mebibytes } = JSON.parse(stdout.trim().split("\n").at(-1));
+    return { cpu, cells: [name, result, searched, rounded(cpu), count(mebibytes)] };
+  }),
+};
+
+export const compare = {
+  columns: ["protocol", "settings", "product states", "CPU seconds", "peak MiB"],
+  rows: [
+    ["two-phase-commit", "Managers=5"],
+    ["three-phase-commit", "Sites=4"],
+    ["zab", "Servers=3 InFlight=2"],
+  ].map(([name, bounds]) => (build) => {
+    const command = ["compare", name, ...settings(bounds), "--json"];
+    const { stdout, cpu, mebibytes } = lockstep(build, command, { memory: true });
+    const { pairs } = JSON.parse(stdout).lockstep;
+    return { cpu, cells: [`\`${name}\``, `\`${bounds}\``, count(pairs), rounded(cpu), count(mebibytes)] };
+  }),
+};
+
+/** A first write waits for the election, so the rate does not include it. */
+export const cluster = {
+  columns: ["protocol", "operations per second", "median latency (ms)", "99th percentile (ms)"],
+  rows: ["raft", "multi-paxos"].map((name) => (build, folder) => {
+    const data = join(folder, `${name}-${process.hrtime.bigint()}`);
+    const { stdout, cpu } = lockstep(build, ["cluster", name, "--data", data, "--do", "put x 0; load 3000 8"]);
+    const figures = [/(\d+) per second/, /median ([\d.]+) ms/, /99th percentile ([\d.]+) ms/];
+    return { cpu, cells: [`\`${name}\``, ...figures.map((figure) => rounded(Number(figure.exec(stdout)[1])))] };
+  }),
+};

@@ -1,0 +1,84 @@
+/** The tables about checking models. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { check, count, lockstep, repeated, rounded, settings } from "../measure.js";
+
+const oneWorker = ["--workers", "1"];
+
+export const startup = {
+  columns: ["check", "result", "CPU seconds", "without the code cache"],
+  rows: [
+    ["two-phase-commit.spec", "holds", 0],
+    ["paxos.spec", "holds", 0],
+    ["known-bugs/lost-update.spec", "a counterexample", 12],
+  ].map(([model, result, exit]) => (build, folder) => {
+    const run = (env) => lockstep(build, [`models/${model}`], { exits: [exit], env: { ...process.env, ...env } });
+    const cached = { XDG_CACHE_HOME: folder };
+    run(cached);
+    const [{ cpu }, cold] = [cached, { NODE_DISABLE_COMPILE_CACHE: "1" }].map((env) => repeated(5, () => run(env)));
+    return { cpu, cells: [`\`${model}\``, result, rounded(cpu), rounded(cold.cpu)] };
+  }),
+};
+
+const invariant = ["--only", "Consistent"];
+
+export const search = {
+  columns: ["search", "CPU seconds", "wall seconds", "peak MiB"],
+  rows: [
+    ["an invariant, one worker", [...invariant, ...oneWorker]],
+    ["the same, two workers", [...invariant, "--workers", "2"]],
+    ["the same, `--exact`", [...invariant, ...oneWorker, "--exact"]],
+    ["the same, `--disk` and `--max-memory 40MiB`", [...invariant, ...oneWorker, "--max-memory", "40MiB"], true],
+    ["a `leadsto` property of one process", ["--only", "Decides", ...oneWorker]],
+    ["a `leadsto` property of each manager", ["--only", "EachVotes", ...oneWorker]],
+  ].map(([label, options, isOnDisk]) => (build, folder) => {
+    const disk = join(folder, "states");
+    const model = ["bench/models/two-phase-commit-live.spec", "--set", "Managers=9", "--symmetry", "off"];
+    const found = check(build, [...model, "--reduce", "off", ...options, ...(isOnDisk ? ["--disk", disk] : [])]);
+    rmSync(disk, { recursive: true, force: true });
+    if (found.states !== 10_340_352) throw new Error(`${label}: found ${found.states} states`);
+    return {
+      cpu: found.cpu,
+      cells: [label, rounded(found.cpu), rounded(found.wall), count(found.peakMemory / 2 ** 20)],
+    };
+  }),
+};
+
+const deep = (name) => [`\`${name}\`, \`deep\``, [`models/${name}.spec`, "--config", "deep"]];
+const managers = (size) => [
+  `two-phase commit, ${size} managers`,
+  ["bench/models/two-phase-commit.spec", "--set", `Managers=${size}`, "--symmetry", "auto"],
+];
+
+export const reductions = {
+  columns: ["model", "explored", "CPU seconds", "with `--reduce off`: explored", "CPU seconds"],
+  rows: [managers(10), managers(20), ...["paxos", "multi-paxos", "quorum-replication", "raft"].map(deep)].map(
+    ([label, model]) =>
+      (build) => {
+        const runs = [[], ["--reduce", "off"]].map((options) => check(build, [...model, ...options, ...oneWorker]));
+        return {
+          cpu: runs[0].cpu,
+          cells: [label, ...runs.flatMap(({ states, cpu }) => [count(states), rounded(cpu)])],
+        };
+      },
+  ),
+};
+
+export const walks = {
+  columns: ["model", "bounds", "CPU seconds for seeds 1 and 2"],
+  rows: [
+    ["raft-figure-8", "MaxTerm=5 MaxElections=6 MaxLog=2 InFlight=3", "restart.total=1 loss.total=2"],
+    ["zab-acknowledged-before-synced", "Servers=5 InFlight=4 MaxElections=3 MaxGivingUp=3"],
+    ["kafka-fast-failover", "MaxEpoch=6 MaxLog=4"],
+    ["paxos-forgotten-proposal", "Acceptors=5 Proposers=3 Rounds=2"],
+  ].map(([name, bounds, faults]) => (build) => {
+    const model = [`models/known-bugs/${name}.spec`, ...settings(bounds)];
+    for (const fault of faults?.split(" ") ?? []) model.push("--fault", fault);
+    const runs = ["1", "2"].map((seed) =>
+      lockstep(build, [...model, "--simulate", "--guided", ...oneWorker, "--seed", seed], { exits: [0, 3, 12] }),
+    );
+    const times = runs.map(({ status, cpu }) => (status === 12 ? rounded(cpu) : `not found in ${rounded(cpu)}`));
+    const cells = [`\`${name}\``, `\`${[bounds, faults].join(" ").trim()}\``, times.join(", ")];
+    return { cpu: runs[0].cpu + runs[1].cpu, cells };
+  }),
+};
