@@ -21,6 +21,10 @@ export function textOf(value: unknown): string {
   }
 }
 
+/** The expression that selects a field: `.total` or `["first name"]`. */
+export const accessorOf = (key: string): string =>
+  /^#?[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+
 /** The parts of a value, by the expression that selects each. Undefined if it is shown as a whole. */
 function partsOf(value: unknown, inspector: Inspector | undefined): ReadonlyMap<string, unknown> | undefined {
   if (typeof value !== "object" || value === null || types.isProxy(value) || isHttpApplication(value)) return undefined;
@@ -32,7 +36,7 @@ function partsOf(value: unknown, inspector: Inspector | undefined): ReadonlyMap<
   return new Map(
     fields
       .filter(([, item]) => typeof item !== "function" && !types.isProxy(item) && !types.isPromise(item))
-      .map(([key, item]) => [/^#?[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`, item]),
+      .map(([key, item]) => [accessorOf(key), item]),
   );
 }
 

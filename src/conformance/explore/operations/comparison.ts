@@ -3,6 +3,7 @@
  * in several rounds, so that a reference is compared by the row that it refers to.
  */
 import { cached } from "../../../base/source/index.ts";
+import { accessorOf } from "../value-changes.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { groupBy, pairsOf, without } from "./lists.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
@@ -115,8 +116,6 @@ export function compare(
     for (const side of [own, other]) side.refine(numbers);
   }
 }
-
-const accessorOf = (key: string): string => (/^#?[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`);
 
 function pathOf({ owner, keys, kind, value }: Entry, namesRow: boolean): string {
   const id = namesRow && kind === "row" && isFields(value) ? value.get("id") : undefined;
