@@ -42,10 +42,11 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   const home = own || isExpectedCase ? undefined : scope.names.imports.homeOf(name, callee.span);
   const define = findLocal(scope, name) ? undefined : (own ?? home?.defines.get(name));
   const builtin = builtins[name];
+  const isEarly = builtin !== undefined && earlyBuiltins.has(name);
   // A definition without parameters is a value, so it leaves `max(a, b)` its meaning, as a variable does.
-  if (define && (define.node.parameters || !builtin || node.arguments.length === 0))
+  if (define && (define.node.parameters || !isEarly || node.arguments.length === 0))
     return defineExpression(context, scope, define, undefined, node.arguments, span, home);
-  if (builtin) return builtin(context, scope, node);
+  if (isEarly) return builtin(context, scope, node);
   if (name === "Some") {
     const hint = expected?.kind === "option" ? expected.item : undefined;
     const [only] = node.arguments;
@@ -66,23 +67,8 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     });
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
-  // These are not in `builtins`, so that a case of the same name takes precedence.
-  if (name === "closure") return closure(context, scope, node);
-  if (name === "inFlight") return inFlightCall(context, scope, node);
-  if (name === "known") return isKnown(context, scope, node);
-  if (name === "fresh") {
-    context.report("fresh", span, "`fresh` must be the only domain of a `pick`, with a declared type as its argument", {
-      expected: "pick n in fresh(Nonce)",
-    });
-    return context.poison(span);
-  }
-  const known = [
-    ...scope.names.defines.keys(),
-    ...Object.keys(builtins),
-    "inFlight",
-    "closure",
-    ...scope.names.cases.keys(),
-  ];
+  if (builtin) return builtin(context, scope, node);
+  const known = [...scope.names.defines.keys(), ...builtinNames, ...scope.names.cases.keys()];
   const near = closest(name, known);
   const foreign = foreignWordGuidance(callee.span, "value");
   context.report(
@@ -375,13 +361,15 @@ function isRelation(type: Type): boolean {
   );
 }
 
-const closure = one(
-  "closure",
-  isRelation,
-  "a set of pairs of one type, such as `{ (n, next[n]) for n in S }`",
-  (type) => ({ kind: "set", item: itemOf(type) }),
-);
+/** `freshPick` lowers the valid use. */
+const fresh: BuiltIn = (context, _scope, { span }) => {
+  context.report("fresh", span, "`fresh` must be the only domain of a `pick`, with a declared type as its argument", {
+    expected: "pick n in fresh(Nonce)",
+  });
+  return context.poison(span);
+};
 
+/** A model's own or imported definition or case of the same name hides a function, so a new row breaks no model. */
 const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(null) as Record<string, BuiltIn>, {
   len: one("len", isCollection, "a set, sequence, map or bag", (type) => integer(0, sizeOf(type))),
   count: one(
@@ -431,7 +419,22 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   taken,
   enabled,
   canReach,
+  closure: one("closure", isRelation, "a set of pairs of one type, such as `{ (n, next[n]) for n in S }`", (type) => ({
+    kind: "set",
+    item: itemOf(type),
+  })),
+  fresh,
+  known: isKnown,
+  inFlight: inFlightCall,
 } satisfies Record<string, BuiltIn>);
 
-/** The names of the built-in functions that take precedence over a case of the same name. */
 export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));
+
+/**
+ * The functions that were released with precedence over a case, and over a definition without parameters. Models rely on
+ * that, so this list never changes.
+ */
+const earlyBuiltins: ReadonlySet<string> = new Set(
+  `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused byzantine
+   correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/),
+);

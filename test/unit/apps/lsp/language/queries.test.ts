@@ -55,13 +55,7 @@ describe("hover", () => {
 
   it("explains every keyword and built-in function", () => {
     expect([...allKeywords()].filter((word) => !keywordEntries.get(word)?.doc)).toEqual([]);
-    expect(builtIn.functions.map(({ name }) => name)).toEqual([
-      ...builtinNames,
-      "closure",
-      "fresh",
-      "known",
-      "inFlight",
-    ]);
+    expect(builtIn.functions.map(({ name }) => name)).toEqual([...builtinNames]);
   });
 });
 

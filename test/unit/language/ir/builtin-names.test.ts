@@ -1,0 +1,61 @@
+/** Tests that a new built-in function cannot break a model that already uses its name. */
+import { expect, it } from "vitest";
+import { builtinNames } from "../../../../src/language/ir/expressions/calls.ts";
+import { createSession } from "../../../e2e/docs/session.ts";
+
+/** These were released with precedence over a case. Never add a name: that would break models. */
+const early =
+  `len count sum min max abs subsets isQuorum index head last tail toSet indexOf bitAnd bitOr bitXor old up paused
+  byzantine correct partitioned running expired inbox idle linearizable taken enabled canReach`.split(/\s+/);
+
+/** Each holds only if `$` has the model's meaning. */
+const uses = {
+  "a case": `type T = $(n: 0..3) | Off  param P: T = $(2)  state t: T = $(1)
+    action a { t := $(3) }
+    invariant I: P is $ and t != $(0) and (match $(2) { $(n): n = 2, Off: False })`,
+  "an imported case": "state t: T = $(1)  invariant I: t != $(0) and $(2) != t and Cases.$(1) = t",
+  "a define": "define $(n: Int) = n + 5  param P = $(2)  state x: 0..$(4) = 9  invariant I: $(1) = 6 and P = 7",
+  "an imported define": "param P = $(2)  state x: 0..$(4) = 9  invariant I: $(1) = 6 and P = 7",
+  "a define without parameters": "define $ = 7  invariant I: $ = 7",
+  "a process's define": `process P as p[1..2] { durable x: 0..9 = 0  define $(n: Int) = n + 5  action a { x := $(1) } }
+    invariant I: forall q in P: q.x in {0, 6} and q.$(2) = 7`,
+  "a procedure": "state x: 0..3 = 0  procedure $(n: 0..3) { x := n }  action a { $(2) }  reachable R: x = 2",
+  "a variable": "state $: 0..3 = 1  action a { $ := 2 }  invariant I: $ > 0",
+  "a parameter": "param $ = 3  state x: 0..$ = 3  invariant I: $ = x",
+  "a local": "invariant I: forall $ in 1..2: $ > 0",
+  "an action": "state x: 0..3 = 0  action $(n in 1..2) { x := n }  reachable R: x = 2  run r { $(1) }",
+};
+const theories: Partial<Record<keyof typeof uses, string>> = {
+  "an imported case": "theory Cases\ntype T = $(n: 0..3) | Off",
+  "an imported define": "theory Defines\ndefine $(n: Int) = n + 5",
+};
+
+function check(name: string, body: string, theory?: string) {
+  const session = createSession(200);
+  if (theory) session.files.set("t.spec", theory.replaceAll("$", name));
+  const text = `${theory ? 'use "t.spec"\n' : ""}model M\nterminal when True\n${body}`;
+  session.files.set("m.spec", text.replaceAll("$", name));
+  return session.run(["m.spec", "--engine", "interpreter"]);
+}
+
+// `unused` shows that the models hold with an ordinary name.
+it.each(["unused", ...[...builtinNames].filter((name) => !early.includes(name))])(
+  "a model can use the name `%s`",
+  async (name) => {
+    for (const [use, body] of Object.entries(uses)) {
+      const { code, text } = await check(name, body, theories[use as keyof typeof uses]);
+      expect(code, `as ${use}:\n${text}`).toBe(0);
+    }
+  },
+);
+
+it("the early functions keep their precedence over a case and a define without parameters", async () => {
+  expect(early.filter((name) => !builtinNames.has(name))).toEqual([]);
+  for (const name of early)
+    expect((await check(name, "type T = $(n: 0..3) | Off  state t: T = $(1)")).code, name).toBe(150);
+  const { code, text } = await check(
+    "max",
+    "type T = max(a: Bool, b: Bool) | Off  define min = 7  invariant I: max(1, 2) = min(2, 3)",
+  );
+  expect(code, text).toBe(0);
+});
