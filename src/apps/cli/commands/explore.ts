@@ -3,6 +3,7 @@
 import { basename, resolve } from "node:path";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
+import { optionsOf } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
@@ -38,24 +39,25 @@ import { printCoverage, startCoverage } from "./code-coverage.ts";
 
 type Budgets = Readonly<Record<string, number>>;
 
+/** The flags that the command reads itself. `forwardedFlags` has the others. */
 interface ExploreRequest extends ReportRequest, PictureRequest {
   readonly only?: string;
-  readonly case?: readonly string[];
   readonly workers?: number;
   readonly fault?: Budgets;
-  readonly strict?: boolean;
   /** The lcov output path, or the empty string to print coverage only. */
   readonly coverage?: string;
-  readonly delays?: number | "all";
   readonly seeds?: number;
   readonly seed?: number;
-  readonly maxStates?: number;
-  readonly maxDepth?: number;
   readonly maxTime?: number;
   readonly maxMemory?: number;
   readonly traceOut?: string;
   readonly replay?: string;
 }
+
+/** A flag that is also an option of the library replaces that option, except that the command saves the files itself. */
+export const forwardedFlags = Object.entries(optionsOf("explore")).flatMap(([name, { flag, library }]) =>
+  flag && library && name !== "html" && name !== "traceOut" ? [name] : [],
+);
 
 export const exploreCommand: Subcommand = {
   declare(command, call) {
@@ -217,18 +219,13 @@ class ExploreRun {
   }
 
   #overrides(options: unknown): Overrides {
-    const { fault, strict, delays, seeds, seed, maxStates, maxDepth, maxTime, maxMemory, replay } = this.#request;
+    const { fault, seeds, seed, maxTime, replay } = this.#request;
     const elapsed = (this.#context.host.now() - this.#began) / 1000;
     const overrides = {
+      ...Object.fromEntries(Object.entries(this.#request).filter(([name]) => forwardedFlags.includes(name))),
       faults: fault && { ...Object(options).faults, ...fault },
       seeds: seed === undefined ? seeds : Array.from({ length: seeds ?? 1 }, (_, at) => seed + at),
-      case: this.#request.case,
-      delays,
-      strict,
-      maxStates,
-      maxDepth,
       maxTime: maxTime && Math.max(0, maxTime - elapsed),
-      maxMemory,
       replay: replay && resolve(replay),
     };
     return Object.fromEntries(Object.entries(overrides).filter(([, value]) => value !== undefined));
