@@ -11,7 +11,11 @@ import {
   type DeadDataOfProcess,
   type DeadSet,
   type Digit,
+  handshakeReceiversOf,
+  isHandshake,
   type Message,
+  type ProcessKind,
+  type Variable,
 } from "../../language/ir/index.ts";
 import type { CompiledModel } from "./code/compiled-model.ts";
 import type { Address } from "./code/representation.ts";
@@ -52,6 +56,8 @@ export class DeadDataRemoval {
   /** The functions (member) → () and () → (). */
   readonly #resetVariables: number;
   readonly #removeEnvelopes: number;
+  /** For each process type that takes handshakes: a function () → () that resets the dead variables of all members. */
+  readonly #resetReceivers: ReadonlyMap<ProcessKind, number>;
 
   constructor(unit: Compilation, dead: DeadData, state: Code) {
     this.#unit = unit;
@@ -62,6 +68,12 @@ export class DeadDataRemoval {
     this.#members = dead.processes.flatMap((process) => process.dead.map((_sets, at) => this.#tabulate(process, at)));
     this.#resetVariables = this.#defineResetVariables();
     this.#removeEnvelopes = this.#defineRemoveEnvelopes();
+    const handlers = dead.model.actions.filter(({ receives }) => isHandshake(dead.model, receives?.message));
+    this.#resetReceivers = new Map(
+      dead.processes
+        .filter(({ kind }) => handlers.some(({ process }) => process === kind))
+        .map((process) => [process.kind, this.#defineResetMembers(process)]),
+    );
   }
 
   /** Removes the dead data of any state. */
@@ -76,28 +88,44 @@ export class DeadDataRemoval {
   afterStep(action: Action, { routine, self, selfNumber }: Scope): Code {
     const { plan, shapes } = this.#unit;
     const { touched } = routine;
-    const { writes, sent } = accessesOf(action);
-    const process = this.#dead.processes.find(({ kind }) => kind === action.process);
-    const moved = process?.control.some(({ of }) => writes.has(of)) ? process.kind : undefined;
-    const variables = [...(process?.bits.keys() ?? [])].filter((variable) => moved || writes.has(variable));
-    const messages = [...this.#dead.messages.keys()].filter(
-      (one) => sent.has(one) || (moved && one.to.kinds.includes(moved)),
-    );
+    const { variables, messages } = this.#mayDieIn(action);
+    const handlers = handshakeReceiversOf(this.#dead.model, action).flatMap((receivers) => receivers.handlers);
+    const ofHandlers = handlers.map((handler) => this.#mayDieIn(handler));
+    const ofReceivers = new Set(ofHandlers.flatMap((found) => found.variables));
+    const envelopes = new Set([...messages, ...ofHandlers.flatMap((found) => found.messages)]);
+    const touch = (variable: Variable, members: Iterable<number>): void => {
+      for (const at of members) for (const cell of cellsOfVariable(plan, variable, at)) touched.cells.add(cell);
+    };
     for (const variable of variables) {
       if (selfNumber === undefined) touched.own.add(variable);
-      else
-        for (const cell of cellsOfVariable(plan, variable, selfNumber - shapes.firstOf(variable.process!)))
-          touched.cells.add(cell);
+      else touch(variable, [selfNumber - shapes.firstOf(variable.process!)]);
     }
-    for (const message of messages) {
+    // Any member may be the receiver. Resetting the others changes nothing.
+    for (const variable of ofReceivers) touch(variable, variable.process!.members.keys());
+    const receivers = new Set([...ofReceivers].map(({ process }) => process!));
+    for (const message of envelopes) {
       touchMessage(routine, message);
       const counter = counterCell(this.#unit, message.network);
       if (counter !== undefined) touched.cells.add(counter);
     }
     return [
       variables.length > 0 ? call(this.#resetVariables, self!) : [],
-      messages.length > 0 ? call(this.#removeEnvelopes) : [],
+      [...receivers].map((kind) => call(this.#resetReceivers.get(kind)!)),
+      envelopes.size > 0 ? call(this.#removeEnvelopes) : [],
     ];
+  }
+
+  /** The variables of the acting member, and the messages, that the code of an action can leave dead. */
+  #mayDieIn(action: Action): { readonly variables: readonly Variable[]; readonly messages: readonly Message[] } {
+    const { writes, sent } = accessesOf(action);
+    const process = this.#dead.processes.find(({ kind }) => kind === action.process);
+    const moved = process?.control.some(({ of }) => writes.has(of)) ? process.kind : undefined;
+    return {
+      variables: [...(process?.bits.keys() ?? [])].filter((variable) => moved || writes.has(variable)),
+      messages: [...this.#dead.messages.keys()].filter(
+        (one) => sent.has(one) || (moved && one.to.kinds.includes(moved)),
+      ),
+    };
   }
 
   /** Stores constants, and returns their address. */
@@ -155,29 +183,38 @@ export class DeadDataRemoval {
   }
 
   #defineResetVariables(): number {
-    const { module, plan, shapes } = this.#unit;
-    const routine = new Routine(this.#unit, module.function("reset dead variables", ["i32"]));
-    const plain = new PlainCells(shapes);
+    const routine = new Routine(this.#unit, this.#unit.module.function("reset dead variables", ["i32"]));
     const dead = routine.local();
-    const reset = ({ process, at }: Member): Code =>
-      [...process.bits].map(([variable, bit]) => {
-        const least = new Int32Array(shapes.cells(variable.type));
-        plain.write(variable.type, plain.unrank(variable.type, 0), least, 0);
-        return when(
-          i32.and(local.get(dead), i32.const(bit)),
-          cellsOfVariable(plan, variable, at).map((cell, part) =>
-            i32.store(this.#state, i32.const(least[part]!), 4 * cell),
-          ),
-        );
-      });
     routine.finish(
       this.#members
         .filter(({ process }) => process.bits.size > 0)
-        .map((member) =>
-          when(i32.eq(local.get(0), i32.const(member.number)), [local.set(dead, i32.load(member.row)), reset(member)]),
-        ),
+        .map((member) => when(i32.eq(local.get(0), i32.const(member.number)), this.#reset(member, dead))),
     );
     return routine.builder.index;
+  }
+
+  #defineResetMembers(process: DeadDataOfProcess): number {
+    const routine = new Routine(this.#unit, this.#unit.module.function(`reset every ${process.kind.name}`));
+    const dead = routine.local();
+    routine.finish(this.#members.filter((one) => one.process === process).map((one) => this.#reset(one, dead)));
+    return routine.builder.index;
+  }
+
+  /** Resets the dead variables of a member. `dead` is a scratch local. */
+  #reset({ process, at, row }: Member, dead: number): Code {
+    const { plan, shapes } = this.#unit;
+    const plain = new PlainCells(shapes);
+    const resets = [...process.bits].map(([variable, bit]) => {
+      const least = new Int32Array(shapes.cells(variable.type));
+      plain.write(variable.type, plain.unrank(variable.type, 0), least, 0);
+      return when(
+        i32.and(local.get(dead), i32.const(bit)),
+        cellsOfVariable(plan, variable, at).map((cell, part) =>
+          i32.store(this.#state, i32.const(least[part]!), 4 * cell),
+        ),
+      );
+    });
+    return [local.set(dead, i32.load(row)), resets];
   }
 
   #defineRemoveEnvelopes(): number {

@@ -7,7 +7,7 @@ import type { Sample } from "../../sample.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { modelOf } from "../soundness/whole-model.ts";
 import { type checker, compareRemoval } from "./compare.ts";
-import { protocolOf } from "./models.ts";
+import { handshakesOf, protocolOf } from "./models.ts";
 import { plantedBugs } from "./planted.ts";
 
 const timeout = 900_000;
@@ -29,6 +29,15 @@ export function deadDataTests(sample: Sample): void {
       expect(results.filter(({ isMerged }) => isMerged).length).toBeGreaterThan(protocols / 3);
       const general = modelsWithDeadData(seed);
       await compareGenerated(others, (run) => compareRemoval(general.next().value, run));
+    });
+
+  const handshakes = sample.isExtended ? 300 : 15;
+  for (const [batch, seed] of sample.seeds(sample.isExtended ? 2 : 1).entries())
+    it(`generated handshakes have the same results without dead data (${batch + 1})`, { timeout }, async () => {
+      const results = await compareGenerated(handshakes, (run) =>
+        compareRemoval(modelIn(handshakesOf(seed, run)), run),
+      );
+      expect(results.filter(({ isMerged }) => isMerged).length).toBeGreaterThan(handshakes / 4);
     });
 
   for (const bug of sample.isExtended ? plantedBugs.slice(1) : plantedBugs.slice(0, 1))

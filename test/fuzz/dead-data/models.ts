@@ -6,6 +6,10 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 
 export const protocolOf = (seed: number, run: number): string => rolled(writeProtocol, seed, run);
 
+/** In these protocols `Ask` is a handshake, which clients may take too. Sometimes `Answer` is one as well. */
+export const handshakesOf = (seed: number, run: number): string =>
+  rolled((dice) => writeProtocol(dice, dice.chance(35) ? ["Ask", "Answer"] : ["Ask"]), seed, run);
+
 function writeNetwork(dice: Dice): string[] {
   const discipline = dice.one(["set", "set", "fifo", ...Array<string>(6).fill("unordered")]);
   const overflow = dice.one(["error", "drop", "block", "block", "bound"]);
@@ -22,7 +26,19 @@ function writeNetwork(dice: Dice): string[] {
   ];
 }
 
-function writeProcess(dice: Dice, header: string, peer: string, [sent, received]: readonly string[]): string[] {
+function writeHandshakes(dice: Dice, handshakes: readonly string[]): string[] {
+  const fault = dice.one(["restart { total: 1 }", "partition { total: 1 }", "byzantine { atOnce: 1 }"]);
+  if (handshakes.includes("Answer")) return ["network unordered capacity 0", ...dice.some([`fault ${fault}`], 40)];
+  return ["network unordered capacity 0 carries Ask", ...writeNetwork(dice)];
+}
+
+function writeProcess(
+  dice: Dice,
+  header: string,
+  peer: string,
+  [sent, ...received]: readonly string[],
+  handshakes: readonly string[],
+): string[] {
   const small = () => dice.between(0, 2);
   let locals = 0;
   const number = (names: readonly string[]): string =>
@@ -89,7 +105,12 @@ function writeProcess(dice: Dice, header: string, peer: string, [sent, received]
       () => "x := 0",
     );
   };
-  const send = () => `broadcast ${sent} { n: ${number([])}, pad: 0 } to ${peer}`;
+  const send = () => {
+    const message = `${sent} { n: ${number([])}, pad: 0 }`;
+    if (!handshakes.includes(sent!)) return `broadcast ${message} to ${peer}`;
+    const takers = received.includes(sent!) && header.includes("[") && dice.chance(40) ? "Client" : peer;
+    return `pick taker in ${takers} { send ${message} to taker }`;
+  };
   const own = header.includes("ordered") ? ["index(self)"] : [];
   const advance = (phase: number) => [
     `action leave${phase} when ${dice.chance(15) ? `${condition(own)} ∧ ` : ""}phase = ${phase} {`,
@@ -100,7 +121,9 @@ function writeProcess(dice: Dice, header: string, peer: string, [sent, received]
     "}",
   ];
   const names = ["msg.n", ...own];
-  const effect = `{\n${block(names, 1)}\n}`;
+  const replies = handshakes.length > 0 && !handshakes.includes(sent!) && dice.chance(50);
+  const moves = handshakes.length > 0 && dice.chance(50) ? `\nphase := ${small()}` : "";
+  const effect = `{\n${block(names, 1)}${replies ? `\n${send()}` : ""}${moves}\n}`;
   const guard = dice.chance(40) ? ` when ${condition(names)}` : "";
   const storage = () => dice.one(["durable", "volatile"]);
   return [
@@ -114,12 +137,14 @@ function writeProcess(dice: Dice, header: string, peer: string, [sent, received]
     "define either(v: 0..2) = if phase = 1 then x else v",
     "procedure note(v: 0..2) { if v = 0 { return }\ny := v }",
     ...(dice.chance(12) ? [0, 1, 2] : [0, 1]).flatMap(advance),
-    `on ${received}${guard} ${dice.chance(guard ? 50 : 90) ? `{ if ${condition(names)} ${effect} }` : effect}`,
+    ...received.map(
+      (one) => `on ${one}${guard} ${dice.chance(guard ? 50 : 90) ? `{ if ${condition(names)} ${effect} }` : effect}`,
+    ),
     "}",
   ];
 }
 
-function writeProtocol(dice: Dice): string {
+function writeProtocol(dice: Dice, handshakes: readonly string[] = []): string {
   // A wide field makes the engine store a `set` network in slots instead of a bitset.
   const fields = `{ n: 0..2, pad: 0..${dice.one([0, 1, 1000])} }`;
   const refines = dice.chance(15);
@@ -128,14 +153,17 @@ function writeProtocol(dice: Dice): string {
     "model Random",
     "type Mode = Idle | Busy",
     "state seen: 0..4 = 0",
-    `message Ask ${fields} from Client to Server`,
+    `message Ask ${fields} from Client to ${handshakes.length > 0 ? "Client | Server" : "Server"}`,
     `message Answer ${fields} from Server to Client`,
-    ...writeNetwork(dice),
-    ...writeProcess(dice, `Client as ${dice.one(["c", "c", "c", "c[1..2]", "c[1..2] ordered"])}`, "Server", [
-      "Ask",
-      "Answer",
-    ]),
-    ...writeProcess(dice, "Server as server", "Client", ["Answer", "Ask"]).map((line) =>
+    ...(handshakes.length > 0 ? writeHandshakes(dice, handshakes) : writeNetwork(dice)),
+    ...writeProcess(
+      dice,
+      `Client as ${dice.one(["c", "c", "c", "c[1..2]", "c[1..2] ordered"])}`,
+      "Server",
+      ["Ask", "Answer", ...handshakes.slice(0, 1)],
+      handshakes,
+    ),
+    ...writeProcess(dice, "Server as server", "Client", ["Answer", "Ask"], handshakes).map((line) =>
       shares ? line.replace(/^\w+ x:/, "shared x:") : line,
     ),
     ...[1, 2, 3, 4].flatMap((value) =>

@@ -14,6 +14,7 @@ it.each([
   ["crowded-out-unordered", "violated"],
   ["dead-range", "error"],
   ["drained", "deadlock"],
+  ["handshake", "violated"],
   ["overflow", "error"],
   ["overflow-unordered", "error"],
   ["stuck", "deadlock"],
@@ -30,6 +31,19 @@ it("puts elided deliveries back into a trace, and does not call it shortest", as
   expect(result.report).toContain("10 steps");
   expect(result.report).toContain("6 states (reduced)");
   expect(result.report).not.toContain("shortest");
+});
+
+it("resets the sender and the receiver of a handshake", async () => {
+  const text = readFileSync(pathOf("handshake"), "utf8").replace(/^invariant .*/m, "");
+  const resetByHand = text
+    .replace("phase := Sent", "$&; item := 0")
+    .replace("isFull := msg.n > 1", "$&; if ¬isFull { held := 0 }")
+    .replace("isFull := False", "$&; held := 0");
+  const count = async (text: string, reduce: "auto" | "off") =>
+    (await check({ file: "test.spec", text }, { reduce })).states;
+  const states = await count(resetByHand, "off");
+  expect(await count(text, "auto")).toBe(states);
+  expect(await count(text, "off")).toBeGreaterThan(2 * states);
 });
 
 it("reduces a large model by default", async () => {

@@ -1,7 +1,8 @@
 /**
  * Finds dead data: variables that are overwritten before they are read again, and envelopes that can never have an
  * effect again. Both depend on the *control state* of a process, which consists of the small scalar variables that its
- * conditions test. Each process is analysed alone, on the assumption that any message may arrive at any time.
+ * conditions test. Each process is analysed alone, on the assumption that any message may arrive at any time. So a
+ * handshake counts as one step of its sender and one of its receiver.
  */
 import { unreachable } from "../../../../base/source/index.ts";
 import { literalOf } from "../../model/builders.ts";
@@ -46,7 +47,7 @@ class TooMuchWork extends Error {}
 
 /** Returns undefined if nothing can be removed. The result does not preserve temporal properties. */
 export function deadDataOf(model: Model, checksDeadlock: boolean): DeadData | undefined {
-  if (model.networks.some(({ handshake }) => handshake) || model.actions.some(({ rounds }) => rounds)) return undefined;
+  if (model.actions.some(({ rounds }) => rounds)) return undefined;
   const terminal = checksDeadlock ? model.terminal : [];
   const formulas = model.properties.map(({ formula }) => formula);
   const forged = [...(model.attacker?.forgeries.values() ?? [])].map((one) => [

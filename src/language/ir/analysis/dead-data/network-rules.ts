@@ -30,7 +30,7 @@ export function removalRuleOf(
   canDeadlock: boolean,
 ): RemovalRule | undefined {
   const network = model.networks[message.network]!;
-  if (queried.has(message)) return undefined;
+  if (network.handshake || queried.has(message)) return undefined;
   switch (network.discipline) {
     case "fifo":
     case "synchronous":
