@@ -49,7 +49,7 @@ export interface CompiledRequest extends CompiledSearchOptions {
   readonly classes?: StepClasses;
   /** The dead data to remove. The search may then throw `ReductionAbandoned`. */
   readonly deadData?: DeadData;
-  /** Observes a search in memory, and may stop it. */
+  /** Observes the search, and may stop it. */
   readonly sample?: DeadDataSample;
   readonly startWorker?: StartWorker;
   /** Present for a disk-backed search. */
@@ -145,16 +145,13 @@ async function attempt(
   const searchable = deadData
     ? withoutDeadData(machine, engine, deadDataRemover(layout, deadData))
     : asSearchable(machine);
-  const { disk } = request;
+  const { disk, sample } = request;
   const slots = layout.slots.map((count) => count ?? null);
-  const found = await (disk
-    ? searchOnDisk(
-        searchable,
-        engine,
-        { ...request, storage: disk.storage, attempt: { stage: disk.stage, slots } },
-        progress,
-      )
-    : searchCompiled(searchable, engine, { ...request, observeLevel: request.sample?.observer(layout) }, progress));
+  const observed = { ...request, observeLevel: sample?.observer(layout, request.sorts) };
+  const saved = disk && { stage: disk.stage, slots, ...(sample && { isSampled: true }) };
+  const found = await (disk && saved
+    ? searchOnDisk(searchable, engine, { ...observed, storage: disk.storage, attempt: saved }, progress)
+    : searchCompiled(searchable, engine, observed, progress));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;
   const { graph: built, ...rest } = found;

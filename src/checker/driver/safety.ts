@@ -106,7 +106,7 @@ const inRemainingTime = (request: SearchRequest, watch: Supervisor): SearchReque
   maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
 });
 
-/** Runs the search with the planned reductions. A resumed search removes dead data if its checkpoint did. */
+/** Runs the search with the planned reductions. A resumed search removes dead data, or samples it, if its checkpoint did. */
 async function runReduced(
   machine: Machine,
   request: SearchRequest,
@@ -115,22 +115,32 @@ async function runReduced(
   classes: StepClasses | undefined,
 ): Promise<SearchResult> {
   const { storage, renaming, deadlock, removesDeadData, maxStates = Number.POSITIVE_INFINITY } = request;
-  const resumed = storage && savedAttempt(storage)?.stage;
+  const resumed = storage && savedAttempt(storage);
   const decidesAt = renaming?.sorts.length && renaming.fewStates > 0 ? fewStates : statesWorthRestart;
+  const runSampled = async (sampled: SearchRequest, firstDecisionAt?: number) => {
+    const sample = new DeadDataSample(deadlock, firstDecisionAt);
+    const result = await runWithSymmetry(machine, sampled, environment, watch, { sample });
+    const isStopped = result.outcome.kind !== "holds" && result.outcome.limit === "states";
+    return { result, worthwhile: isStopped ? sample.worthwhile : undefined };
+  };
   let deadData: DeadData | undefined;
-  if (resumed ? resumed === "dead-data" : removesDeadData === "always")
+  if (resumed ? resumed.stage === "dead-data" : removesDeadData === "always")
     deadData = watch.cancellable(() => deadDataOf(machine.model, deadlock));
-  else if (resumed || !removesDeadData || (maxStates <= decidesAt && !storage))
+  else if (resumed ? !resumed.isSampled : !removesDeadData || (maxStates <= decidesAt && !storage))
     return runWithSymmetry(machine, request, environment, watch, { classes });
-  else {
-    const sample = new DeadDataSample(deadlock, decidesAt);
-    // A search on disk takes its sample in memory first, so that it decides as a search in memory does.
-    const sampled = storage
-      ? { ...request, storage: undefined, maxStates: decidesAt, workers: 1, maxMemory: sampleBytes }
-      : request;
-    const first = await runWithSymmetry(machine, sampled, environment, watch, { sample });
-    if (first.outcome.kind !== "holds" && first.outcome.limit === "states") deadData = sample.worthwhile;
-    if (!deadData && !storage) return first;
+  else if (!storage) {
+    const { result, worthwhile } = await runSampled(request, decidesAt);
+    if (!worthwhile) return result;
+    deadData = worthwhile;
+  } else {
+    // A checkpoint does not hold the first states, so a search on disk samples them in memory before it starts.
+    const inMemory = { ...request, storage: undefined, maxStates: decidesAt, workers: 1, maxMemory: sampleBytes };
+    if (!resumed) deadData = (await runSampled(inMemory, decidesAt)).worthwhile;
+    if (!deadData) {
+      const { result, worthwhile } = await runSampled(inRemainingTime(request, watch));
+      if (!worthwhile) return { ...result, isRestarted: !resumed };
+      deadData = worthwhile;
+    }
   }
   const found = deadData && (await runWithoutDeadData(machine, request, environment, watch, deadData));
   return {

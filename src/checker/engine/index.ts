@@ -25,7 +25,7 @@ export { occupancyOf } from "./layout/occupancy.ts";
 export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export { type ViewLayout, viewLayoutOf } from "./layout/views.ts";
 export { canEvaluate, limitsOf } from "./limits.ts";
-export { assembleProbe, deadDataRemover, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
+export { assembleProbe, deadDataRemover, liveDataHasher, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
 export { candidateFields } from "./search/candidates.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";

@@ -5,14 +5,17 @@
  * thread. Its memory is:
  *
  *     | 1 KiB, ending with the actor | parent words | successor words | private area (cells, temporaries, tables) |
+ *     | hash keys (with `sorts`) |
  */
 
 import { assert } from "../../base/source/index.ts";
-import type { DeadData, StepClasses, StepLabel } from "../../language/ir/index.ts";
+import type { DeadData, Sort, StepClasses, StepLabel } from "../../language/ir/index.ts";
 import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
+import { randomKeys } from "./code/keys.ts";
 import { compile } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
 import { isStepProperty } from "./properties.ts";
+import { call, i32 } from "./wasm/instructions.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 import { hasWebAssembly, pageBytes } from "./wasm/platform.ts";
 
@@ -64,8 +67,8 @@ interface ProbeListener {
 }
 
 export interface Probe {
-  /** Makes these words the current state. */
-  load(words: Uint32Array): void;
+  /** Makes the state at this index of `words` the current state. */
+  load(words: Uint32Array, at?: number): void;
   /** Runs all steps of the current state, in the same order as the interpreter. */
   expand(): void;
   /** For each action, a function that runs all its steps from the current state. */
@@ -85,6 +88,9 @@ export interface Probe {
   observe(): Uint32Array | undefined;
   /** With `deadData`: writes the current state without its dead data to `successor`. */
   readonly removeDeadData?: () => void;
+  /** With `sorts`, one of these is present: it replaces `successor` with its representative, or hashes its orbit. */
+  readonly represent?: () => void;
+  readonly hashOrbit?: () => number;
   /** The cells of the current state. */
   readonly cells: Int32Array;
   /** Returns the number of branches cut off so far. */
@@ -116,7 +122,7 @@ const base = 1024;
 const actorAddress = base - 4;
 
 interface ProbeOptions
-  extends Pick<CompileOptions, "observed" | "deadData" | "maxMemoEntries">,
+  extends Pick<CompileOptions, "observed" | "deadData" | "sorts" | "maxMemoEntries">,
     Pick<Runtime, "everyImage"> {
   /** The step classes from which labels are computed. */
   readonly classes?: StepClasses;
@@ -125,7 +131,7 @@ interface ProbeOptions
 
 /** `checked` lists the indices of the properties to compile. */
 export function assembleProbe(layout: Layout, checked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
-  const { classes, observed, everyImage, deadData, maxMemoEntries } = options;
+  const { classes, observed, everyImage, deadData, sorts, maxMemoEntries } = options;
   const { model, wordCount, cellCount } = layout;
   const module = new ModuleBuilder();
   const one = (name: string) => module.importFunction("probe", name, ["i32"], []);
@@ -156,7 +162,7 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
       site: module.global("i32"),
       labels: classes && { classes, label: module.global("i32", 0, "label"), cut: functions.cutStep },
     },
-    { properties: checked, observed, deadData, maxMemoEntries },
+    { properties: checked, observed, deadData, sorts, maxMemoEntries },
   );
   module.exportFunction(compiled.unpack, "unpack");
   module.exportFunction(compiled.expand, "expand");
@@ -166,7 +172,17 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
   for (const [action, index] of compiled.actions.entries()) module.exportFunction(index, `action${action}`);
   for (const [property, index] of compiled.properties) module.exportFunction(index, `property${property}`);
   module.exportGlobal(compiled.cut, "cut");
-  const pages = Math.ceil((frame + compiled.privateBytes) / pageBytes);
+  const keys = {
+    address: (frame + compiled.privateBytes + 63) & ~63,
+    values: [...new Int32Array(randomKeys(compiled.orbits?.keyCount ?? 0, 0).buffer)],
+  };
+  if (compiled.representatives) module.exportFunction(compiled.representatives.index, "represent");
+  if (compiled.orbits) {
+    const hashOrbit = module.function("hash orbit", [], ["i32"]);
+    hashOrbit.body = i32.wrap(call(compiled.orbits.index, i32.const(keys.address)));
+    module.exportFunction(hashOrbit.index, "hashOrbit");
+  }
+  const pages = Math.ceil((keys.address + 4 * keys.values.length) / pageBytes);
   module.importMemory({ module: "probe", name: "memory", initial: pages, maximum: pages, shared: false });
   return {
     bytes: module.bytes(),
@@ -179,7 +195,7 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
     })),
     images: assembleImages(compiled, frame),
     labels: classes?.labels,
-    tables: compiled.tables.map(({ offset, values }) => ({ address: frame + offset, values })),
+    tables: [...compiled.tables.map(({ offset, values }) => ({ address: frame + offset, values })), keys],
     observe: compiled.observe,
     isConstrained: compiled.inside !== undefined,
     pages,
@@ -221,8 +237,8 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
   for (const { address, values } of assembly.tables) new Int32Array(memory.buffer, address, values.length).set(values);
   return {
-    load(words) {
-      input.set(words);
+    load(words, at = 0) {
+      for (let word = 0; word < wordCount; word++) input[word] = words[at + word]!;
       unpack(addresses.parent);
     },
     expand: () => void expand(),
@@ -245,18 +261,46 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
     ),
     observe: () => (observe?.(addresses.current) === 0 ? observed : undefined),
     removeDeadData: instance.exports.removeDeadData as Probe["removeDeadData"],
+    represent: instance.exports.represent as Probe["represent"],
+    hashOrbit: instance.exports.hashOrbit as Probe["hashOrbit"],
     cells: new Int32Array(memory.buffer, addresses.current, cellCount),
     cut: () => Number(cut.value),
   };
 }
 
+function openRemovingProbe(layout: Layout, deadData: DeadData, sorts?: readonly Sort[]): Probe {
+  const model = { ...layout.model, actions: [], constraints: [], terminal: [] };
+  return openProbe(assembleProbe({ ...layout, model }, [], { deadData, sorts }), { emit() {}, crowded() {} });
+}
+
 /** Returns a function that removes the dead data of a packed state. Each call overwrites the previous result. */
 export function deadDataRemover(layout: Layout, deadData: DeadData): (words: Uint32Array) => Uint32Array {
-  const model = { ...layout.model, actions: [], constraints: [], terminal: [] };
-  const probe = openProbe(assembleProbe({ ...layout, model }, [], { deadData }), { emit() {}, crowded() {} });
+  const probe = openRemovingProbe(layout, deadData);
   return (words) => {
     probe.load(words);
     probe.removeDeadData!();
     return probe.successor;
+  };
+}
+
+/**
+ * Returns a function that gives a 32-bit hash of the packed state at an index, without its dead data. With `sorts`, all
+ * states of an orbit have the same hash.
+ */
+export function liveDataHasher(
+  layout: Layout,
+  deadData: DeadData,
+  sorts?: readonly Sort[],
+): (states: Uint32Array, at: number) => number {
+  const { load, removeDeadData, represent, hashOrbit, successor } = openRemovingProbe(layout, deadData, sorts);
+  const { wordCount } = layout;
+  return (states, at) => {
+    load(states, at);
+    removeDeadData!();
+    if (hashOrbit) return hashOrbit();
+    represent?.();
+    let hash = 0;
+    for (let word = 0; word < wordCount; word++) hash = Math.imul(hash ^ (hash >>> 15) ^ successor[word]!, 0x85ebca6b);
+    return hash;
   };
 }

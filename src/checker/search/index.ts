@@ -1,7 +1,14 @@
 /** State-space exploration: breadth-first search, random walks, liveness checking and profiling. */
 
 export { AbstractSteps } from "./compiled/abstract-steps.ts";
-export type { CompiledOutcome, CompiledSearchOptions, Engine, LevelObserver, Resources } from "./compiled/engine.ts";
+export type {
+  CompiledOutcome,
+  CompiledSearchOptions,
+  Engine,
+  LevelObserver,
+  ObservedLevel,
+  Resources,
+} from "./compiled/engine.ts";
 export type { ExpandRequest, Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
 export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";

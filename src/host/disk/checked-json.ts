@@ -5,9 +5,9 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import { replaceFile } from "../../conformance/cluster/disk/durable-files.ts";
 import { codeOf } from "../../conformance/cluster/outside/failure.ts";
 
-const format = "lockstep/checkpoint/2";
-/** Version 1 lacks only what a search with dead-data removal writes. */
-const readableFormats = ["lockstep/checkpoint/1", format];
+const format = "lockstep/checkpoint/3";
+/** Version 1 lacks only what a search with dead-data removal writes, and version 2 whether a search samples its levels. */
+const readableFormats = ["lockstep/checkpoint/1", "lockstep/checkpoint/2", format];
 
 /** A folder that cannot be used. The diagnostic says why. */
 export class FolderError extends Error {

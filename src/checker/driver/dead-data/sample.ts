@@ -1,68 +1,131 @@
-/** Decides from the first states of a search whether it should start again and remove dead data. */
-import { type DeadData, deadDataOf } from "../../../language/ir/index.ts";
-import { deadDataRemover, type Layout } from "../../engine/index.ts";
-import type { LevelObserver } from "../../search/index.ts";
+/**
+ * Decides while a search runs whether it should start again and remove dead data: first from its first states, and then
+ * from one level each time the number of states has grown fourfold.
+ */
+import { type DeadData, deadDataOf, type Sort } from "../../../language/ir/index.ts";
+import { type Layout, liveDataHasher } from "../../engine/index.ts";
+import type { LevelObserver, ObservedLevel } from "../../search/index.ts";
 
-/** The removal must merge this share of the sample. The share grows with depth, so a small one is promising. */
-const minMergedShare = 0.1;
-/** Workers share only levels with more states than this, so the sample does not depend on them. */
-const maxSampleStates = 20_000;
-const maxSampleWords = 2 ** 20;
+/** The removal must merge this share of the first states. The share grows with depth, so a small one is promising. */
+const minFirstShare = 0.1;
+/** Workers share only levels with more states than this, so the first states do not depend on them. */
+const maxFirstStates = 20_000;
+const maxFirstWords = 2 ** 20;
+
+/** A later restart loses more work, so the removal must merge a larger share of a level. */
+const minLevelShare = 0.25;
+/** A level is sampled if the number of states passes one of these in it. */
+const milestones = Array.from({ length: 9 }, (_none, at) => 2 ** 17 * 4 ** at);
+/** One thread samples a level while the workers wait, so a larger one would cost too much. */
+const maxLevelStates = 2 ** 20;
 
 export class DeadDataSample {
   /** Set once the removal has turned out to be worthwhile. */
   worthwhile: DeadData | undefined;
   readonly #checksDeadlock: boolean;
-  readonly #decidesAt: number;
-  #isDecided = false;
+  /** Undefined once the first states need no decision. */
+  #firstDecisionAt: number | undefined;
+  /** The number of states at which the search was stopped. If it is repeated, it stops there again. */
+  #stoppedAt = Number.POSITIVE_INFINITY;
+  #analysis: { readonly dead: DeadData | undefined } | undefined;
 
-  /** `decidesAt` is the number of states at which the analysis runs. */
-  constructor(checksDeadlock: boolean, decidesAt: number) {
+  /** `firstDecisionAt` is the number of states at which the first states are judged. Without it, only levels are. */
+  constructor(checksDeadlock: boolean, firstDecisionAt?: number) {
     this.#checksDeadlock = checksDeadlock;
-    this.#decidesAt = decidesAt;
+    this.#firstDecisionAt = firstDecisionAt;
   }
 
-  /** Returns the observer for a search with this layout. It stops the search if the removal is worthwhile. */
-  observer(layout: Layout): LevelObserver {
-    const chunks: Uint32Array[] = [];
-    let left = layout.wordCount * Math.min(maxSampleStates, Math.ceil(maxSampleWords / layout.wordCount));
-    const totals: number[] = [];
-    return (states, level) => {
-      if (this.#isDecided) return "continue";
-      for (const chunk of level) {
-        if (left <= 0) break;
-        chunks.push(chunk.slice(0, left));
-        left -= chunk.length;
+  /** Returns the observer for a search with this layout and symmetry. It stops the search if the removal is worthwhile. */
+  observer(layout: Layout, sorts: readonly Sort[] | undefined): LevelObserver {
+    let first: FirstStates;
+    let hashOf: ReturnType<typeof liveDataHasher> | undefined;
+    const merges = (share: number, { size, chunks }: Pick<ObservedLevel, "size" | "chunks">): boolean => {
+      this.#analysis ??= { dead: deadDataOf(layout.model, this.#checksDeadlock) };
+      const { dead } = this.#analysis;
+      if (!dead) return false;
+      hashOf ??= liveDataHasher(layout, { ...dead, counters: new Map() }, sorts);
+      const most = (1 - share) * size;
+      return distinctCount(chunks(), layout.wordCount, hashOf, most) <= most;
+    };
+    const isFirstWorthwhile = (level: ObservedLevel): boolean => {
+      if (this.#firstDecisionAt === undefined) return false;
+      if (level.depth === 1) first = new FirstStates(layout.wordCount);
+      first.add(level);
+      if (level.total < this.#firstDecisionAt) return false;
+      this.#firstDecisionAt = undefined;
+      return !first.isNearTheEnd && merges(minFirstShare, first);
+    };
+    return (level) => {
+      if (!this.worthwhile && (isFirstWorthwhile(level) || (isDue(level) && merges(minLevelShare, level)))) {
+        this.worthwhile = this.#analysis!.dead;
+        this.#stoppedAt = level.total;
       }
-      totals.push(states);
-      if (states < this.#decidesAt) return "continue";
-      this.#isDecided = true;
-      if (isNearItsEnd(totals)) return "continue";
-      const dead = deadDataOf(layout.model, this.#checksDeadlock);
-      if (dead && mergedShare(chunks, layout, dead) >= minMergedShare) this.worthwhile = dead;
-      return this.worthwhile ? "stop" : "continue";
+      return level.total >= this.#stoppedAt ? "stop" : "continue";
     };
   }
 }
 
-/** Whether the levels are wide, but have shrunk twice in a row. `totals` has the number of states after each level. */
-function isNearItsEnd(totals: readonly number[]): boolean {
-  const sizeOf = (level: number) => (totals.at(level) ?? 0) - (totals.at(level - 1) ?? 0);
-  return sizeOf(-1) < sizeOf(-2) && sizeOf(-2) < sizeOf(-3) && sizeOf(-3) > totals.at(-1)! / 100;
+/**
+ * Whether to sample this level. One that is narrower than the average suggests that the search is near its end. No
+ * history is used, because a resumed search has none.
+ */
+function isDue({ depth, size, total }: ObservedLevel): boolean {
+  const isWide = size >= total / depth;
+  return isWide && size <= maxLevelStates && milestones.some((count) => total - size < count && count <= total);
 }
 
-function mergedShare(chunks: readonly Uint32Array[], layout: Layout, dead: DeadData): number {
-  const remove = deadDataRemover(layout, { ...dead, counters: new Map() });
-  const { wordCount } = layout;
-  // Hashes of 30 bits rarely collide in a sample of this size.
-  const distinct = new Set<number>();
+/** The first states of a search, and the sizes of its levels. */
+class FirstStates {
+  size = 0;
+  readonly #wordCount: number;
+  readonly #chunks: Uint32Array[] = [];
+  readonly #levelSizes: number[] = [];
+  #total = 0;
+
+  constructor(wordCount: number) {
+    this.#wordCount = wordCount;
+  }
+
+  readonly chunks = (): readonly Uint32Array[] => this.#chunks;
+
+  add({ size, total, chunks }: ObservedLevel): void {
+    const most = Math.min(maxFirstStates, Math.ceil(maxFirstWords / this.#wordCount));
+    for (const chunk of chunks()) {
+      if (this.size === most) break;
+      const kept = chunk.slice(0, (most - this.size) * this.#wordCount);
+      this.#chunks.push(kept);
+      this.size += kept.length / this.#wordCount;
+    }
+    this.#levelSizes.push(size);
+    this.#total = total;
+  }
+
+  /** Whether the levels are wide, but have shrunk twice in a row. */
+  get isNearTheEnd(): boolean {
+    const [last = 0, before = 0, earlier = 0] = this.#levelSizes.slice(-3).reverse();
+    return last < before && before < earlier && earlier > this.#total / 100;
+  }
+}
+
+/** Counts the distinct hashes of some states, and stops once there are more than `most`. Collisions are too rare to matter. */
+function distinctCount(
+  chunks: Iterable<Uint32Array>,
+  wordCount: number,
+  hashOf: ReturnType<typeof liveDataHasher>,
+  most: number,
+): number {
+  // An open-addressing table, in which 0 marks a free slot.
+  const bits = Math.ceil(Math.log2(2 * most + 2));
+  const table = new Int32Array(2 ** bits);
   let count = 0;
   for (const chunk of chunks)
-    for (let at = 0; at < chunk.length; at += wordCount, count++) {
-      const words = remove(chunk.subarray(at, at + wordCount));
-      let hash = 0;
-      for (let word = 0; word < wordCount; word++) hash = Math.imul(hash ^ (hash >>> 15) ^ words[word]!, 0x85ebca6b);
-      distinct.add(hash >>> 2);
+    for (let at = 0; at < chunk.length; at += wordCount) {
+      const hash = hashOf(chunk, at) || 1;
+      let slot = hash >>> (32 - bits);
+      while (table[slot] !== 0 && table[slot] !== hash) slot = (slot + 1) & (table.length - 1);
+      if (table[slot] === hash) continue;
+      table[slot] = hash;
+      if (++count > most) return count;
     }
-  return 1 - distinct.size / count;
+  return count;
 }

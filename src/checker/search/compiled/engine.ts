@@ -22,8 +22,18 @@ export interface Engine<State> {
 /** The default of `spreadFrom`. */
 export const defaultParallelThreshold = 20_000;
 
-/** Receives the number of states so far, and the packed states of the next level. "stop" acts like the state limit. */
-export type LevelObserver = (states: number, level: Iterable<Uint32Array>) => "continue" | "stop";
+/** A level that is about to be expanded. */
+export interface ObservedLevel {
+  readonly depth: number;
+  /** The number of its states, and of all states up to and including them. */
+  readonly size: number;
+  readonly total: number;
+  /** Reads its packed states. Workers affect their order, and which state stands for an orbit. A chunk may be reused. */
+  chunks(): Iterable<Uint32Array>;
+}
+
+/** "stop" acts like the state limit. A search that is repeated shows its levels again, from depth 1. */
+export type LevelObserver = (level: ObservedLevel) => "continue" | "stop";
 
 export interface CompiledSearchOptions extends SearchOptions {
   readonly observeLevel?: LevelObserver;

@@ -64,7 +64,8 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   // trace, but only as deep as the violation.
   const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : first.depth + 2;
   const maxDepth = Math.min(options.maxDepth ?? Number.POSITIVE_INFINITY, enough);
-  const second = await attempt({ ...options, workers: 1, maxDepth, observeLevel: undefined });
+  const observeLevel = options.continueAfterViolation ? options.observeLevel : undefined;
+  const second = await attempt({ ...options, workers: 1, maxDepth, observeLevel });
   assert(second.kind !== "again", "a single-worker search never has to be repeated");
   if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
   return { ...second, outcome: { ...second.outcome, found: first.found } };
@@ -182,7 +183,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure> | "again"> {
-    const { continueAfterViolation, maxStates, maxDepth } = this.#options;
+    const { continueAfterViolation, maxStates, maxDepth, observeLevel } = this.#options;
     let size = this.#start();
     if (this.#hasLostStates) return this.#finish("memory", this.#statisticsSoFar(size));
     for (let queue: 0 | 1 = 0; size > 0; queue = queue === 0 ? 1 : 0) {
@@ -190,7 +191,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       this.#depth += 1;
       const before = this.#statisticsSoFar(size);
       this.#statesBeforeLevel = before.states;
-      const isStopped = this.#options.observeLevel?.(before.states, this.#explorer.frontier.peek(queue)) === "stop";
+      const chunks = () => this.#explorer.frontier.peek(queue);
+      const isStopped = observeLevel?.({ depth: this.#depth, size, total: before.states, chunks }) === "stop";
       const limit: Limit | undefined =
         isStopped || (maxStates !== undefined && before.states >= maxStates)
           ? "states"

@@ -14,6 +14,8 @@ export interface Attempt {
   readonly stage: "unreduced" | "reduced" | "fallback" | "dead-data";
   /** The capacities that the model was compiled with (`Layout.slots`), with null for none. */
   readonly slots: readonly (number | null)[];
+  /** Whether its levels are sampled, so that it may still start again with dead-data removal. */
+  readonly isSampled?: boolean;
 }
 
 /** The level that is being expanded. */

@@ -195,9 +195,12 @@ export class LevelDriver {
   }
 
   #enterLevel(): void {
-    const { maxStates = Number.POSITIVE_INFINITY, maxDepth = Number.POSITIVE_INFINITY } = this.#options;
+    const { maxStates = Number.POSITIVE_INFINITY, maxDepth = Number.POSITIVE_INFINITY, observeLevel } = this.#options;
     const { level, next } = this.#exploration;
-    this.#limit = level.before.states >= maxStates ? "states" : level.depth >= maxDepth ? "depth" : undefined;
+    // A level that was partly expanded before a checkpoint has been observed.
+    const isStopped = next.number === level.start && observeLevel?.(this.#exploration.observedLevel) === "stop";
+    const isFull = isStopped || level.before.states >= maxStates;
+    this.#limit = isFull ? "states" : level.depth >= maxDepth ? "depth" : undefined;
     this.#isExpanding = !this.#limit && !this.#hasShortestCounterexample;
     this.#pipeline.start(next, level.end);
   }

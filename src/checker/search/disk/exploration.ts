@@ -5,6 +5,7 @@
  */
 import { type Assembly, candidateFields } from "../../engine/index.ts";
 import type { LevelEvent } from "../compiled/confirm-events.ts";
+import type { ObservedLevel } from "../compiled/engine.ts";
 import type { KeyedEvent } from "../compiled/instance.ts";
 import type { SearchStatistics } from "../generic/outcome.ts";
 import type { Budget } from "./budget.ts";
@@ -83,6 +84,13 @@ export class Exploration {
   /** The events that are violations or failures. */
   get problems(): readonly LevelEvent[] {
     return this.events.filter(({ event }) => event.notice !== "reached");
+  }
+
+  /** The current level, of which no state may have been expanded. */
+  get observedLevel(): ObservedLevel {
+    const { level, next } = this;
+    const total = level.before.states;
+    return { depth: level.depth, size: total - this.expanded, total, chunks: () => this.queue.peek(next, level.end) };
   }
 
   /** Starts the next level, once the suspects are resolved. Returns false if it is empty. */

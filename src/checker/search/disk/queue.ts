@@ -28,6 +28,8 @@ export interface SavedQueue {
   readonly dropped: SavedSpool;
 }
 
+const peekedWords = 2 ** 16;
+
 export class StateQueue {
   readonly #wordCount: number;
   readonly #states: Spool;
@@ -76,6 +78,17 @@ export class StateQueue {
     chunk.count = length - skipped;
     chunk.first = from.number;
     chunk.end = { number: from.number + length, dropped: from.dropped + skipped };
+  }
+
+  /** Yields the words of the states in a range that were not dropped. Each chunk overwrites the previous one. */
+  *peek(from: Cursor, end: number): Generator<Uint32Array> {
+    const length = Math.ceil(peekedWords / this.#wordCount);
+    const [states, offsets] = [new Int32Array(length * this.#wordCount), new Int32Array(length)];
+    const chunk: Chunk = { states, offsets, count: 0, first: 0, end: from };
+    while (chunk.end.number < end) {
+      this.read(chunk.end, Math.min(length, end - chunk.end.number), chunk);
+      yield new Uint32Array(states.buffer, 0, chunk.count * this.#wordCount);
+    }
   }
 
   discardBefore({ number, dropped }: Cursor): void {
