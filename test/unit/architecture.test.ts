@@ -161,7 +161,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "preact",
     "@preact",
     "@codemirror",
-    "@lezer",
     "comlink",
   ],
   "apps/cli": [...layers, "commander", "zod", "node:"],
