@@ -14,17 +14,17 @@ import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, files, type ModelText } from "./model-file.ts";
 
 /** The store that an entry of `stores` stands for: the object itself, or what the function returns. */
-export type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
+type StoreOf<Given> = Given extends () => infer Store ? Awaited<Store> : Given;
 
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
-export type ViewOf<Given> = "~data" extends keyof Given
+type ViewOf<Given> = "~data" extends keyof Given
   ? Given extends ServerStore<infer Data>
     ? Data
     : StoreOf<Given>
   : StoreOf<Given>;
 
 /** What a caller receives for the result of a method: `undefined` for the store itself, and an array for an iterator. */
-export type RemoteResult<Result, Store> = 0 extends 1 & Result
+type RemoteResult<Result, Store> = 0 extends 1 & Result
   ? Result
   : [Result, Store] extends [Store, Result]
     ? undefined
@@ -44,7 +44,7 @@ export type Remote<Store> = {
 };
 
 /** The objects in a store, whose methods a node calls as in `db.orders.find()`. */
-export type Namespaces<Store> = {
+type Namespaces<Store> = {
   readonly [Name in keyof Store as Store[Name] extends readonly unknown[] | Date | ((...args: never[]) => unknown)
     ? never
     : Store[Name] extends object
@@ -83,12 +83,12 @@ export type ExploredWorld<Stores, Results, Shown = unknown> = {
 };
 
 /** How each operation has ended, for the conditions. It is undefined for one that is running, or is not in this pair. */
-export type OperationResults<Operations extends PropertyKey> = {
+type OperationResults<Operations extends PropertyKey> = {
   readonly [Name in Operations]: OperationResult | undefined;
 };
 
 /** The function of an operation or of the final read. `prepared` is a copy of the result of `prepare`. */
-export type Operation<Stores, Names extends PropertyKey = never> = (
+type Operation<Stores, Names extends PropertyKey = never> = (
   // biome-ignore lint/suspicious/noExplicitAny: for a response, it is the parsed body
   handles: NodeWorld<Stores, Names> & { readonly prepared: any },
   name: string,

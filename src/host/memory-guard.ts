@@ -8,7 +8,7 @@ const fullFraction = 0.9;
 let collect: (() => void) | undefined;
 
 /** Runs a full garbage collection. */
-export function collectGarbage(): void {
+function collectGarbage(): void {
   if (!collect) {
     setFlagsFromString("--expose-gc");
     collect = runInNewContext("gc") as () => void;

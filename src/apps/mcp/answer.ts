@@ -39,7 +39,7 @@ export interface ToolAnswer {
   readonly omitted?: readonly Omission[];
 }
 
-export interface Omission {
+interface Omission {
   readonly answer: number;
   readonly field: ListField;
   readonly from: number;

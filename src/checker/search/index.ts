@@ -1,38 +1,26 @@
 /** State-space exploration: breadth-first search, random walks, liveness checking and profiling. */
 
 export { AbstractSteps } from "./compiled/abstract-steps.ts";
-export type {
-  CompiledOutcome,
-  CompiledSearchOptions,
-  Engine,
-  LevelObserver,
-  ObservedLevel,
-  Resources,
-} from "./compiled/engine.ts";
-export type { ExpandRequest, Report } from "./compiled/parallel-expander.ts";
+export type { CompiledSearchOptions, Engine, LevelObserver, ObservedLevel, Resources } from "./compiled/engine.ts";
+export type { Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
 export { type Attempt, savedAttempt } from "./disk/checkpoint.ts";
 export { type DiskSearchOptions, searchOnDisk } from "./disk/search.ts";
 export { type SearchStorage, StorageError } from "./disk/storage.ts";
 export { failureAt } from "./generic/orbits.ts";
-export type { Limit, Outcome, Path, PropertyVerdict, SearchStatistics, Violation } from "./generic/outcome.ts";
+export type { Limit, Outcome, Path, SearchStatistics, Violation } from "./generic/outcome.ts";
 export { type Progress, type SearchOptions, search } from "./generic/search.ts";
-export type { Edge, Evaluation, FailedStep, PropertyOutline, Searchable } from "./generic/searchable.ts";
+export type { Evaluation, PropertyOutline, Searchable } from "./generic/searchable.ts";
 export { type Cancellable, Cancelled } from "./generic/time-slices.ts";
 export type { Worker } from "./generic/worker.ts";
 export {
   type AbstractBehaviour,
   AbstractEngine,
   Annotations,
-  type Behaviour,
   type BuiltGraph,
   buildCompiledGraph,
   buildGraph,
   type CaseWorkers,
-  type CompiledGraph,
-  type Decision,
-  decide,
-  type FairCondition,
   FairCore,
   type FinitePrefix,
   type Formula,
@@ -40,44 +28,30 @@ export {
   findDecidingPrefix,
   firstPermanentState,
   GraphDraft,
-  type GraphEngine,
   type GraphSize,
   type GraphStep,
   graphBuildBytes,
   holdsByCore,
   isEverTrue,
   isTriviallyTrue,
-  type LabelledSystem,
   type Lasso,
-  type MemberSwap,
-  outside,
   ParallelCaseSearch,
   type Pause,
   type Permutation,
   planSearches,
   Reachability,
-  type ReachFormula,
   refinedGraph,
   StateGraph,
-  type StepLabel,
   shiftFor,
   stateWhere,
   subgraphWhere,
 } from "./liveness/index.ts";
-export {
-  type ActionProfile,
-  type PartProfile,
-  type Profile,
-  type ProfileOptions,
-  type PropertyProfile,
-  profileStates,
-} from "./profile/profile.ts";
+export { type PartProfile, type Profile, profileStates } from "./profile/profile.ts";
 export { createTaskHandler, type StartWorker, type Task } from "./task.ts";
 export {
   randomWalks,
   type SimulationOptions,
   type SimulationResult,
-  type WalkableModel,
   type WalkCounts,
   type WalkStatistics,
   walkBlocks,

@@ -52,7 +52,7 @@ interface Member {
 }
 
 /** The exit code of a node that ran out of disk space. */
-export const diskFullExitCode = 3;
+const diskFullExitCode = 3;
 
 /** The time in milliseconds that a node has to start listening, and to shut down gracefully. */
 const timeouts = { start: 60_000, stop: 5_000 };

@@ -30,7 +30,7 @@ import {
 } from "./trace-rows.ts";
 
 /** A labelled line of the report. */
-export interface Note {
+interface Note {
   readonly label: string;
   readonly text: string;
 }

@@ -47,7 +47,7 @@ export interface Exploration extends Omit<Sides, "calls"> {
 }
 
 /** How far the goal check got. */
-export interface GoalProgress {
+interface GoalProgress {
   /** The number of product states from which the goal is reached, and the most steps that this takes. */
   readonly reached: number;
   readonly longest: number;

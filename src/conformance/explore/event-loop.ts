@@ -9,7 +9,7 @@
  */
 import { immediate, type NodeEffect } from "./runtime/index.ts";
 
-export interface RunningTimer {
+interface RunningTimer {
   readonly timer: number;
   readonly delay: number;
   readonly due: number;

@@ -1,6 +1,6 @@
 /** Explores ordinary async code: every order of calls, answers, timers, failures and crashes. */
 
-export { type Explored, exploreAsyncCode } from "./exploration.ts";
+export { exploreAsyncCode } from "./exploration.ts";
 export type { ExploredModel } from "./model/results.ts";
 export { sequencesProblem } from "./model/rules.ts";
 export type { ModuleTools, ScenarioSource } from "./modules/index.ts";

@@ -35,7 +35,7 @@ export interface TraceStatement {
 }
 
 /** What a server has done with a statement. */
-export interface StatementResult {
+interface StatementResult {
   /** The rows, the reply or the error. It may be empty. */
   readonly text: string;
   readonly isError: boolean;

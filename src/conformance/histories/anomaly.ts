@@ -13,7 +13,7 @@ import type { SequentialObject } from "./sequential-object.ts";
 import type { States } from "./state-table.ts";
 
 /** An open operation that is not in the linearization. */
-export interface OpenOperation {
+interface OpenOperation {
   readonly operation: Operation;
   readonly text: string;
   /**
@@ -23,7 +23,7 @@ export interface OpenOperation {
   readonly reasons: readonly string[];
 }
 
-export interface LinearizedOperation {
+interface LinearizedOperation {
   readonly operation: Operation;
   readonly text: string;
   /** A sentence that describes the object's state after the operation. */

@@ -10,11 +10,7 @@ import { Partition, type PartitionCheck, type PartitionResult } from "./partitio
 import type { Conventions, SequentialObject } from "./sequential-object.ts";
 
 /** Starts the check of one object's transactions by their dependency graph. */
-export type GraphCheck = (
-  key: Datum | undefined,
-  operations: readonly Operation[],
-  isolation: Isolation,
-) => PartitionCheck;
+type GraphCheck = (key: Datum | undefined, operations: readonly Operation[], isolation: Isolation) => PartitionCheck;
 
 export interface GraphSupport {
   /** Set if the dependency graph applies, at least to some keys. */

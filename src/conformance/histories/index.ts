@@ -1,6 +1,6 @@
 /** Reads operation histories and checks them for linearizability. */
 
-export type { Anomaly, LinearizedOperation, OpenOperation } from "./anomaly.ts";
+export type { Anomaly } from "./anomaly.ts";
 export {
   checkHistory,
   HistoryCheck,
@@ -9,14 +9,14 @@ export {
 } from "./check.ts";
 export { canonical, type Datum, datumOf, formatDatum, isFields, jsonOf } from "./datum.ts";
 export { historyOfLines } from "./from-lines.ts";
-export { type HistoryFile, readHistory } from "./history-file.ts";
-export { type HistoryInput, prepareHistory } from "./history-input.ts";
+export { readHistory } from "./history-file.ts";
+export { prepareHistory } from "./history-input.ts";
 export { type InferredInitialValue, inferInitialValue } from "./initial-value.ts";
 export type { HistoryOptions, InterpretedHistory } from "./interpret.ts";
 export { type Isolation, type IsolationAnomaly, isolationLevels, isWeakIsolation } from "./isolation-levels.ts";
 export { locateViolation } from "./locate-violation.ts";
 export { isNilRead } from "./nil-reads.ts";
-export type { Call, History, InvalidOperation, Operation, OperationOutcome } from "./operation.ts";
+export type { Call, History, Operation } from "./operation.ts";
 export { prefixOf } from "./pairing.ts";
 export type { PartitionResult } from "./partition.ts";
 export type { SequentialObject, Specification } from "./sequential-object.ts";

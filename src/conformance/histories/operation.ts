@@ -19,7 +19,7 @@ export interface Call {
  * `ok`: the operation took effect and returned a result. `fail`: it did not take effect and never will. `pending`: the
  * outcome is unknown; it may have taken effect at any time after its invocation, or never.
  */
-export type OperationOutcome = "ok" | "fail" | "pending";
+type OperationOutcome = "ok" | "fail" | "pending";
 
 export interface Operation {
   readonly client: string;

@@ -5,7 +5,7 @@ import { isFunction, type ParsedFunction, parseFunction } from "./syntax.ts";
 import { argumentsOf, keyOf, stringOf } from "./tree.ts";
 
 /** How a function, including those inside it, uses one variable from outside. */
-export interface OuterVariable {
+interface OuterVariable {
   isAssigned: boolean;
   /** The properties that it accesses by name, as in `config.port`. */
   readonly members: Set<string>;

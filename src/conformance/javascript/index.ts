@@ -12,7 +12,6 @@ export {
   actsOnOldState,
   changedFieldsIn,
   propertyNamed,
-  type Selector,
   type Use,
   usesIn,
   variableNamed,

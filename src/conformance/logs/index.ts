@@ -1,15 +1,12 @@
 /** Trace validation: checks the log of a running system against a model. */
 
 export { actionName, faultActionKinds, labelText, refusalLines, untakenActionNames } from "./action-text.ts";
-export type { Advice } from "./advisor.ts";
-export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { spanOfLine } from "./log/log-errors.ts";
 export { allLoggedVariables } from "./log/logged.ts";
-export type { Mismatch } from "./matcher.ts";
 export { boundingParameters, fittedParameters } from "./model/bounds.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export {
@@ -22,7 +19,7 @@ export {
 } from "./model/enumerated-limits.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
-export { type Ignored, isIgnored, type LogEvent, type Mapping, readMapping } from "./model/mapping.ts";
+export { isIgnored, type LogEvent, type Mapping, readMapping } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";
 export { isSizedBy, withWidenedTypes } from "./model/widened-types.ts";
@@ -35,7 +32,7 @@ export {
 } from "./model-value.ts";
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
 export type { InvariantReport } from "./path-check.ts";
-export { type ConformanceRequest, defaultLimits, type Limits } from "./prepare-search.ts";
+export { type ConformanceRequest, defaultLimits } from "./prepare-search.ts";
 export { type BlockedEvent, type Prefix, type Rejection, selectReasons } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";
 export { mismatchedParameters, type RequestedAction } from "./requested-action.ts";

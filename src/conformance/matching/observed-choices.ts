@@ -51,7 +51,7 @@ export class ChoiceHints {
   }
 }
 
-export interface ChoiceOptions {
+interface ChoiceOptions {
   /** The choices whose domains end only because the model is small. */
   readonly open: SolvedChoices;
   /** Whether a bounding parameter sets the upper end of the domain of an initial value. */
@@ -78,7 +78,7 @@ export type Doubt =
 const [maxUndetermined, maxEnumerated] = [16, 2 ** 16];
 const maxHints = 256;
 
-export class ObservedChoices {
+class ObservedChoices {
   /** Whether a range error was reported for every integer that a step so far may have needed beyond an open domain. */
   reportsAllLimits = true;
   readonly #machine: Machine;

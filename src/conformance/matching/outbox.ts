@@ -52,13 +52,13 @@ const textOf = ({ machine }: OutboxRules, { message, from, to, fields }: Envelop
 
 type Address = Pick<Envelope, "message" | "from" | "to">;
 
-export const sharesChannel = (one: Address, other: Address): boolean =>
+const sharesChannel = (one: Address, other: Address): boolean =>
   one.to === other.to && one.from === other.from && one.message.network === other.message.network;
 
 export const hasSameAddress = (one: Address, other: Address): boolean =>
   one.message.id === other.message.id && sharesChannel(one, other);
 
-export const fits = (wanted: SentMessage, envelope: Envelope): boolean =>
+const fits = (wanted: SentMessage, envelope: Envelope): boolean =>
   hasSameAddress(wanted, envelope) &&
   wanted.fields.every((field, at) => field === undefined || equal(field, envelope.fields.get(at)!));
 

@@ -19,7 +19,7 @@ export interface ClusterSize {
   readonly isDerived: boolean;
 }
 
-export interface RunnableSize extends ClusterSize {
+interface RunnableSize extends ClusterSize {
   /** Creates a simulator, optionally for a modified definition, or returns why that is not possible. */
   simulator(change?: (protocol: Protocol) => Protocol): Simulator | string;
 }
@@ -36,7 +36,7 @@ export interface Campaign {
   readonly write?: TraceWriter | undefined;
 }
 
-export interface SizeResult extends ClusterSize, Readonly<RunTotals> {
+interface SizeResult extends ClusterSize, Readonly<RunTotals> {
   /** Why the size was dropped from the campaign. Its totals are then zero. */
   readonly skipped?: string | undefined;
 }

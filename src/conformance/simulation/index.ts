@@ -3,18 +3,10 @@
  * injection.
  */
 
-export {
-  type Campaign,
-  type CampaignResult,
-  type ClusterSize,
-  type RunnableSize,
-  runSeeds,
-  type SizeResult,
-} from "./campaign.ts";
+export { type Campaign, type CampaignResult, type ClusterSize, runSeeds } from "./campaign.ts";
 export { hasRules, type Models } from "./config.ts";
 export type { EventLog, RunEvent } from "./event-log.ts";
-export { memoryValues, operationText, type RunExplanation, type RunRow, runRow, typedText } from "./explanation.ts";
-export type { RuleViolation } from "./invariant-checker.ts";
+export { memoryValues, operationText, type RunExplanation, runRow, typedText } from "./explanation.ts";
 export { maxRunSteps } from "./run.ts";
 export { type Attempt, endPrograms, type SimulatedFailure, type Simulator, simulatorOf } from "./simulator.ts";
 export { type RunTotals, type ValidationMode, validationModes } from "./size-runs.ts";

@@ -29,7 +29,7 @@ export interface RunTotals {
   readonly validated: ValidationTotals;
 }
 
-export interface ValidationTotals {
+interface ValidationTotals {
   /** The seeds whose traces the model accepted. */
   readonly seeds: number[];
   /** The number of events in those traces. */
@@ -40,7 +40,7 @@ export interface ValidationTotals {
   readonly inapplicable: SeedWithReason[];
 }
 
-export interface SeedWithReason {
+interface SeedWithReason {
   readonly seed: number;
   readonly reason: string;
 }

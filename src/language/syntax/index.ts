@@ -3,7 +3,6 @@
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
 export { operatorForSpelling } from "./lexer/operators.ts";
-export { allKeywords } from "./lexer/tokens.ts";
 export { parse } from "./parse.ts";
 export { print } from "./print.ts";
 export { readSettings } from "./read-settings.ts";

@@ -1,14 +1,6 @@
 /** Formats results: diagnostics, verdicts and counterexamples as text, and JSON, JUnit, SARIF and lcov for tools. */
 
-export {
-  type Checked,
-  type CheckOutcome,
-  type CheckRule,
-  type CheckSubject,
-  checkedDiagnostic,
-  checkedWarning,
-  exitCodeOf,
-} from "./checks/checked.ts";
+export { type Checked, type CheckOutcome, checkedDiagnostic, checkedWarning, exitCodeOf } from "./checks/checked.ts";
 export {
   allHold,
   type CheckItem,
@@ -47,7 +39,7 @@ export {
   checksOfVerdict,
 } from "./verdict/checks.ts";
 export { formatCounterexample } from "./verdict/counterexample.ts";
-export { type ExpectationText, expectationOf, expectationText } from "./verdict/expectation.ts";
+export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";

@@ -8,7 +8,7 @@ import type { Command, Result, Store } from "./store.ts";
 /** The value of a slot: a client command, or a no-op that fills a gap. */
 export type Value = "NoOp" | { readonly Do: readonly [Command] };
 
-export interface Proposal {
+interface Proposal {
   readonly number: number;
   readonly value: Value;
 }

@@ -11,7 +11,7 @@ import { homeOf, type Pages, pageOf, versionsOf, type Writes } from "./pages.ts"
 import { execute, keysOf, type Result, readSetOf, type Transaction } from "./transaction.ts";
 
 /** A client's last committed transaction. */
-export type Session = Result & { readonly sequence: number };
+type Session = Result & { readonly sequence: number };
 
 interface Disk {
   /** Attempt numbers are never reused, so that a reply cannot be matched to a later request. */

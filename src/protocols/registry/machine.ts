@@ -17,7 +17,7 @@ export interface Member {
 export type Members = { readonly [agent: string]: Member };
 
 /** `Write` covers settings, and `Grant` the direct right of other users to write them. */
-export type Right = "Write" | "Grant";
+type Right = "Write" | "Grant";
 
 export type Operation =
   /** A value of null deletes the setting. */
@@ -36,7 +36,7 @@ export type Request = Operation & { readonly client: string; readonly sequence: 
 
 export type Change = Request | { readonly type: "update"; readonly agent: string; readonly member: Member };
 
-export type Outcome = "Done" | "Denied" | "Conflict";
+type Outcome = "Done" | "Denied" | "Conflict";
 
 export interface AuditEvent {
   readonly revision: number;

@@ -7,7 +7,7 @@ export const textOf = (value: unknown): string =>
     ? value
     : JSON.stringify(value);
 
-export const instancesOf = (members: Members, service: string): readonly string[] =>
+const instancesOf = (members: Members, service: string): readonly string[] =>
   Object.keys(members).filter((agent) => members[agent]!.service === service && isLive(members[agent]!));
 
 export const instancesText = (members: Members, service: string): string =>

@@ -9,7 +9,7 @@ export type Query =
   | { readonly of: "members" }
   | { readonly of: "audit"; readonly count: number; readonly upTo?: number };
 
-export interface Read {
+interface Read {
   readonly type: "read";
   readonly client: string;
   readonly sequence: number;
@@ -38,7 +38,7 @@ export interface ServerState extends Omit<raft.ServerState, "log" | "store"> {
   readonly waiting: { readonly [watcher: string]: number | null };
 }
 
-export interface Heartbeat {
+interface Heartbeat {
   readonly type: "Heartbeat";
   readonly generation: number;
   readonly service: string | null;

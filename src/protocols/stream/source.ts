@@ -24,7 +24,7 @@ export interface SourceState extends Disk, Omit<Source["state"], "length" | "rou
   readonly isQuiet: boolean;
 }
 
-export interface Append {
+interface Append {
   readonly type: "append";
   readonly producer: string;
   readonly sequence: number;

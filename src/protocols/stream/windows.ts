@@ -12,7 +12,7 @@ export interface StreamEvent {
 }
 
 /** The count or sum for each key, sorted by key. */
-export type Counts = readonly (readonly [key: string, count: number])[];
+type Counts = readonly (readonly [key: string, count: number])[];
 
 export interface Pane {
   readonly window: number;

@@ -11,7 +11,7 @@ interface File {
   readonly content: unknown;
 }
 
-export interface Event {
+interface Event {
   readonly clock: Vector;
   /** For a receive event: the site and number of the send event. */
   readonly cause?: readonly [site: string, event: number];

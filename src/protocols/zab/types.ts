@@ -13,7 +13,7 @@ type Numbers = { readonly [server in Name]: number };
  * The persistent state of §IV: f.p, the last promised epoch; f.a, the last epoch whose leader was accepted; and the
  * history.
  */
-export type Disk = Server<Command>["disk"];
+type Disk = Server<Command>["disk"];
 export type History = Disk["history"];
 
 export interface State extends Disk {

@@ -59,7 +59,7 @@ export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): 
 type TableFormat = "text" | "md" | "html" | "json";
 
 /** How to print a trace: the changes in each step, full states, or only steps `first` to `last`. */
-export interface TraceRequest {
+interface TraceRequest {
   readonly full: boolean;
   readonly first?: number;
   readonly last?: number;

@@ -7,7 +7,7 @@ import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
-export const linkLimits = { maxTime: 30, maxMemory: 256 * 2 ** 20 };
+const linkLimits = { maxTime: 30, maxMemory: 256 * 2 ** 20 };
 /** In milliseconds: the pause in typing before a check starts, and how long a check runs before progress is shown. */
 const delays = { typing: 250, progress: 300 };
 

@@ -22,8 +22,6 @@ interface EditorOptions {
   leave(): void;
 }
 
-export type Editor = ReturnType<typeof createEditor>;
-
 export function createEditor({ language, file, edit, showFile, leave }: EditorOptions) {
   const view = new EditorView();
 

@@ -3,7 +3,7 @@ import { batch, computed, signal } from "@preact/signals";
 import type { Alternatives, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
 
 /** Answers queries about a run by evaluating its model. */
-export interface RunEvaluator {
+interface RunEvaluator {
   watch(expression: string): Promise<WatchedData>;
   alternatives(step: number): Promise<Alternatives>;
 }

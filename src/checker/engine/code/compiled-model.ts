@@ -184,7 +184,7 @@ export interface ImageBuffer {
 }
 
 /** Symmetry reduction by a permutation-invariant fingerprint. States are stored unchanged. */
-export interface OrbitFingerprint {
+interface OrbitFingerprint {
   /**
    * (keys: i32) → i64. Returns the fingerprint (the high halves of two sums) of the successor at `tail`, whose cells
    * are in `next`.

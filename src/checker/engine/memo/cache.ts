@@ -14,7 +14,7 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 
 /** The part of a key that consists of the envelopes of some messages in a state's slots. */
-export interface Envelopes {
+interface Envelopes {
   readonly state: Code;
   readonly plan: SlotsPlan;
   readonly messages: ReadonlySet<Message>;

@@ -19,7 +19,7 @@ import { pageBytes } from "../wasm/platform.ts";
 /**
  * The number of extra entries after the last home line. No run of entries is this long unless the hash is degenerate.
  */
-export const slackEntries = 65536;
+const slackEntries = 65536;
 /** The address of the line count, an i64. */
 export const linesAddress = 0;
 export const scratchAddress = 64;

@@ -1,8 +1,8 @@
 /** Computes what the value of an expression can depend on: its free locals, and the state. */
-import { type Binder, boundBy, type Expr, partsOf } from "../../../language/ir/index.ts";
+import { boundBy, type Expr, partsOf } from "../../../language/ir/index.ts";
 
 /** A use of a free local. If only one field is used, as in `entry.term`, `fields` is the path to it. */
-export interface LocalUse {
+interface LocalUse {
   readonly id: number;
   readonly fields: readonly string[];
 }
@@ -14,7 +14,7 @@ export interface Inputs {
   readonly readsPast: boolean;
 }
 
-export const noInputs: Inputs = { locals: [], readsState: false, readsPast: false };
+const noInputs: Inputs = { locals: [], readsState: false, readsPast: false };
 
 const known = new WeakMap<Expr, Inputs>();
 
@@ -53,8 +53,6 @@ function localUse(expr: Expr): LocalUse | undefined {
   const whole = localUse(expr.record);
   return whole && { id: whole.id, fields: [...whole.fields, expr.name] };
 }
-
-export const idsOf = (binders: readonly Binder[]): readonly number[] => binders.map(({ local }) => local.id);
 
 export const without = (inputs: Inputs, bound: readonly number[]): Inputs => ({
   ...inputs,

@@ -26,7 +26,7 @@ export interface MadeChoice {
   readonly integers: ChosenInteger[];
 }
 
-export interface ChosenInteger {
+interface ChosenInteger {
   readonly term: Term;
   readonly type: Type;
   readonly low: Term;

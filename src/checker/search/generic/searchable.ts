@@ -9,7 +9,7 @@ export interface Edge<State> {
 }
 
 /** A failure, with the label of the step in which it occurred. */
-export interface FailedStep<Label, Failure> {
+interface FailedStep<Label, Failure> {
   readonly label: Label;
   readonly failure: Failure;
 }

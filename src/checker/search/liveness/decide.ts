@@ -17,17 +17,6 @@ import type { Pause } from "./graph/pause.ts";
 import type { ParallelCaseSearch } from "./parallel-cases.ts";
 import { searchCase } from "./search-case.ts";
 
-export type Decision =
-  /**
-   * `heldUp` names the fairness conditions that ruled out a counterexample only because a bound cut off their steps.
-   */
-  | { readonly kind: "holds"; readonly heldUp: readonly string[] }
-  | { readonly kind: "violated"; readonly lasso: Lasso }
-  /** The caller asked the search to stop. */
-  | { readonly kind: "stopped" }
-  /** No counterexample was found, but some case of the formula was too large to check. */
-  | { readonly kind: "large" };
-
 /** Context shared by all formulas that are checked on one graph. */
 export interface DecisionContext {
   /** Swaps of members that are interchangeable in the model. */
@@ -42,18 +31,6 @@ export interface DecisionContext {
 
 /** The minimum number of cases, over all formulas, for which computing the fair core pays off. */
 const minCasesForCore = 2;
-
-export async function decide(
-  graph: StateGraph,
-  formula: Formula,
-  conditions: readonly FairCondition[],
-  stop: Pause,
-  shared: DecisionContext = {},
-): Promise<Decision> {
-  const found = await findBehaviour(graph, formula, true, conditions, stop, shared);
-  if (found.kind !== "none") return found;
-  return { kind: "holds", heldUp: found.heldUp };
-}
 
 /**
  * Returns whether the fair core alone proves that the formula holds in all fair behaviours, or undefined if stopped.
@@ -76,8 +53,15 @@ export async function holdsByCore(
 }
 
 export type Behaviour =
-  | Exclude<Decision, { kind: "holds" }>
-  | { readonly kind: "none"; readonly heldUp: readonly string[] };
+  /**
+   * `heldUp` names the fairness conditions that ruled out a counterexample only because a bound cut off their steps.
+   */
+  | { readonly kind: "none"; readonly heldUp: readonly string[] }
+  | { readonly kind: "violated"; readonly lasso: Lasso }
+  /** The caller asked the search to stop. */
+  | { readonly kind: "stopped" }
+  /** No counterexample was found, but some case of the formula was too large to check. */
+  | { readonly kind: "large" };
 
 /** Finds a fair behaviour that satisfies the formula, or one that violates it if `negated` is set. */
 export async function findBehaviour(

@@ -1,27 +1,17 @@
 /** Liveness checking: builds state graphs and decides whether temporal formulas hold in all their fair behaviours. */
 
 export { AbstractEngine } from "./abstract-engine.ts";
-export { type Behaviour, type Decision, decide, findBehaviour, holdsByCore, planSearches } from "./decide.ts";
+export { findBehaviour, holdsByCore, planSearches } from "./decide.ts";
 export { FairCore } from "./fairness/fair-core.ts";
-export type { FairCondition } from "./fairness/fairness-checker.ts";
 export type { Lasso } from "./fairness/lasso.ts";
 export { type FinitePrefix, findDecidingPrefix } from "./finite-prefix.ts";
 export { isEverTrue } from "./formulas/ever-true.ts";
 export { type Formula, isTriviallyTrue } from "./formulas/formula.ts";
-export { Reachability, type ReachFormula, stateWhere } from "./formulas/reach.ts";
-export type { MemberSwap } from "./formulas/symmetric-cases.ts";
+export { Reachability, stateWhere } from "./formulas/reach.ts";
 export { Annotations, type Permutation } from "./graph/annotations.ts";
-export { type BuiltGraph, buildGraph, type LabelledSystem } from "./graph/build.ts";
-export { buildCompiledGraph, type CompiledGraph, type GraphEngine, graphBuildBytes } from "./graph/compiled-graph.ts";
-export {
-  GraphDraft,
-  type GraphSize,
-  type GraphStep,
-  outside,
-  StateGraph,
-  type StepLabel,
-  shiftFor,
-} from "./graph/graph.ts";
+export { type BuiltGraph, buildGraph } from "./graph/build.ts";
+export { buildCompiledGraph, graphBuildBytes } from "./graph/compiled-graph.ts";
+export { GraphDraft, type GraphSize, type GraphStep, StateGraph, shiftFor } from "./graph/graph.ts";
 export { createGraphHandler, type GraphTask } from "./graph/graph-worker.ts";
 export type { Pause } from "./graph/pause.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";

@@ -16,7 +16,7 @@ import type { Progress } from "../generic/search.ts";
 import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../generic/time-slices.ts";
 import { DistinctValues } from "./distinct-values.ts";
 
-export interface ActionProfile {
+interface ActionProfile {
   /** The number of states in which the action was enabled or was cut off by a bound. */
   readonly enabled: number;
   /** The number of steps taken. */
@@ -36,7 +36,7 @@ export interface PartProfile {
   readonly distinct: number | undefined;
 }
 
-export interface PropertyProfile {
+interface PropertyProfile {
   /** The index in the model's list of properties. */
   readonly position: number;
   readonly evaluations: number;

@@ -12,7 +12,7 @@ export interface Address {
 
 export const showAddress = ({ host, port }: Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`;
 
-export function parseAddress(given: string): Address | Failure {
+function parseAddress(given: string): Address | Failure {
   const usage = (failure: string, hint?: string): Failure => ({ about: "usage", failure, hint });
   const found = /^(?:\[([\da-f:.]+)\]|([^:\s]*)):(\d{1,5})$/i.exec(given.trim());
   const port = Number(found?.[3]);

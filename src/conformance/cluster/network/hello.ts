@@ -20,8 +20,6 @@ export interface ClientHello {
   readonly client: true;
 }
 
-export type Welcome = { readonly welcome: string } | { readonly refused: string };
-
 const helloShape = either(
   record({ protocol: text, nodes: list(text), from: text, to: text }),
   record({ protocol: text, client: literal(true) }),

@@ -11,7 +11,7 @@ type ObjectOf<F extends Fields> = { readonly [Name in keyof F]: ValueOf<F[Name]>
 export const text: Shape<string> = (value) => (typeof value === "string" ? value : undefined);
 export const truth: Shape<boolean> = (value) => (typeof value === "boolean" ? value : undefined);
 /** An integer from 0 to `max`, inclusive. */
-export const upTo =
+const upTo =
   (max: number): Shape<number> =>
   (value) =>
     typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && value <= max ? value : undefined;

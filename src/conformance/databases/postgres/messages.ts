@@ -13,7 +13,7 @@ export interface Message {
   readonly end: number;
 }
 
-export const int16At = (bytes: string, at: number): number => (bytes.charCodeAt(at) << 8) | bytes.charCodeAt(at + 1);
+const int16At = (bytes: string, at: number): number => (bytes.charCodeAt(at) << 8) | bytes.charCodeAt(at + 1);
 export const int32At = (bytes: string, at: number): number => (int16At(bytes, at) << 16) | int16At(bytes, at + 2);
 export const int32 = (value: number): string =>
   String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);

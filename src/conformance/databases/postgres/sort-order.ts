@@ -6,7 +6,7 @@ import type { ServerOmission } from "../core/server.ts";
 import { endOfExpression, nameOf, syntaxOf, type Token, tokensOf } from "./lexer.ts";
 
 /** The keys of an ORDER BY. A key that is not a plain column is undefined. */
-export type SortKeys = readonly (string | undefined)[];
+type SortKeys = readonly (string | undefined)[];
 
 export interface SortedTable {
   /** The names of all columns, of those with the database's collation, and of those in each unique index. */

@@ -13,10 +13,10 @@ export { connectionClosed, connectionRefused, connectionReset } from "./http/con
 export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
 export { bytesOf, replyOf } from "./http/messages.ts";
 export { isHttpApplication } from "./http/server-hooks.ts";
-export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData, idleKeyOf } from "./idle-key.ts";
+export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";
 export { NodeInstance } from "./node-instance.ts";
-export { NodeTable, type NodeView, type Transition } from "./node-table.ts";
+export { NodeTable, type Transition } from "./node-table.ts";
 export { isCompiledImport, OuterScope } from "./outer-scope.ts";
 export { type Runtime, withRuntime } from "./runtime.ts";
 export { type Change, sharedPackageGlobals } from "./scope-changes.ts";

@@ -12,7 +12,7 @@ export interface Workload {
   readonly ambiguousKeys: ReadonlyMap<Identity, string>;
 }
 
-export interface Access {
+interface Access {
   readonly isWrite: boolean;
   readonly key: Datum;
   readonly value: Datum;

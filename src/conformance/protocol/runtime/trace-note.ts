@@ -35,7 +35,7 @@ export interface Outgoing {
 }
 
 /** The input that triggered a step, and whether it is a message from another node. */
-export interface Cause {
+interface Cause {
   readonly input: TypedData;
   readonly isMessage: boolean;
   readonly isAfterWipe?: boolean | undefined;

@@ -23,7 +23,7 @@ export type * from "./declarations.ts";
 export type * from "./histories.ts";
 
 /** How a model stores values beyond its declared types while code is checked against it. Only the interpreter supports it. */
-export interface Widening {
+interface Widening {
   /** The type against which a stored value is checked. */
   storedType(declared: Type): Type;
   /** What a map of this type holds for a further key until that is assigned. `variable` contains the map. */

@@ -38,7 +38,7 @@ export interface ParamDeclaration extends Declared {
 }
 
 /** `assume N > 1`. */
-export interface AssumeDeclaration extends Declared {
+interface AssumeDeclaration extends Declared {
   readonly kind: "assume";
   readonly condition: Expression;
 }
@@ -162,7 +162,7 @@ export interface DefineDeclaration extends Declared {
 }
 
 /** `fault crash { atOnce: 1, total: 2 }`. */
-export interface FaultDeclaration extends Declared {
+interface FaultDeclaration extends Declared {
   readonly kind: "fault";
   readonly fault: Name;
   readonly settings?: readonly Setting[];
@@ -213,7 +213,7 @@ export interface PropertyDeclaration extends Declared {
 }
 
 /** `terminal when P`, `constraint P`, `initially P`. */
-export interface ConditionDeclaration extends Declared {
+interface ConditionDeclaration extends Declared {
   readonly kind: "terminal" | "constraint" | "initially";
   readonly condition: Expression;
 }

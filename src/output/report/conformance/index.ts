@@ -49,7 +49,6 @@ export { type LogReport, logSummary } from "./conform/log-summary.ts";
 export { loggedNameLines, reasonLines } from "./conform/reasons.ts";
 export { conformanceContent, conformanceText } from "./conform/trace.ts";
 export { logChecks, logVerdict } from "./conform/trace-checks.ts";
-export { conformanceJson } from "./conform/trace-json.ts";
 export { type ConformanceReport, itemName } from "./conform/trace-lines.ts";
 export {
   type Exploration,
@@ -73,7 +72,7 @@ export {
 } from "./explore/exploration-trace.ts";
 export { requestParts } from "./explore/http-text.ts";
 export type { ShownStep } from "./explore/idle-stretches.ts";
-export { anomalyContent, historyContent, historyText, objectTitle } from "./history/history.ts";
+export { anomalyContent, historyContent, historyText } from "./history/history.ts";
 export { historyChecks } from "./history/history-checks.ts";
 export { historyJson } from "./history/history-json.ts";
 export type { HistoryReport } from "./history/history-outcome.ts";

@@ -68,7 +68,7 @@ export interface CheckData {
   readonly place?: LineRange;
 }
 
-export interface ActionCounts {
+interface ActionCounts {
   /** For example, `Server.timeout`. */
   readonly name: string;
   readonly place: LineRange;

@@ -1,10 +1,10 @@
 /** Converts results and their runs to the data that the web UI draws. */
 
-export { liveFinding, liveScenario } from "./counterexamples.ts";
+export { liveFinding } from "./counterexamples.ts";
 export type * from "./data.ts";
 export { lowerText, readExpression } from "./expression.ts";
 export { blockedLine, qualifiedValues, toneMarks, valueLine } from "./labels.ts";
-export { diagnosticData, lineRange } from "./line-ranges.ts";
+export { lineRange } from "./line-ranges.ts";
 export { mermaid } from "./mermaid.ts";
 export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
 export { executeScenario } from "./scenario.ts";

@@ -8,7 +8,7 @@ export interface CandidateFix extends Fix {
   readonly assumes?: string;
 }
 
-export interface Suggestion extends CandidateFix {
+interface Suggestion extends CandidateFix {
   /** What was checked with the edit applied, and within which bounds. */
   readonly checked: string;
 }

@@ -22,7 +22,7 @@ export interface Region {
 const sliceSize = 1 << 18;
 
 /** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
-export type Strictness = "strictly" | "loosely";
+type Strictness = "strictly" | "loosely";
 
 /** Computes the region. Returns undefined if stopped. */
 export async function findRegion(

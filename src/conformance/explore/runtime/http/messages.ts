@@ -59,7 +59,7 @@ export const chunksOf = (bytes: Buffer): readonly Buffer[] =>
 export const headerList = (headers: HeaderFields): [string, string][] =>
   Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value): [string, string] => [name, value]));
 
-export function headerFields(list: Iterable<readonly string[]>): HeaderFields {
+function headerFields(list: Iterable<readonly string[]>): HeaderFields {
   const fields = new Map<string, string | string[]>();
   for (const [given, value] of list) {
     const name = given!.toLowerCase();

@@ -10,7 +10,7 @@
 import type { Framer } from "../../../databases/index.ts";
 import type { CallSite } from "../../../interception/index.ts";
 
-export type ConnectionMethod = "send" | "receive" | "close" | "reset";
+type ConnectionMethod = "send" | "receive" | "close" | "reset";
 
 /** The answer to each of those calls. */
 export type ConnectionAnswer = readonly [bytes: string, listens: boolean];

@@ -25,7 +25,7 @@ export interface AbstractProcess {
 }
 
 /** One way through the code. */
-export interface Path {
+interface Path {
   /** The control variables that were assigned, with their values if those are known. */
   readonly assigned: ReadonlyMap<Digit<Variable>, number | undefined>;
   /** The variables that were certainly overwritten. */

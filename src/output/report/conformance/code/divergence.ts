@@ -119,7 +119,7 @@ function withChangesBelow(header: Line, lines: readonly Line[], width: number): 
   return [...headLines(header), ...lines.flatMap((line) => [...headLines(line), ...changeLines(line)])];
 }
 
-export function differenceLines(
+function differenceLines(
   differences: DivergenceExplanation["differences"],
   paint: Paint,
   width: number,
