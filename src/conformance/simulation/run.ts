@@ -82,6 +82,8 @@ export interface SimulatedRun {
   readonly isUndecided?: boolean;
   /** Whether the run was abandoned at `maxRunSteps`. */
   readonly isCutShort: boolean;
+  /** For such a run: whether most of its steps were at its last instant. */
+  readonly isStalled: boolean;
   /** Whether the `output` checks were skipped because a client was still waiting, or a node had not restarted. */
   readonly isUnfinished: boolean;
   /** Whether an honest node has changed its state, written or sent anything. */
@@ -103,8 +105,6 @@ export interface SimulatedRun {
 
 /** The time, in milliseconds at a scale of 1, that a run has after the fault phase to finish all outstanding work. */
 const faultFreePhaseLength = 7000;
-/** The maximum number of steps at one virtual instant. More than this is treated as a livelock. */
-const maxStepsPerInstant = 2000;
 export const maxRunSteps = 200_000;
 const inputInterval = [1, 400] as const;
 /** The range of latencies between a client and a node. */
@@ -148,6 +148,7 @@ class Simulation implements NodeEnvironment {
   readonly #downFor = new Map<string, number>();
   readonly #taken = new Set<string>();
   #steps = 0;
+  /** The time of the latest step, and the number of steps before that time. */
   #atOnce = { time: -1, steps: 0 };
   #longestWait = 0;
   #isActive = false;
@@ -262,6 +263,7 @@ class Simulation implements NodeEnvironment {
       ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
       ...history,
       isCutShort,
+      isStalled: isCutShort && this.#atOnce.steps < maxRunSteps / 2,
       isUnfinished,
       isActive: this.#isActive,
       expectsAnswer: this.#clients.expectsAnswer,
@@ -316,10 +318,7 @@ class Simulation implements NodeEnvironment {
   recordEvent(node: SimulatedNode, what: RunEvent["what"], cause?: number): RunEvent {
     const { now } = this.#eventQueue;
     if (this.#atOnce.time !== now) this.#atOnce = { time: now, steps: this.#steps };
-    if (++this.#steps - this.#atOnce.steps > maxStepsPerInstant)
-      throw new ImplementationError(
-        `${node.name} took ${maxStepsPerInstant} steps without time advancing: a timer is repeatedly started with a delay of 0 ms`,
-      );
+    this.#steps++;
     return this.#eventLog.record(now, node.name, what, cause);
   }
 
@@ -367,7 +366,7 @@ class Simulation implements NodeEnvironment {
     node.take(isSeveral ? Object.assign({}, flight.message, { to: flight.to }) : flight.message, flight);
   }
 
-  startTimer(node: string, after: unknown, runOut: () => boolean): void {
+  startTimer(node: string, after: unknown, runOut: () => boolean): number {
     const [from, to] = waitOf(after, this.#config.protocol.waits);
     this.#longestWait = Math.max(this.#longestWait, to);
     const ring = () => {
@@ -375,6 +374,7 @@ class Simulation implements NodeEnvironment {
     };
     const wait = this.#random.between(from, to);
     this.#eventQueue.after(wait + Math.floor(wait * (this.#plan.drift?.[node] ?? 0)), ring);
+    return to;
   }
 
   now = (): number => this.#eventQueue.now;

@@ -5,18 +5,21 @@ import {
   type DiskData,
   diskAfter,
   type HeldMessage,
+  ImplementationError,
   LiveNode,
   type ModelNames,
   type NodeBackend,
   type Outgoing,
   type Self,
   type Sources,
+  type StepCall,
   type StorePart,
   type Timer,
   type TraceNote,
   type TypedData,
 } from "../protocol/runtime/index.ts";
 import type { RunEvent } from "./event-log.ts";
+import { LivelockDetector } from "./livelock-detector.ts";
 import type { InFlight } from "./simulated-network.ts";
 
 export interface NodePlan {
@@ -36,9 +39,9 @@ export interface NodeEnvironment {
   send(outgoing: Outgoing, runEvent: RunEvent): void;
   /**
    * Calls `runOut` when the timer expires, and retries shortly afterwards as long as it returns true (the node cannot
-   * handle it yet).
+   * handle it yet). Returns the longest delay that the timer could have had.
    */
-  startTimer(node: string, after: unknown, runOut: () => boolean): void;
+  startTimer(node: string, after: unknown, runOut: () => boolean): number;
   /** Records the start of a step in the event log. */
   recordEvent(node: SimulatedNode, what: RunEvent["what"], cause?: number): RunEvent;
   /** Called after a step has taken effect. */
@@ -65,6 +68,9 @@ export class SimulatedNode implements NodeBackend {
   #disk: DiskData = {};
   /** For each timer key, the id of its latest start. An expiry with another id is stale. */
   readonly #timers = new Map<string, number>();
+  /** The keys of the running timers that have no delay, in the order of their expiry. */
+  readonly #immediate = new Set<string>();
+  readonly #livelock = new LivelockDetector();
   #started = 0;
   #runEvent: RunEvent | undefined;
   /** The messages that the node held when its current step began. */
@@ -95,7 +101,8 @@ export class SimulatedNode implements NodeBackend {
     return this.#live.recover(this.#disk);
   }
 
-  take(input: TypedData, flight?: InFlight, cause?: number): void {
+  /** `isImmediate` says that the input is a timer without a delay. */
+  take(input: TypedData, flight?: InFlight, cause?: number, isImmediate = false): void {
     const { name } = this;
     const live = this.#live;
     const environment = this.#environment;
@@ -108,6 +115,8 @@ export class SimulatedNode implements NodeBackend {
       flight?.cause ?? cause,
     );
     this.#runEvent = runEvent;
+    if (isImmediate) this.#checkProgress(call);
+    else this.#livelock.reset();
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) environment.log?.events(name, [], flight.clock);
     this.#heldBefore = live.heldMessages;
@@ -124,6 +133,14 @@ export class SimulatedNode implements NodeBackend {
     }
   }
 
+  #checkProgress({ input, before }: StepCall): void {
+    const stateOf = () => [input, before, [...this.#immediate], this.heldMessages.map(({ message }) => message)];
+    if (this.#livelock.repeats(this.#environment.now(), stateOf))
+      throw new ImplementationError(
+        `${this.name} repeats a state without time advancing: a timer is repeatedly started with a delay of 0 ms`,
+      );
+  }
+
   /** Writes the fault to the trace for each process that this node implements. */
   traceFault(fault: "crash" | "pause" | "resume"): void {
     for (const node of this.processes) this.#environment.log?.fault({ fault, node });
@@ -138,6 +155,7 @@ export class SimulatedNode implements NodeBackend {
     this.#live = undefined;
     this.crashAfter = undefined;
     this.#timers.clear();
+    this.#immediate.clear();
     this.reported.clear();
   }
 
@@ -177,6 +195,7 @@ export class SimulatedNode implements NodeBackend {
   }
 
   later({ key, input }: Timer, after: unknown): void {
+    this.#immediate.delete(key);
     if (after === null) {
       this.#timers.delete(key);
       return;
@@ -185,12 +204,13 @@ export class SimulatedNode implements NodeBackend {
     const cause = this.#runEvent?.number;
     this.#timers.set(key, start);
     this.timed.add(input.type);
-    this.#environment.startTimer(this.name, after, () => {
+    const maxDelay = this.#environment.startTimer(this.name, after, () => {
       if (this.#timers.get(key) !== start) return false;
       if (this.isPaused) return true;
       this.#timers.delete(key);
-      this.take(input, undefined, cause);
+      this.take(input, undefined, cause, this.#immediate.delete(key));
       return false;
     });
+    if (maxDelay === 0) this.#immediate.add(key);
   }
 }

@@ -42,7 +42,9 @@ export interface SimulatedFailure {
 /** The result of one seed. */
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive" | "taken">,
-    Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isUnfinished" | "expectsAnswer" | "isAnswered">> {
+    Partial<
+      Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isStalled" | "isUnfinished" | "expectsAnswer" | "isAnswered">
+    > {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */

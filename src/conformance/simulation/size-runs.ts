@@ -22,7 +22,8 @@ export interface RunTotals {
   unfinishedSeeds: number[];
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   matchLimit?: string | undefined;
-  /** This flag and the next two are true if they are true for any run. */
+  /** This flag and the next three are true if they are true for any run. */
+  isStalled?: boolean;
   isActive: boolean;
   expectsAnswer: boolean;
   isAnswered: boolean;
@@ -101,6 +102,7 @@ export class SizeRuns {
       if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
       if (attempt.isCutShort) totals.cutShortSeeds.push(seed);
       if (attempt.isUnfinished) totals.unfinishedSeeds.push(seed);
+      if (attempt.isStalled) totals.isStalled = true;
       totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
       for (const key of attempt.taken) this.taken.add(key);

@@ -64,6 +64,7 @@ const seedRunSchema = z.object({
       taken: z.array(z.string()).readonly(),
       isUndecided: z.boolean().optional(),
       isCutShort: z.boolean().optional(),
+      isStalled: z.boolean().optional(),
       isUnfinished: z.boolean().optional(),
       expectsAnswer: z.boolean().optional(),
       isAnswered: z.boolean().optional(),

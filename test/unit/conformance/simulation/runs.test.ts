@@ -70,7 +70,7 @@ describe("a run", () => {
       "which `waits` does not define; it defines retry",
     );
     const restless: Process["step"] = () => ({ later: { type: "again", after: 0 } });
-    expect(firstViolationOf(but({ step: restless }), 1)).toContain("took 2000 steps without time advancing");
+    expect(firstViolationOf(but({ step: restless }), 1)).toContain("repeats a state without time advancing");
     const hasty = () => {
       throw new Error("not yet");
     };

@@ -143,10 +143,11 @@ function unfinishedOutcome({ result }: SimulationReportInput): CheckOutcome | un
   return cutShortOutcome(result);
 }
 
-function cutShortOutcome({ cutShortSeeds, matchLimit }: Readonly<RunTotals>): CheckOutcome | undefined {
+function cutShortOutcome({ cutShortSeeds, matchLimit, isStalled }: Readonly<RunTotals>): CheckOutcome | undefined {
   if (cutShortSeeds.length === 0) return undefined;
   if (matchLimit !== undefined) return undecided(`${matchLimit} (${seedsText(cutShortSeeds)})`);
-  return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
+  const why = isStalled ? ": timers with a delay of 0 ms kept time from advancing, but no state repeated" : "";
+  return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})${why}`);
 }
 
 /** Undecided if a run at any size ended while a client was still waiting. */
