@@ -10,7 +10,7 @@ import type { EventQueue } from "./event-queue.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 
-interface Connection {
+export interface Connection {
   readonly eventQueue: EventQueue;
   readonly nodes: { readonly [kind: string]: readonly string[] };
   readonly parameters: NodeContext["parameters"];

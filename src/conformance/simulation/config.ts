@@ -34,7 +34,7 @@ import type { Code, TypedData } from "../protocol/runtime/index.ts";
 import { enabledFaultsOf } from "./enabled-faults.ts";
 import { createRandom } from "./random.ts";
 import { runOnce, type SimulationConfig } from "./run.ts";
-import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
+import { drawPlan, paceOf, type RunPlan, withMembershipChanges } from "./run-plan.ts";
 import { actionKeysByInput } from "./taken-actions.ts";
 import type { ValidationSetup } from "./trace-validator.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
@@ -174,7 +174,19 @@ export function headerOf(protocol: Protocol, model: Model, bounding: Models["bou
   return { ...header, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
 }
 
-/** Returns the run plan for a seed. */
+export const changesMembership = ({ membership }: Protocol): boolean =>
+  membership !== undefined && membership.simulate !== false;
+
+/**
+ * Returns the plans of a seed's runs. Changes of the membership get a second run, so that the first is the one that the
+ * seed selects without them, and in earlier releases.
+ */
+export function plansForSeed(config: SimulationConfig, seed: number): readonly RunPlan[] {
+  const plan = planForSeed(config, seed);
+  return changesMembership(config.protocol) ? [plan, withMembershipChanges(plan, config.enabledFaults)] : [plan];
+}
+
+/** Returns the plan of a seed's first run. */
 export function planForSeed(
   { protocol, nodes, enabledFaults, scale, byzantineSets }: SimulationConfig,
   seed: number,

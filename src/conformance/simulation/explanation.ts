@@ -62,6 +62,7 @@ function neededFor({
   replay,
   reordering,
   clients,
+  changes,
   liars = {},
   drift,
 }: RunPlan): readonly string[] {
@@ -78,6 +79,7 @@ function neededFor({
   return [
     ...Object.keys(liars).map((name) => `Byzantine behaviour of ${name}`),
     ...faultCounts,
+    ...(changes ? [changes === 1 ? "1 membership change" : `${changes} membership changes`] : []),
     ...(drift ? ["slow clocks"] : []),
     ...(loss > 0 ? ["lost messages"] : []),
     ...(duplication > 0 ? ["duplicated messages"] : []),

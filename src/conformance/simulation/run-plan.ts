@@ -46,6 +46,8 @@ export interface RunPlan {
   readonly operations: number;
   /** The maximum think time of a client between two operations. */
   readonly leisure: number;
+  /** The maximum number of times that a node joins or leaves during the fault phase. By default, none does. */
+  readonly changes?: number;
   /** The start of the fault-free phase: no faults or client operations begin after this time. */
   readonly calm: number;
 }
@@ -54,6 +56,7 @@ export interface RunPlan {
 const faultPhaseLengths = [1500, 4000] as const;
 const lateLatencies = [400, 1500] as const;
 const maxOperations = 40;
+const maxChanges = 8;
 const faultDurations = { crash: [20, 900], partition: [100, 1200], pause: [50, 700] } as const;
 
 /** At a scale of 1, the time by which every fault has ended and every late message has arrived. */
@@ -69,6 +72,15 @@ export const withoutFaults = (plan: RunPlan): RunPlan => ({
   ...plan,
   ...{ faults: [], drift: undefined, loss: 0, duplication: 0, replay: 0, reordering: false, lateness: 0 },
 });
+
+/**
+ * Returns the same plan with changes of the membership. It omits crashes if one could be permanent, because fewer members
+ * may not tolerate that.
+ */
+export function withMembershipChanges(plan: RunPlan, { crash, restart }: EnabledFaults): RunPlan {
+  const isPermanent = [...crash].some((node) => !restart.has(node));
+  return { ...plan, changes: maxChanges, faults: plan.faults.filter(({ kind }) => kind !== "crash" || !isPermanent) };
+}
 
 /** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */
 export function drawPlan(

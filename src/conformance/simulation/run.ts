@@ -11,6 +11,7 @@ import type { Specification } from "../histories/index.ts";
 import {
   clientMessageOf,
   clientObjectOf,
+  type Membership,
   type NodeContext,
   outputViolationOf,
   type Protocol,
@@ -26,7 +27,7 @@ import {
 } from "../protocol/runtime/index.ts";
 import { type Pausable, runToEnd } from "../search/index.ts";
 import { ClientTracer } from "./client-tracer.ts";
-import { Clients } from "./clients.ts";
+import { Clients, type Connection } from "./clients.ts";
 import type { EnabledFaults } from "./enabled-faults.ts";
 import { EventLog, type RunEvent } from "./event-log.ts";
 import { EventQueue } from "./event-queue.ts";
@@ -35,6 +36,7 @@ import { createFaultInjector } from "./fault-injector.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
 import { checkOperations, type HistoryViolation, type TimedOperation } from "./history.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
+import { MembershipChanger } from "./membership-changer.ts";
 import { scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
 import { paceOf, type RunPlan } from "./run-plan.ts";
@@ -97,6 +99,8 @@ export interface SimulatedRun {
   /** The number of calls into the implementation. */
   readonly steps: number;
   readonly operations: number;
+  /** The number of times that `join` or `leave` succeeded. */
+  readonly changes: number;
   /** The virtual time in milliseconds. */
   readonly time: number;
   /** The longest duration of any timer that was started. */
@@ -135,6 +139,8 @@ class Simulation implements NodeEnvironment {
   readonly #nodesByName: ReadonlyMap<string, SimulatedNode>;
   readonly #network: SimulatedNetwork;
   readonly #clients: Clients;
+  readonly #connection: Connection;
+  #changer: MembershipChanger | undefined;
   readonly #goal: GoalSeeker;
   readonly #checker: InvariantChecker;
   readonly #eventLog = new EventLog();
@@ -204,6 +210,7 @@ class Simulation implements NodeEnvironment {
       ask: (outgoing: Outgoing) => this.#ask(outgoing),
       record: (line: OperationLine) => this.#recordOperation(line),
     };
+    this.#connection = connection;
     this.#clients = new Clients(
       protocol,
       clientObjectOf(protocol, config.specification),
@@ -237,8 +244,18 @@ class Simulation implements NodeEnvironment {
       // End the trace first: the goal's client retries without waiting for replies, which the model's clients may not
       // allow.
       if (this.#clientTracer) eventQueue.after(plan.calm, () => this.#endTrace());
-      eventQueue.after(plan.calm, () => this.#goal.begin());
-      const end = plan.calm + faultFreePhaseLength * config.scale;
+      const phaseLength = faultFreePhaseLength * config.scale;
+      let end = plan.calm + phaseLength;
+      if (config.protocol.membership && plan.changes) {
+        // The goal gets a phase of its own, after the one in which the initial members return.
+        const deadline = end;
+        end += phaseLength;
+        this.#changer = this.#createChanger(config.protocol.membership);
+        this.#changer.begin(deadline, () => {
+          end = eventQueue.now + phaseLength;
+          this.#goal.begin();
+        });
+      } else eventQueue.after(plan.calm, () => this.#goal.begin());
       while (!checker.violation && !this.#isDone && !isCutShort && eventQueue.runNext(end)) {
         isCutShort = this.#steps > maxRunSteps;
         yield;
@@ -272,6 +289,7 @@ class Simulation implements NodeEnvironment {
       eventLog: this.#eventLog,
       steps: this.#steps,
       operations: this.#operations.filter(({ line }) => line.operation === "invoke").length,
+      changes: this.#changer?.completed ?? 0,
       time: eventQueue.now,
       longestWait: this.#longestWait,
     };
@@ -286,6 +304,7 @@ class Simulation implements NodeEnvironment {
   /** Whether the run can stop because it is long enough, or because no later event could reveal anything. */
   get #isDone(): boolean {
     if (this.#maxEvents !== undefined && this.#eventLog.last >= this.#maxEvents) return true;
+    if (this.#changer?.isDone === false) return false;
     return !this.#isFaultPhase && this.#isSettled && this.#goal.isReached(this.#checker.states);
   }
 
@@ -353,9 +372,12 @@ class Simulation implements NodeEnvironment {
     const clock = this.log?.clockOf(who) ?? {};
     this.#connect(outgoing, () => {
       this.#clientTracer?.traceReceive(outgoing, clock, this.#eventQueue.now);
-      this.#clientMessages?.responses.push(clientMessageOf(outgoing));
       this.#replyCause = cause;
-      if (!this.#clients.receive(outgoing) && !this.#isByzantine(who)) this.#goal.receive(outgoing);
+      if (this.#changer?.hasName(outgoing.to)) this.#changer.receive(outgoing);
+      else {
+        this.#clientMessages?.responses.push(clientMessageOf(outgoing));
+        if (!this.#clients.receive(outgoing) && !this.#isByzantine(who)) this.#goal.receive(outgoing);
+      }
       this.#replyCause = undefined;
     });
   }
@@ -411,8 +433,21 @@ class Simulation implements NodeEnvironment {
 
   // ----------------------------------------------------------------------------------------------------- clients
 
+  /** Its commands appear in reports, but are no part of the history or the final output. */
+  #createChanger(membership: Membership): MembershipChanger {
+    return new MembershipChanger(membership, this.#plan, this.#random.fork(), {
+      ...this.#connection,
+      ask: (outgoing) => this.#sendRequest(outgoing),
+      record: (line) => this.#recordClientEvent(line),
+    });
+  }
+
   #ask(outgoing: Outgoing): void {
     this.#clientMessages?.requests.push(clientMessageOf(outgoing));
+    this.#sendRequest(outgoing);
+  }
+
+  #sendRequest(outgoing: Outgoing): void {
     const cause = this.#eventLog.lastOf(outgoing.message.from);
     const clock = this.#clientTracer?.traceSend(outgoing, this.#eventQueue.now);
     const flight = clock && { ...outgoing, clock, cause: cause ?? 0 };
@@ -446,9 +481,13 @@ class Simulation implements NodeEnvironment {
     }
   }
 
+  #recordClientEvent(line: OperationLine): RunEvent {
+    return this.#eventLog.record(this.#eventQueue.now, line.client, { kind: "client", line }, this.#replyCause);
+  }
+
   #recordOperation(line: OperationLine): void {
     const { now } = this.#eventQueue;
-    const event = this.#eventLog.record(now, line.client, { kind: "client", line }, this.#replyCause);
+    const event = this.#recordClientEvent(line);
     this.#operations.push({ line, at: now, eventNumber: event.number });
     this.log?.operation({ ...line, ts: [now, now] });
   }

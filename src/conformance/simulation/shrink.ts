@@ -57,14 +57,17 @@ export function* shrinkRun(
       { loss: 0 },
       { duplication: 0 },
       ...(best.plan.replay ? [{ replay: 0 }] : []),
+      ...(best.plan.changes ? [{ changes: 0 }] : []),
       { lateness: 0 },
       { reordering: false },
       { drift: undefined },
     ] as const)
       if (isLess(none, best.plan)) yield* attempt(none);
-    for (const name of ["clients", "operations"] as const)
-      for (let step = best.plan[name] >> 1; step > 0; step >>= 1)
-        while (best.plan[name] > step && (yield* attempt({ [name]: best.plan[name] - step })));
+    for (const name of ["changes", "clients", "operations"] as const) {
+      const count = () => best.plan[name] ?? 0;
+      for (let step = count() >> 1; step > 0; step >>= 1)
+        while (count() > step && (yield* attempt({ [name]: count() - step })));
+    }
     while (best.plan.calm > 1 && (yield* attempt(halveTimes(best))));
     if (sizeOf(best.plan) === size) break;
   }

@@ -15,11 +15,20 @@ import type { Conformance } from "../logs/index.ts";
 import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { type Pausable, runToEnd } from "../search/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
-import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./config.ts";
+import {
+  changesMembership,
+  codeOf,
+  createSimulationConfig,
+  isModelDriven,
+  type Models,
+  planForSeed,
+  plansForSeed,
+  setUpModelWalk,
+} from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
-import { type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
-import { withoutFaults } from "./run-plan.ts";
+import { type RunSettings, type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
+import { type RunPlan, withoutFaults } from "./run-plan.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
 import { neverTakenIn } from "./taken-actions.ts";
@@ -37,13 +46,20 @@ export interface SimulatedFailure {
     | { readonly kind: "walk"; readonly walk: DivergenceExplanation };
   /** Set if the run passed its rules, and the validation of its trace found the violation. */
   readonly conformance?: Conformance;
+  /** Whether the failing run is the one in which nodes join and leave. */
+  readonly hasChanges?: boolean;
+  /** The trace that was rejected. */
+  readonly trace?: readonly string[];
 }
 
 /** The result of one seed. */
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive" | "taken">,
     Partial<
-      Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isStalled" | "isUnfinished" | "expectsAnswer" | "isAnswered">
+      Pick<
+        SimulatedRun,
+        "isUndecided" | "isCutShort" | "isStalled" | "isUnfinished" | "expectsAnswer" | "isAnswered" | "changes"
+      >
     > {
   /** Describes the limit on matching, or the limit of the model, that left a model-driven run undecided. */
   readonly matchLimit?: string | undefined;
@@ -62,6 +78,8 @@ export interface Attempt
 export interface SimulationScope {
   readonly hasGoal: boolean;
   readonly hasWorkload: boolean;
+  /** Whether each seed has a second run, in which nodes join and leave. */
+  readonly changesMembership: boolean;
   /** The names of the `output` checks. */
   readonly outputChecks: readonly string[];
   /** The variables that are left uncompared. */
@@ -118,6 +136,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const scope = {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
+    changesMembership: !runs.isModelDriven && changesMembership(protocol),
     outputChecks: Object.keys(protocol.output ?? {}),
     uncompared: uncomparedNames(models.model, protocol.processes),
     object: specification && { name: specification.name, isPromised },
@@ -144,31 +163,79 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
     neverTaken: (taken) => neverTakenIn(models.model, taken, unseen),
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {
-      if (config.silentPilot) return attemptOfRun(config, config.silentPilot.seed, config.silentPilot.run);
-      const lines: string[] = [];
-      const plan = planForSeed(config, seed);
-      const run = yield* startRun(config, { seed, plan, write: write && ((line) => lines.push(line)) });
+      const { attempt, lines } = yield* runPlans(config, seed, plansForSeed(config, seed), write !== undefined);
       const trace = config.tracesClients && write ? mapClientsToProcesses(lines, models, protocol) : lines;
       for (const line of trace) write?.(line);
-      return attemptOfRun(config, seed, run);
+      return attempt;
     },
     *startWithoutFaults(seed) {
-      if (config.silentPilot) return attemptOfRun(config, config.silentPilot.seed, config.silentPilot.run);
-      const plan = withoutFaults(planForSeed(config, seed));
-      return attemptOfRun(config, seed, yield* startRun(config, { seed, plan }));
+      return (yield* runPlans(config, seed, plansForSeed(config, seed).map(withoutFaults), false)).attempt;
     },
-    validate: validator && ((seed, maxEvents) => validateRun(config, models, validator, seed, maxEvents)),
+    validate: validator && ((seed, maxEvents) => validateSeed(config, models, validator, seed, maxEvents)),
   };
 }
 
-function* validateRun(
+/** Makes the runs of a seed until one fails. Returns the trace of that run, or else of the first, if `isTraced`. */
+function* runPlans(config: SimulationConfig, seed: number, plans: readonly RunPlan[], isTraced: boolean) {
+  const pilot = config.silentPilot;
+  if (pilot)
+    return { attempt: attemptOfRun(config, pilot.seed, planForSeed(config, pilot.seed), pilot.run), lines: [] };
+  let result: { readonly attempt: Attempt; readonly lines: readonly string[] } | undefined;
+  for (const plan of plans) {
+    const lines: string[] = [];
+    const run = yield* startRun(config, { seed, plan, write: isTraced ? (line) => lines.push(line) : undefined });
+    const attempt = attemptOfRun(config, seed, plan, run);
+    result = result
+      ? { attempt: combine(result.attempt, attempt), lines: run.violation ? lines : result.lines }
+      : { attempt, lines };
+    if (run.violation || run.isCutShort) break;
+  }
+  return result!;
+}
+
+/** Adds a seed's second run to its first, which has passed. */
+const combine = (first: Attempt, second: Attempt): Attempt => ({
+  ...second,
+  steps: first.steps + second.steps,
+  operations: first.operations + second.operations,
+  taken: [...new Set([...first.taken, ...second.taken])],
+  isActive: first.isActive || second.isActive,
+  isUndecided: first.isUndecided || second.isUndecided,
+  isUnfinished: first.isUnfinished || second.isUnfinished,
+  expectsAnswer: first.expectsAnswer || second.expectsAnswer,
+  isAnswered: first.isAnswered || second.isAnswered,
+});
+
+/** Validates all runs of a seed in full, or a part of the last, which is the one that `summary` describes. */
+function* validateSeed(
   config: SimulationConfig,
   models: Models,
   validator: TraceValidator,
   seed: number,
   maxEvents: number,
 ): Pausable<Validation> {
-  const plan = planForSeed(config, seed);
+  let [events, work] = [0, 0];
+  const taken = new Set<string>();
+  let unchecked: TraceVerdict | undefined;
+  for (const plan of plansForSeed(config, seed).slice(Number.isFinite(maxEvents) ? -1 : 0)) {
+    const one = yield* validateRun(config, models, validator, { seed, plan, maxEvents });
+    const { verdict } = one;
+    work += one.work;
+    if (verdict.kind === "violated" || verdict.kind === "stopped") return { ...one, work };
+    if (verdict.kind === "accepted") {
+      events += verdict.events;
+      for (const key of verdict.taken) taken.add(key);
+    } else if (unchecked?.kind !== "undecided") unchecked = verdict;
+  }
+  return { verdict: unchecked ?? { kind: "accepted", events, taken: [...taken] }, work };
+}
+
+function* validateRun(
+  config: SimulationConfig,
+  models: Models,
+  validator: TraceValidator,
+  { seed, plan, maxEvents }: Required<Omit<RunSettings, "write">>,
+): Pausable<Validation> {
   const lines: string[] = [];
   const eventOfLine: number[] = [];
   const write = (line: string, event: number) => {
@@ -196,17 +263,29 @@ function* validateRun(
   // The run is not shrunk, since each attempt would need a validation. So nothing is known about the faults it needs.
   const explained = { ...explainRun({ ...run, violation }, plan, config), needed: [] };
   const { conformance } = verdict;
-  const failure: SimulatedFailure = { seed, violation, explanation: { kind: "run", run: explained }, conformance };
+  const failure: SimulatedFailure = {
+    seed,
+    violation,
+    explanation: { kind: "run", run: explained },
+    conformance,
+    trace,
+    hasChanges: Boolean(plan.changes),
+  };
   return { verdict, work, failure: { original: () => failure } };
 }
 
-function attemptOfRun(config: SimulationConfig, seed: number, run: SimulatedRun): Attempt {
+function attemptOfRun(config: SimulationConfig, seed: number, plan: RunPlan, run: SimulatedRun): Attempt {
   const { eventLog: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
-  if (!run.violation) return { ...attempt, summary: () => summaryOf(config, seed, run) };
-  const first = { plan: planForSeed(config, seed), run };
+  if (!run.violation) return { ...attempt, summary: () => summaryOf(config, plan, run) };
+  const first = { plan, run };
   const failureOf = (found: FailingRun): SimulatedFailure => {
     const account = explainRun(found.run, found.plan, config);
-    return { seed, violation: account.violation, explanation: { kind: "run", run: account } };
+    return {
+      seed,
+      violation: account.violation,
+      explanation: { kind: "run", run: account },
+      hasChanges: Boolean(plan.changes),
+    };
   };
   function* shrink(): Pausable<SimulatedFailure> {
     if (hasSilentProgram(codeOf(config.protocol))) return failureOf(first);
@@ -215,9 +294,9 @@ function attemptOfRun(config: SimulationConfig, seed: number, run: SimulatedRun)
   return { ...attempt, failure: { original: () => failureOf(first), shrink } };
 }
 
-function summaryOf(config: SimulationConfig, seed: number, { eventLog }: SimulatedRun): Omit<Candidate, "seed"> {
+function summaryOf(config: SimulationConfig, plan: RunPlan, { eventLog }: SimulatedRun): Omit<Candidate, "seed"> {
   // A trace that includes the clients ends with the fault phase.
-  const end = config.tracesClients ? planForSeed(config, seed).calm : Number.POSITIVE_INFINITY;
+  const end = config.tracesClients ? plan.calm : Number.POSITIVE_INFINITY;
   return { events: eventLog.last, kinds: stepKindsOf(eventLog, end) };
 }
 

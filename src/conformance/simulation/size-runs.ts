@@ -14,6 +14,8 @@ export interface RunTotals {
   steps: number;
   /** The number of client operations. */
   operations: number;
+  /** The number of times that `join` or `leave` succeeded. */
+  changes: number;
   /** Seeds for which the linearizability check reached its limit. */
   undecidedSeeds: number[];
   /** Seeds whose runs were abandoned at `maxRunSteps`, or at `matchLimit`. */
@@ -47,7 +49,7 @@ interface SeedWithReason {
 }
 
 export const emptyTotals = (): RunTotals => ({
-  ...{ runs: 0, steps: 0, operations: 0, undecidedSeeds: [], cutShortSeeds: [], unfinishedSeeds: [] },
+  ...{ runs: 0, steps: 0, operations: 0, changes: 0, undecidedSeeds: [], cutShortSeeds: [], unfinishedSeeds: [] },
   ...{ isActive: false, expectsAnswer: false, isAnswered: false },
   validated: { seeds: [], events: 0, undecided: [], inapplicable: [] },
 });
@@ -98,6 +100,7 @@ export class SizeRuns {
       totals.runs++;
       totals.steps += attempt.steps;
       totals.operations += attempt.operations;
+      totals.changes += attempt.changes ?? 0;
       this.#stepsLeft -= attempt.steps;
       if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
       if (attempt.isCutShort) totals.cutShortSeeds.push(seed);

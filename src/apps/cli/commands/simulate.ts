@@ -147,8 +147,9 @@ async function simulate(
     syntax: "flags",
   };
   // A run that was stopped has no log, and must not overwrite an earlier one.
+  const trace = failure?.trace ?? lines;
   const failed =
-    traceOut === undefined || lines.length === 0 ? undefined : saveText(`${lines.join("\n")}\n`, traceOut, host);
+    traceOut === undefined || trace.length === 0 ? undefined : saveText(`${trace.join("\n")}\n`, traceOut, host);
   if (failed) context.printDiagnostics([failed]);
   return reportRuns(runs, failed ? [failed] : [], request, context);
 }

@@ -60,6 +60,7 @@ const seedRunSchema = z.object({
     .object({
       steps: whole,
       operations: whole,
+      changes: whole.optional(),
       isActive: z.boolean(),
       taken: z.array(z.string()).readonly(),
       isUndecided: z.boolean().optional(),

@@ -70,6 +70,8 @@ export interface Membership {
   join(node: string, client: CommandClient): CommandRun;
   /** Removes a node. If that succeeds, the shell stops the node's process. */
   leave(node: string, client: CommandClient): CommandRun;
+  /** Whether simulation gives each seed a second run, in which nodes join and leave (default: true). */
+  readonly simulate?: boolean;
 }
 
 /** The shell's own commands, whose names a protocol cannot use. */

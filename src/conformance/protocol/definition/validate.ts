@@ -89,8 +89,9 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
     isValid: (value) =>
       isRecord(value) &&
       [value.join, value.leave].every(isFunction) &&
-      (value.initial === undefined || isFunction(value.initial)),
-    what: "an object with the generator functions `join` and `leave` and, optionally, a function `initial`",
+      (value.initial === undefined || isFunction(value.initial)) &&
+      (value.simulate === undefined || typeof value.simulate === "boolean"),
+    what: "an object with the generator functions `join` and `leave` and, optionally, a function `initial` and a boolean `simulate`",
   },
   dataVersion: { isValid: (value) => Number.isSafeInteger(value) && Number(value) > 0, what: "a positive integer" },
   tunable: { isValid: (value) => Array.isArray(value) && value.every(isText), what: "a list of names of parameters" },

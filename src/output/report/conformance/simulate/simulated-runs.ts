@@ -54,9 +54,13 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
   const isFollowed = isModelDriven && !failure && open === undefined;
   const validated = validatedRuns(result);
   const events = sumOverSizes(result, (totals) => totals.validated.events);
+  const changes = sumOverSizes(result, (totals) => totals.changes);
   const notes = [
     statistics,
     ...(failure ? adviceOn(runs) : others.map((size) => `${plural(size.runs, "run")} with ${sizeText(size)}`)),
+    ...(result.scope.changesMembership && !failure
+      ? [`each seed had a second run in which nodes joined and left, ${plural(changes, "time")} in all`]
+      : []),
     ...(validated > 0 && !failure
       ? [`${plural(validated, "run")} validated against ${model.name}, ${plural(events, "event")} in all`]
       : []),
@@ -83,6 +87,9 @@ function adviceOn({ result: { failure }, syntax }: SimulatedRuns): readonly stri
       ? [
           "this size was derived from the model; if the code is not meant to support it, list the supported sizes in the definition's `sizes`, or set `sizes: []`",
         ]
+      : []),
+    ...(failure?.hasChanges
+      ? ["the failing run changes the membership; to simulate without changes, set `simulate: false` in `membership`"]
       : []),
     ...(failure?.conformance
       ? [
@@ -134,6 +141,7 @@ export function simulatedRunsJson(
         missing,
         sizes: sizeStatistics(result),
         ...(result.neverTaken && !failure ? { neverTaken: result.neverTaken } : {}),
+        ...(result.scope.changesMembership && { membershipChanges: sumOverSizes(result, ({ changes }) => changes) }),
         warnings: result.warnings,
         ...assumptionFields({ ...result.scope, merged: result.merged }),
       },
