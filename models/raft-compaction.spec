@@ -21,6 +21,11 @@ param MaxElections = 1
 param InFlight = 1
 /// Whether a leader also sends AppendEntries when it has nothing new to report.
 param Heartbeats = False
+/// The number of entries in one batch. A leader sends a longer suffix of its log either whole or in batches.
+param BatchSize = 64
+/// The number of rejected entries beyond which a leader may double its distance from the end of its log.
+param SingleSteps = 16
+assume BatchSize ≥ 1
 assume Servers > 1  // a candidate counts its votes only when it receives a response
 
 type Term = 0..MaxTerm
@@ -142,8 +147,8 @@ process Server as s[1..Servers] {
         ∧ (matchIndex[follower] < lastLogIndex ∨ commitIndex > 0 ∨ Heartbeats) {
     let prevLogIndex = nextIndex[follower] - 1
     // A long suffix of the log may be sent in batches.
-    if lastLogIndex - prevLogIndex > 64 {
-      pick lastSent in {prevLogIndex + 64, lastLogIndex}
+    if lastLogIndex - prevLogIndex > BatchSize {
+      pick lastSent in {prevLogIndex + BatchSize, lastLogIndex}
       let entries = log[nextIndex[follower]-snapshot.lastIndex..lastSent-snapshot.lastIndex]
       let prevLogTerm = termAt(prevLogIndex)
       send AppendEntries {
@@ -193,7 +198,7 @@ process Server as s[1..Servers] {
       if msg.success { progress(follower, msg.matchIndex) }
       else {
         // If the follower lacks many entries, the leader may double its distance from the end of the log.
-        if lastLogIndex - nextIndex[follower] ≥ 16 {
+        if lastLogIndex - nextIndex[follower] ≥ SingleSteps {
           pick skipped in {0, lastLogIndex - nextIndex[follower]}
           nextIndex[follower] := max(1, nextIndex[follower] - skipped)
         }

@@ -30,6 +30,11 @@ param Heartbeats = False
 param Prompt = False
 /// Whether clients submit each value at most once. This too only reduces the number of states.
 param AskOnce = False
+/// The number of entries in one batch. A leader sends a longer suffix of its log either whole or in batches.
+param BatchSize = 64
+/// The number of rejected entries beyond which a leader may double its distance from the end of its log.
+param SingleSteps = 16
+assume BatchSize ≥ 1
 
 type Term = 0..MaxTerm
 type Index = 0..MaxLog  // 0 is the position before the first entry
@@ -156,8 +161,8 @@ process Server as s[1..Servers] {
         ∧ (lastApplied = commitIndex ∨ ¬Prompt) {
     let prevLogIndex = nextIndex[follower] - 1
     // A long suffix of the log may be sent in batches.
-    if lastLogIndex - prevLogIndex > 64 {
-      pick lastSent in {prevLogIndex + 64, lastLogIndex}
+    if lastLogIndex - prevLogIndex > BatchSize {
+      pick lastSent in {prevLogIndex + BatchSize, lastLogIndex}
       let entries = log[nextIndex[follower]..lastSent]
       let prevLogTerm = termAt(prevLogIndex)
       send AppendEntries {
@@ -210,7 +215,7 @@ process Server as s[1..Servers] {
         advanceCommitIndex()
       } else {
         // If the follower lacks many entries, the leader may double its distance from the end of the log.
-        if lastLogIndex - nextIndex[follower] ≥ 16 {
+        if lastLogIndex - nextIndex[follower] ≥ SingleSteps {
           pick skipped in {0, lastLogIndex - nextIndex[follower]}
           nextIndex[follower] := max(1, nextIndex[follower] - skipped)
         }
@@ -503,3 +508,5 @@ check small { } expect holds
 check four { Servers = 4, MaxTerm = 1, restart.total = 0, loss.total = 0 } checks ElectionSafety expect holds
 /// With five servers, an entry that only the leader and one follower store is not yet committed.
 check fiveCommit { Servers = 5, restart.total = 0, loss.total = 0 } checks LeaderCompleteness expect holds
+/// A leader sends batches of one entry, and doubles its distance from the end of its log as early as it can.
+check batches { Servers = 2, MaxLog = 3, BatchSize = 1, SingleSteps = 1, restart.total = 0, loss.total = 0 } expect holds

@@ -25,7 +25,7 @@ const raftCompaction: Protocol = {
   set: { Heartbeats: true, MaxLog: 1 },
   searches,
   runs: { "restart.total": 1 },
-  sizes: [{ Servers: 4 }, { Servers: 5 }],
+  sizes: [{ Servers: 4 }, { Servers: 5 }, { BatchSize: 2, SingleSteps: 1 }],
   processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
   messages,
   contract: { ...contractOf(obligations), ...contract },

@@ -52,4 +52,13 @@ export const searches: Protocol["searches"] = {
   },
   /** Half of the servers are not a majority, and the fourth catches up from a snapshot. */
   "four-servers": { set: { Servers: 4, ...noFaults }, within: perServer(anything, onlyStores, onlyStores, isFollower) },
+  /** A follower gets a snapshot, and the entries after it in batches. */
+  batches: {
+    set: { MaxLog: 3, BatchSize: 1, ...noFaults },
+    within: perServer(
+      (s1) => (s1.snapshot?.lastIndex ?? 0) <= 1,
+      allOf(onlyStores, hasLog("1")),
+      allOf(neverVotes, isFollower),
+    ),
+  },
 };

@@ -3,8 +3,8 @@
 $ check lockstep raft-membership --search small --set MaxLog=1
 | ✓ raft-membership conforms to RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,
 |   Values=1, MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False,
-|   AskOnce=False, Founders=2, method=SingleServer, MaxChanges=1, Loyal=True,
-|   loss, network ≤ 1 (within bounds: 527 steps cut)
+|   AskOnce=False, BatchSize=64, SingleSteps=16, Founders=2, method=SingleServer,
+|   MaxChanges=1, Loyal=True, loss, network ≤ 1 (within bounds: 527 steps cut)
 |   112 product states · 257 steps of the code · 0.0 s
 |   steps cut: 338 by MaxLog = 1, 112 by the definition's `within`, 72 by
 |     InFlight = 1, 5 by MaxElections = 1

@@ -2,7 +2,7 @@
 import { type Call, effectsOf, type Step } from "lockstep";
 import { entryAt, lastIndexOf } from "./log.ts";
 import { resultOf } from "./replay.ts";
-import { maxEntries } from "./replication.ts";
+import { limitsOf } from "./replication.ts";
 import type { Command, Result } from "./store.ts";
 import type { ServerInput, ServerMe, ServerState } from "./types.ts";
 
@@ -121,7 +121,7 @@ function expectedTimers(call: ServerCall): readonly ExpectedTimer[] {
     if (after.role === "Leader") toAll(0, input.from);
   // After a full batch, a leader sends the next one immediately.
   if (input.type === "AppendEntriesResponse" && input.term === after.currentTerm && before.role === "Leader")
-    if (input.matchIndex >= before.nextIndex[input.from]! - 1 + maxEntries)
+    if (input.matchIndex >= before.nextIndex[input.from]! - 1 + limitsOf(me).BatchSize)
       expected.push({ type: "appendEntries", follower: input.from, after: 0 });
   // §5.1, §5.3: messages may be lost, so they are retransmitted after a timeout.
   if (input.type === "requestVote" || input.type === "appendEntries")

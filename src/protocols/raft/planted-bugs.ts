@@ -361,4 +361,14 @@ export const plantedBugs = {
     lacks: "s2 has applied 0 of",
     by: "both",
   },
+  "a batch has one entry too many": {
+    edits: [["replication.ts", "limitsOf(turn.me).BatchSize);", "limitsOf(turn.me).BatchSize + 1);"]],
+    shows: "AppendEntries",
+    search: "batches",
+  },
+  "a leader backs up further than twice its distance": {
+    edits: [["replication.ts", "? distance : 1", "? distance + 1 : 1"]],
+    shows: "s1.nextIndex",
+    search: "batches",
+  },
 } as const;

@@ -4,7 +4,8 @@
 $ check lockstep raft --set MaxElections=1
 | ✓ raft conforms to Raft (small) for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
-|   restart ≤ 1, loss, network ≤ 1 (within bounds: 484 steps cut)
+|   BatchSize=64, SingleSteps=16, restart ≤ 1, loss, network ≤ 1 (within bounds:
+|   484 steps cut)
 |   356 product states · 438 steps of the code · 0.0 s
 |   steps cut: 290 by MaxElections = 1, 108 by InFlight = 1, 86 by MaxLog = 1
 exit 0
@@ -41,13 +42,13 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |     variable  the code  the model
 |     s1.role   Leader    Candidate
 |   code   if the model is right: `step` of Server must set s1.role to Candidate on RequestVoteResponse
-|   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:112); role is
-|          written by `role := Candidate` in timeout (models/raft.spec:92), `role := Follower` in becomeFollower
-|          (models/raft.spec:136)
+|   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:117); role is
+|          written by `role := Candidate` in timeout (models/raft.spec:97), `role := Follower` in becomeFollower
+|          (models/raft.spec:141)
 |   again  check compare raft --model nobody-leads.spec --config default
 | ✗ raft does not conform to NobodyLeads for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
-|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 14
-|   steps cut)
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
+|   network ≤ 1 (within bounds: 14 steps cut)
 |   57 product states · 44 steps of the code · 0.0 s
 exit 12
 
@@ -99,12 +100,12 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |     variable        the code  the model
 |     s1.commitIndex  1         0
 |   code   if the model is right: `step` of Server must set s1.commitIndex to 0 on AppendEntriesResponse
-|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:204); commitIndex
-|          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:234)
+|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:209); commitIndex
+|          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:239)
 |   again  check compare raft --model nothing-is-committed.spec --config default
 | ✗ raft does not conform to NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
-|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342
-|   steps cut)
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
+|   network ≤ 1 (within bounds: 342 steps cut)
 |   383 product states · 393 steps of the code · 0.0 s
 exit 12
 
@@ -137,6 +138,7 @@ $ COLUMNS=110 check lockstep raft --model forgotten-vote.spec --config default
 |          4)
 |   again  check compare raft --model forgotten-vote.spec --config default
 | ✗ raft does not conform to ForgottenVote for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
-|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, BatchSize=64, SingleSteps=16, restart ≤ 1, loss,
+|   network ≤ 1
 |   17 product states · 12 steps of the code · 0.0 s
 exit 12

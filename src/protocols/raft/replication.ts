@@ -3,12 +3,13 @@ import { advanceCommitIndex, commitUpTo } from "./commitment.ts";
 import { entriesAfter, entriesUpTo, hasEntry, lastIndexOf, termAt } from "./log.ts";
 import { follows, observeTerm, otherMembers } from "./state.ts";
 import { findResult } from "./store.ts";
-import type { Entry, Input, Rules, ServerName, Turn } from "./types.ts";
+import type { Entry, Input, Rules, ServerMe, ServerName, Turn } from "./types.ts";
 
-/** The most entries in one message. The model has this number and the next one too. */
-export const maxEntries = 64;
-/** The number of rejected entries beyond which a leader doubles its distance from the end of the log. */
-const maxSingleSteps = 16;
+/** The defaults are the model's, for a copy of it that lacks these parameters. */
+export const limitsOf = ({ parameters: { BatchSize = 64, SingleSteps = 16 } }: Pick<ServerMe, "parameters">) => ({
+  BatchSize,
+  SingleSteps,
+});
 
 export const replication: Rules = {
   /**
@@ -34,7 +35,7 @@ export const replication: Rules = {
     const { currentTerm: term, commitIndex: leaderCommit } = state;
     const prevLogIndex = state.nextIndex[follower]! - 1;
     const prevLogTerm = termAt(state, prevLogIndex);
-    const entries = entriesAfter(state, prevLogIndex, maxEntries);
+    const entries = entriesAfter(state, prevLogIndex, limitsOf(turn.me).BatchSize);
     send({ type: "AppendEntries", to: follower, term, prevLogIndex, prevLogTerm, entries, leaderCommit });
     later({ type: "appendEntries", follower, after: "retry" });
   },
@@ -67,11 +68,11 @@ export const replication: Rules = {
         nextIndex: { ...known.nextIndex, [follower]: match + 1 },
       });
       advanceCommitIndex(turn);
-      const isFullBatch = matchIndex + 1 - known.nextIndex[follower]! >= maxEntries;
+      const isFullBatch = matchIndex + 1 - known.nextIndex[follower]! >= limitsOf(turn.me).BatchSize;
       if (isFullBatch) turn.later({ type: "appendEntries", follower, after: 0 });
     } else {
       const distance = lastIndexOf(turn.state) + 1 - known.nextIndex[follower]!;
-      const back = distance > maxSingleSteps ? distance : 1;
+      const back = distance > limitsOf(turn.me).SingleSteps ? distance : 1;
       turn.update({ nextIndex: { ...known.nextIndex, [follower]: Math.max(1, known.nextIndex[follower]! - back) } });
       turn.later({ type: "appendEntries", follower, after: 0 });
     }

@@ -81,4 +81,12 @@ export const searches: Protocol["searches"] = {
   },
   /** Three of five are a majority. */
   "five-servers": { set: { Servers: 5, MaxElections: 1, ...noFaults }, within: perServer(anything, onlyStores) },
+  /** A leader with five entries backs up by one entry twice and then by two, and sends its log in three batches. */
+  batches: {
+    set: { MaxLog: 5, BatchSize: 2, SingleSteps: 1, "loss.total": 0 },
+    within: perServer(
+      allOf(appliesNothing, entersWith(2, 5)),
+      allOf(onlyStores, ({ currentTerm, log }) => currentTerm === 2 || log.length === 0),
+    ),
+  },
 };

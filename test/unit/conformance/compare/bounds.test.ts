@@ -204,9 +204,10 @@ describe("a search that its bounds stop before every claim", () => {
     const error = await errorOf(lockstep(eagerRaft, {}, { set: { InFlight: 1 } }));
     expect(error.message).toMatchInlineSnapshot(`
       "? the check of Server against Raft is inconclusive for Servers=3, MaxTerm=2, MaxLog=1, Values=1,
-        MaxElections=2, InFlight=1, Heartbeats=False, Prompt=False, AskOnce=False, restart ≤ 1, loss,
-        network ≤ 1 (within bounds: 42 steps cut): steps were cut, and the code reaches no \`reachable\`
-        claim; raise InFlight with \`set: { InFlight: 2 }\`; no violation found so far
+        MaxElections=2, InFlight=1, Heartbeats=False, Prompt=False, AskOnce=False, BatchSize=64,
+        SingleSteps=16, restart ≤ 1, loss, network ≤ 1 (within bounds: 42 steps cut): steps were cut, and
+        the code reaches no \`reachable\` claim; raise InFlight with \`set: { InFlight: 2 }\`; no violation
+        found so far
         23 product states · 21 steps of the code
         steps cut: 42 by InFlight = 1
         never taken by the code: clientRequest, appendEntries, apply, on AppendEntries, on

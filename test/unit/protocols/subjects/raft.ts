@@ -20,6 +20,7 @@ export const raft: Subject = {
     "repeated-votes": 1042,
     "four-servers": 2471,
     "five-servers": 4838,
+    batches: 280,
   },
   searches: [
     [{ MaxElections: 1 }, 356],
