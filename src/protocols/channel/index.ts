@@ -61,6 +61,15 @@ const withoutRetries = (states: States): boolean =>
         .filter(Boolean).length,
   );
 
+/** Both messages are posted first and in order, and no receipt returns through the relay. */
+function twoAtOnce(states: States): boolean {
+  const [source, relay, target] = ["n1", "n2", "n3"].map((name) => states.get(name)!);
+  const { posted, isDetour } = source!.flows.n3!;
+  const isInOrder = posted === 0 || source!.requests[0]!.id === "n3/0";
+  const hasBegun = isDetour || target!.nonces > 0;
+  return withoutRetries(states) && isInOrder && (posted === 2 || !hasBegun) && !relay!.connections.n3?.incoming;
+}
+
 const channel: Protocol = {
   model: "models/channel.spec",
   dataVersion: 2,
@@ -78,6 +87,8 @@ const channel: Protocol = {
     relay: { set: { Nodes: 3, MaxNonce: 4, "disconnect.total": 1 }, within: oneHandshake },
     // A message takes the other route of a ring, and either copy arrives first.
     ring: { set: { Nodes: 3, Ring: true, MaxNonce: 4 }, within: withoutRetries },
+    // Two messages in a ring, of which either or both take the other route.
+    "ring-two-messages": { set: { Nodes: 3, Ring: true, MaxNonce: 4, MaxPosts: 2, Values: 2 }, within: twoAtOnce },
     // Two messages in opposite directions, so that a link carries a message and a receipt at once.
     "both-ways": { set: { AllPairs: true, MaxPosts: 2, Backlog: 1 } },
   },

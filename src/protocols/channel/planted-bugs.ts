@@ -100,4 +100,9 @@ export const plantedBugs = {
     edits: [["node.ts", "pageOf(state.mailbox, first)", "pageOf(state.mailbox, first + 1)"]],
     shows: "is wrong",
   },
+  "a receipt also discards the copies of later messages": {
+    edits: [["routing.ts", "copies.filter((copy) => copy.number! > number)", "[]"]],
+    shows: "n1",
+    search: "ring-two-messages",
+  },
 } as const;

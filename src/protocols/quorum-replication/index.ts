@@ -49,6 +49,16 @@ function missing(states: ReadonlyMap<string, Partial<State>>): string | undefine
 const onlySecondHasClients = (states: ReadonlyMap<string, Partial<State>>) =>
   states.get("c1")?.operation?.from !== "client" && (states.get("c2")?.round ?? 0) <= 1;
 
+const noClients = (states: ReadonlyMap<string, Partial<State>>) =>
+  [...states.values()].every(({ operation }) => operation?.from !== "client");
+
+/** The first coordinator relies on this to end a change. */
+function confirmationsAreCurrent(states: ReadonlyMap<string, Partial<State>>): string | undefined {
+  const { informed = [], view } = states.get("c1") ?? {};
+  const stale = informed.find((name) => (states.get(name)?.used?.epoch ?? view!.epoch) < view!.epoch);
+  return stale && `c1 counts ${stale} as informed, although it still uses an earlier view`;
+}
+
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
   dataVersion: 2,
@@ -75,6 +85,10 @@ const quorumReplication: Protocol = {
     "change-during-operation": { set: { Replicas: 2, Coordinators: 2, Changes: 1 }, within: onlySecondHasClients },
     // One of three replicas leaves, and the read that completes the change waits for its repair although others do not.
     "change-with-repair": { set: { Changes: 1, AwaitsRepair: false } },
+    // Two changes follow each other, and views and their confirmations are repeated or arrive during a later one.
+    "late-confirmations": { set: { Replicas: 2, Coordinators: 2, Changes: 2, InFlight: 2 }, within: noClients },
+    // Two changes each wait for two other coordinators.
+    "two-confirmations": { set: { Replicas: 2, Coordinators: 3, Changes: 2 }, within: noClients },
   },
   membership,
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
@@ -86,6 +100,7 @@ const quorumReplication: Protocol = {
   ],
   processes: { Replica: replica, Coordinator: { ...coordinator, inputs, shows } },
   contract,
+  properties: () => ({ ConfirmationsAreCurrent: confirmationsAreCurrent }),
   goal: { missing },
   workload,
   object: "register",

@@ -84,4 +84,16 @@ export const plantedBugs = {
     shows: "c1.phase",
     search: "change-with-repair",
   },
+  "the confirmation of an earlier view counts for the current one": {
+    rule: "a change ends only when no operation uses an earlier view",
+    edits: [["coordinator.ts", "if (epoch === state.view.epoch) update(", "if (epoch <= state.view.epoch) update("]],
+    shows: "c1.informed",
+    search: "late-confirmations",
+    by: "both",
+  },
+  "one confirmation replaces another": {
+    edits: [["coordinator.ts", "[...state.informed, from]", "[from]"]],
+    shows: "c1.informed",
+    search: "two-confirmations",
+  },
 } as const;

@@ -113,4 +113,10 @@ export const plantedBugs = {
     shows: "changes shard 1",
     search: "two-shards",
   },
+  "a second copy is stored in the place of the first": {
+    rule: "a copy is durable before it is reported",
+    edits: [["node.ts", "partsOf(shard, 1 - replica.slot, values)", "partsOf(shard, 1, values)"]],
+    shows: "n2 has lost the value of",
+    search: "second-copy",
+  },
 } as const;

@@ -57,6 +57,11 @@ export const searches: Protocol["searches"] = {
   parts: { set: { Replicas: 1, Clients: 3, PartSize: 1, "restart.total": 1 }, within: afterWrites({ left: "n1" }) },
   // A move in parts is replaced, or the shard moves back while old parts are in flight.
   "parts-and-back": { set: { Replicas: 1, Clients: 2, PartSize: 1, Epochs: 3 }, within: afterWrites({ left: "n1" }) },
+  // A node gets the shard in parts twice, and any node restarts.
+  "second-copy": {
+    set: { Replicas: 1, Clients: 2, PartSize: 1, Epochs: 4, "restart.total": 1 },
+    within: afterWrites({ left: "n1" }),
+  },
   // Two shards replicate a command each.
   "two-primaries": { set: { Shards: 2, Clients: 2, Epochs: 1 }, within: afterWrites() },
   // Two shards replicate a command each, and then fail over together.

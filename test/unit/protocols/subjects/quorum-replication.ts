@@ -16,6 +16,8 @@ export const quorumReplication: Subject = {
     "leave-and-join": 3670,
     "change-during-operation": 1588,
     "change-with-repair": 2607,
+    "late-confirmations": 427,
+    "two-confirmations": 131,
   },
   // In order: one operation; majorities and read repair; late messages; competing coordinators with R + W ≤ N; two
   // kinds of background repair; crashes.

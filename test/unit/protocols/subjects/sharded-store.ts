@@ -17,6 +17,7 @@ export const shardedStore: Subject = {
     "two-shards": 653,
     parts: 720,
     "parts-and-back": 309,
+    "second-copy": { pairs: 9021, isSlow: true },
     "two-primaries": 2834,
     "two-failovers": { pairs: 74_166, isSlow: true },
   },
