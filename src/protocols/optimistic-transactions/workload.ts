@@ -5,12 +5,19 @@
 import { isSame, type Workload } from "lockstep";
 
 const maxTries = 30;
+/** A simulated compare-and-set uses `expect`, and a `where` with each of these lists of operators, in turn. */
+const equalityTests = [undefined, ["=="], [">=", "<="]];
 
-export const workload: Workload = function* ({ kind, key, expected, value }, { operation: sequence, nodes, random }) {
+export const workload: Workload = function* ({ kind, key, expected, value }, client) {
+  const { operation: sequence, nodes, random, isSimulated } = client;
   const keys = [key, `${key}+`];
   const both = (one: unknown) => Object.fromEntries(keys.map((each) => [each, one]));
+  const operators = isSimulated ? equalityTests[sequence % equalityTests.length] : undefined;
+  const condition = operators
+    ? { where: keys.flatMap((each) => operators.map((operator) => [each, operator, expected])) }
+    : { expect: both(expected) };
   const transaction =
-    kind === "get" ? { get: keys } : { put: both(value), expect: kind === "cas" ? both(expected) : {} };
+    kind === "get" ? { get: keys } : { put: both(value), ...(kind === "cas" ? condition : { expect: {} }) };
   // Retry at the same coordinator, because only it knows whether the transaction committed.
   const to = nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
   for (let tries = 0; tries < maxTries; tries++) {

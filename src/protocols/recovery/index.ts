@@ -1,7 +1,6 @@
 /** Crash recovery after PostgreSQL: a linearizable key–value store with a log, checkpoints, state transfer and standbys. */
 import type { NodeContext, Process, Protocol } from "lockstep";
 import type { Request } from "../primary-backup/service.ts";
-import { workload } from "../primary-backup/workload.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { withDiskLoss } from "./disk-loss.ts";
@@ -11,6 +10,7 @@ import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { searches } from "./searches.ts";
 import type { Answer } from "./state.ts";
+import { workload } from "./workload.ts";
 
 /** The model's n-th request. A compare-and-set would fail if it were executed twice, and the read depends on the order. */
 const requestOf = (n: number): Request =>

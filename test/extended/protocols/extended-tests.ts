@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { transformSync } from "esbuild";
 import { Range } from "immutable";
+import { simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
 import { isDetected } from "../../fuzz/mutation/detectors.ts";
 import { load } from "../../fuzz/mutation/load.ts";
@@ -25,6 +26,18 @@ export async function extendedProtocolTests(name: string): Promise<void> {
   // The title lets `npm run test:extended -- MODEL` find these tests.
   describe(`${name}, against ${path.basename(modelPathOf(protocol))}`, () => {
     it("passes many simulated runs", () => checks.expectRunsToPass(subject.seeds, extendedSample.seed(1)));
+
+    it("takes every action of its model in simulation, or its README says why not", async () => {
+      const readme = readFileSync(path.join(root, protocolsFolder, name, "README.md"), "utf8");
+      const reasons = readme.split("\n").filter((line) => line.includes("never exercised"));
+      const unexplained = async (validate: "sample" | "all") => {
+        const { neverTaken } = await simulate(protocol, { seeds: 30, validate });
+        return neverTaken?.filter((action) => !reasons.some((line) => line.includes(`\`${action}\``)));
+      };
+      // A sample can miss a rare action, but is much faster.
+      const sampled = await unexplained("sample");
+      expect(sampled?.length === 0 ? sampled : await unexplained("all")).toEqual([]);
+    });
 
     for (const search of searches.filter(({ isSlow }) => isSlow))
       it(`conforms to its model in lock-step: ${search.title}`, async () => {
