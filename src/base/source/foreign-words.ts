@@ -20,6 +20,7 @@ const loop =
   "loop over a set with `for x in S { … }`; for a loop that waits between iterations, use a `task` with steps and `goto`";
 const waiting =
   "to wait for a condition, use a guard (`action a when …`); to wait in the middle of the code, use a step of a `task`";
+const awaiting = `a step cannot wait: \`send\` the request, and continue in the handler of its reply (\`on M { … }\`); ${waiting}`;
 
 const fold = "write `fold(total = 0 for x in q: total + x)`: the initial value, the sequence, and the next value";
 
@@ -38,6 +39,7 @@ const foreignDeclarations: Readonly<Record<string, string>> = {
   enum: "write `type Kind = A | B`",
   datatype: "write `type Kind = A | B`",
   struct: "write `type Entry = { term: 0..3, value: Value }`",
+  async: `remove \`async\`, because ${awaiting}`,
   module: "a file starts with `model Name`, without braces",
   machine: process,
   proctype: process,
@@ -82,7 +84,7 @@ const foreignStatements: Readonly<Record<string, string>> = {
     "a loop has no `break`; move it into a `procedure` and `return`, or guard its body with a `var`: `if not found { … }`",
   continue: "a loop has no `continue`; filter it with `for x in S where P`, or put the rest of its body in an `if`",
   skip: "write an empty block: `{ }`",
-  await: waiting,
+  await: awaiting,
   receive: "receive messages with a handler: `on M from p when … { … }`",
   elif: "write `else if`",
   elsif: "write `else if`",
@@ -126,6 +128,7 @@ const foreignValues: Readonly<Record<string, string>> = {
   oneof: "use `pick x in S` to choose any element of a set",
   append: "write `append e to q`",
   this: "write `self`",
+  await: awaiting,
   fold,
   foldl: fold,
   foldleft: fold,

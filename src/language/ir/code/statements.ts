@@ -3,7 +3,7 @@
  * Names bound by `let`, or by a `pick` without a body, stay in scope until the end of the block.
  */
 
-import { cover, unreachable } from "../../../base/source/index.ts";
+import { cover, foreignWordHint, unreachable } from "../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { freshPick } from "../environment/fresh.ts";
 import { bindAll, withPlainNames } from "../expressions/binders.ts";
@@ -208,7 +208,7 @@ function call(context: Context, code: BlockContext, scope: Scope, node: Extract<
     context.report("unknown-name", target.callee.span, `unknown procedure \`${name}\``, {
       hint: scope.names.defineOf(scope.self, name)
         ? "a `define` only computes a value, so it cannot be called as a statement"
-        : "declare it with `procedure`",
+        : (foreignWordHint(name, "statement") ?? "declare it with `procedure`"),
     });
     return [];
   }

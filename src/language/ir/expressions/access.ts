@@ -3,7 +3,7 @@
  * slices, and `with` updates.
  */
 
-import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
+import { closest, didYouMean, type Guidance, replace, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Expr, PathStep } from "../model/model.ts";
@@ -42,7 +42,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
     const near = closest(text, known);
     context.report("unknown-field", span, `${showType(type, false)} has no field \`${text}\``, {
       ...(known.length > 0 ? { expected: known.join(", ") } : {}),
-      ...(didYouMean(near, span) ?? { hint: missingFieldHint(type, text) }),
+      ...(sizeGuidance(type, node) ?? didYouMean(near, span) ?? { hint: missingFieldHint(type, text) }),
     });
   }
   return context.poison(node.span);
@@ -66,6 +66,19 @@ function caseField(context: Context, operand: Expr, { field, span }: Extract<Exp
     },
   );
   return context.poison(span);
+}
+
+/** Whether a field of this name would be the size of a collection in another language. */
+const isSizeName = (name: string): boolean => /^(?:length|size|len|count)$/i.test(name);
+
+/** The hint for `q.length`. */
+function sizeGuidance(
+  type: Type,
+  { object, field, span }: Extract<Expression, { kind: "field" }>,
+): Guidance | undefined {
+  if (!isSizeName(field.text) || !["seq", "set", "bag", "map"].includes(type.kind)) return undefined;
+  const call = `len(${spanText(object.kind === "paren" ? object.inner.span : object.span)})`;
+  return { hint: `write \`${call}\``, fix: replace(span, call) };
 }
 
 /** A hint for a field access on an option or a set of processes. */

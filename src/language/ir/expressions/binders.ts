@@ -27,6 +27,7 @@ export function bindAll(
     if (!domainNode) {
       context.report("syntax", node.name.span, `\`${node.name.text}\` has no domain`, {
         expected: "`in` and a set",
+        hint: `write \`${node.name.text} in T\`, where T is a set or a type`,
       });
       return;
     }

@@ -20,6 +20,8 @@ import {
   removedKeywordHint,
   replace,
   type Source,
+  type Span,
+  spanText,
 } from "../../../base/source/index.ts";
 import { declarationWords } from "../lexer/balance.ts";
 import { showText } from "../lexer/tokenize.ts";
@@ -127,6 +129,40 @@ function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: 
   return undefined;
 }
 
+/** Actions and `pick` range over sets, as in `k in T`, whereas defines and procedures declare types, as in `k: T`. */
+function parameterGuidance(span: Span, previous: IToken, rules: readonly string[]): Guidance | undefined {
+  if (!tokenMatcher(previous, NameToken)) return undefined;
+  const { source, start } = span;
+  const name = previous.image;
+  const ownLine = source.text
+    .slice(Math.max(0, start - 200), start)
+    .split("\n")
+    .at(-1)!;
+  if (
+    /^(?:in|∈)$/.test(spanText(span)) &&
+    rules.some((rule) => /^(?:define|procedure)$/.test(rule)) &&
+    /\b(?:define|procedure)\s+\w+\s*\([^)]*$/.test(ownLine)
+  )
+    return {
+      hint: `this parameter needs a type: write \`${name}: T\``,
+      fix: replace({ ...span, start: tokenSpan(source, previous).end }, ":"),
+    };
+  const isOfAction =
+    rules.at(-1) === "action" &&
+    /[(,]\s*$/.test(source.text.slice(Math.max(0, previous.startOffset - 200), previous.startOffset));
+  if (spanText(span) !== ":" || !(isOfAction || /\b(?:pick|for)\s+\S+\s*$/.test(ownLine))) return undefined;
+  // The rest of the list is skipped after the error, so the fix also covers its other names.
+  const rest = isOfAction ? /^[^(){}]*/.exec(source.text.slice(start, start + 1000))![0] : ":";
+  const edits = [...rest.matchAll(/:\s*/g)].map(({ 0: colon, index }) => ({
+    span: { source, start: start + index, end: start + index + colon.length },
+    text: colon === ":" && rest === ":" ? " in" : " in ",
+  }));
+  return {
+    hint: `${isOfAction ? "an action's parameter" : `\`${name}\``} ranges over a set or a type: write \`${name} in T\``,
+    fix: { title: "replace `:` with `in`", edits },
+  };
+}
+
 function guidanceFor(
   source: Source,
   token: IToken,
@@ -146,6 +182,8 @@ function guidanceFor(
       ? foreignWordHint("fold", "value")
       : commonErrorHint(token, expected, rules);
   if (commonHint !== undefined) return { hint: commonHint };
+  const ofParameter = parameterGuidance(span, previous, rules);
+  if (ofParameter) return ofParameter;
   if (image === ":=" && expected !== "a statement")
     return { hint: "`:=` is for assignment statements; write `=` here", fix: replace(span, "=") };
   if (/^(?:[-+:]=)$/.test(image))

@@ -4,6 +4,7 @@
  */
 import type { IToken, TokenType } from "chevrotain";
 import { foreignSymbols } from "./foreign-symbols.ts";
+import { questionMarks } from "./question-marks.ts";
 import {
   BlockComment,
   Identifier,
@@ -26,7 +27,7 @@ export interface Scanned {
 
 const escaped = (symbol: string) => symbol.replace(/[.*+?^${}()|[\]\\/]/g, "\\$&");
 /** Sorted longest first, so that the longest symbol matches. */
-const symbols = [...symbolSpellings, ...foreignSymbols.keys()].sort((a, b) => b.length - a.length);
+const symbols = [...symbolSpellings, ...foreignSymbols.keys(), ...questionMarks].sort((a, b) => b.length - a.length);
 
 /** The first pattern that matches applies. White space has no type. */
 const shapes: readonly { readonly type?: TokenType; readonly pattern: RegExp }[] = [
@@ -35,7 +36,7 @@ const shapes: readonly { readonly type?: TokenType; readonly pattern: RegExp }[]
   { type: Identifier, pattern: /[A-Za-z_]\w*(?![\w\u0080-\uffff])/y },
   { type: LineComment, pattern: /\/\/[^\r\n]*/y },
   { type: BlockComment, pattern: /\/\*[\s\S]*?\*\/|\(\*[\s\S]*?\*\)|\\\*[^\r\n]*/y },
-  { type: Integer, pattern: /[0-9]+/y },
+  { type: Integer, pattern: /[0-9]+(?:(?:_[0-9]+)+\b)?/y },
   { type: TextToken, pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"/y },
   { type: UnterminatedText, pattern: /"[^\r\n]*/y },
   { type: SymbolToken, pattern: new RegExp(symbols.map(escaped).join("|"), "y") },

@@ -8,6 +8,7 @@ import { codePoint, type Diagnostic, replace, type Source, spanText } from "../.
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
 import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./foreign-symbols.ts";
+import { questionMarks, repairQuestionMarks } from "./question-marks.ts";
 import { scan } from "./scan.ts";
 import {
   BlockComment,
@@ -63,6 +64,14 @@ class Tokenizer {
       this.#report(token, "open-string", "unterminated string", { hint: 'add `"` before the end of the line' });
       retype(token, TextToken);
     } else if (token.tokenType === Integer) {
+      if (token.image.includes("_")) {
+        const digits = token.image.replaceAll("_", "");
+        this.#report(token, "foreign-sign", "a number cannot contain `_`", {
+          hint: `write \`${showText(digits)}\``,
+          fix: replace(tokenSpan(this.#source, token), digits),
+        });
+        token.image = digits;
+      }
       if (!Number.isSafeInteger(Number(token.image))) {
         this.#report(token, "number-size", "this number is too large", { expected: "at most 9007199254740991" });
         token.image = "0";
@@ -84,6 +93,8 @@ class Tokenizer {
       retype(token, known);
       return this.#splitAngle(token);
     }
+    // Their meaning depends on the tokens that follow.
+    if (questionMarks.includes(token.image)) return true;
     const foreign = foreignSymbols.get(token.image);
     this.#report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
       found: `\`${token.image}\``,
@@ -203,6 +214,11 @@ export function tokenize(source: Source): Tokens {
   for (const token of lexed.blockComments) tokenizer.accept(token);
   for (const { offset, length } of lexed.strays) tokenizer.reportStray(offset, length);
   const comments = lexed.lineComments.map((token) => makeComment(source, token));
-  const balanced = balanceBrackets(source, tokenizer.tokens);
-  return { ...balanced, comments, diagnostics: [...tokenizer.diagnostics, ...balanced.diagnostics] };
+  const questions = repairQuestionMarks(source, tokenizer.tokens);
+  const balanced = balanceBrackets(source, questions.tokens);
+  return {
+    ...balanced,
+    comments,
+    diagnostics: [...tokenizer.diagnostics, ...questions.diagnostics, ...balanced.diagnostics],
+  };
 }
