@@ -66,6 +66,11 @@ export const semanticRules = {
     explanation:
       "A `network set` keeps every message forever, so `sent(…)` stays true once a message is sent. A message may already be delivered any number of times or never, so loss and duplication would add nothing. Remove the fault, restrict it to other messages, or carry these messages on another network.\n\n    network unordered capacity 4 overflow block\n    fault loss { total: 1 }",
   },
+  "drops-replies": {
+    title: "`dropsReplies` cannot apply here",
+    explanation:
+      "With `dropsReplies`, a crash drops the replies to the requests that the process sent before it. Each such reply must be sent with `reply` in the handler of its request, and be received by a handler. The setting cannot be used with rounds, or where the messages of code or of a log with crashes are compared with the model.\n\n    on Ask { reply Done }\n    fault crash { of: Client, total: 1, dropsReplies: {Done} }",
+  },
   "field-storage": {
     title: "This kind of variable cannot be declared here",
     explanation:

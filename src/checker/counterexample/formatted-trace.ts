@@ -153,6 +153,8 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
     case "monitor":
     case "drawn":
       return undefined;
+    case "incarnation":
+      return value === 0 ? undefined : named(variable.name, " ", machine.show(value));
     case "known":
       return members(variable.name.replace(".", " knows "), value);
     case "pending":

@@ -99,7 +99,7 @@ function neverEnabled(model: Model, seen: SeenMarks): readonly Diagnostic[] {
     );
   return model.actions
     .filter((action) => userWrittenKinds.includes(action.kind) && !seen.action(action) && !isClaimed(action))
-    .filter((action) => !isRuledOut(action, seen))
+    .filter((action) => !action.dropsReply && !isRuledOut(action, seen))
     .filter(({ receives }) => !receives || seen.message(receives.message))
     .map(({ process, name, span }) => ({
       rule: "never-enabled",

@@ -4,7 +4,7 @@
  */
 
 import { closest } from "../../base/source/index.ts";
-import type { Fault, Model } from "../../language/ir/index.ts";
+import { droppedRepliesError, type Fault, type Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
 import { optionalProcessProperties } from "../protocol/definition/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
@@ -53,6 +53,8 @@ export function validateMessages(model: Model, { processes, messages = {} }: Pro
 export function validateCode(model: Model, processes: Processes): string | undefined {
   if (model.networks.some(({ handshake }) => handshake))
     return `${model.name} has a network of \`capacity 0\`, but code takes the steps of one node at a time: give it a capacity of 1 or more`;
+  const dropping = droppedRepliesError(model);
+  if (dropping) return `${dropping.message}: ${dropping.hint}`;
   const kinds = model.processes.map(({ name }) => name);
   const names = Object.keys(processes);
   if (names.length === 0) return `no code was given: implement a process of ${model.name}, as in { ${kinds[0]}: … }`;

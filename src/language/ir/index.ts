@@ -65,6 +65,7 @@ export {
 } from "./model/parts.ts";
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
+export { droppedRepliesError } from "./model/replies.ts";
 export {
   allCodeIn,
   type Code,

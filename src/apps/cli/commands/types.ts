@@ -8,7 +8,7 @@ import { parseSettings } from "../../../checker/driver/index.ts";
 import { kindTypes } from "../../../conformance/compare/index.ts";
 import { mappingTypes } from "../../../conformance/logs/index.ts";
 import { createLibrary, saveText } from "../../../host/files.ts";
-import { configurations, defaultConfiguration, link, lower } from "../../../language/ir/index.ts";
+import { configurations, defaultConfiguration, droppedRepliesError, link, lower } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
@@ -56,6 +56,8 @@ function writeTypes(
     largeSets: true,
   });
   if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
+  const dropping = droppedRepliesError(model);
+  if (dropping) return refuse([dropping], exitCodeOfErrors([dropping]));
   printDiagnostics(model.deprecations, "warning");
   const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
   if (request.out === undefined) {

@@ -111,6 +111,7 @@ export const builtIn = {
     atOnce: N # The maximum number of processes affected at the same time.
     of: P # The processes or messages that the fault can affect.
     restart: False # Whether crashed processes can restart.
+    dropsReplies: True # Whether a crash drops the replies to earlier requests of the process; or a set of such replies.
     who: {p} # Exactly these processes are Byzantine.
     secrets: {T} # The types whose values the attacker cannot guess.
     hashes: {T} # The types that the attacker can compute from all their fields, but not take apart.

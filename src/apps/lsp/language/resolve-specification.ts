@@ -144,7 +144,9 @@ export class SpecificationResolver extends StatementResolver {
     if (name) this.refer(name, builtIn.budgets);
     const isOfMessages = name?.text === "forges" || ["loss", "duplication", "attacker"].includes(fault.text);
     const listed = withRole(this.symbols, isOfMessages ? "message" : "process");
-    this.expressions(name?.text === "of" || name?.text === "forges" ? { values: listed } : this.top, value);
+    if (name?.text === "dropsReplies")
+      this.expressions({ ...this.top, values: [...withRole(this.symbols, "message"), ...this.top.values] }, value);
+    else this.expressions(name?.text === "of" || name?.text === "forges" ? { values: listed } : this.top, value);
   }
 
   protected check({ family, settings, checks = [], outcomes }: CheckDeclaration): void {

@@ -76,8 +76,12 @@ export function dispatches({ label, sent, discarded = [] }: Omit<Step, "target">
     if (label.action.kind === "loss") list.push({ kind: "lost", text: `lost ${arrow(envelope, [envelope.to], show)}` });
     else if (label.action.kind === "duplication") {
       list.push({ kind: "duplicated", text: `duplicated ${arrow(envelope, [envelope.to], show)}` });
-    } else
-      list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
+    } else if (label.action.dropsReply)
+      list.push({
+        kind: "dropped",
+        text: `dropped ${text} from ${envelope.from}, which answers a request from before the crash`,
+      });
+    else list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
   }
   const handshakeEnvelope = label.handshake?.envelope;
   if (handshakeEnvelope)

@@ -81,7 +81,7 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: 
   const found: Blocked[] = [];
   for (const action of evaluator.universe.model.actions) {
     // A blocked handshake is reported for its sender.
-    if (isHandshake(evaluator.universe.model, action.receives?.message)) continue;
+    if (action.dropsReply || isHandshake(evaluator.universe.model, action.receives?.message)) continue;
     for (const self of actors(action)) {
       if (found.length >= maxEntries) return found;
       const scope = new Scope(evaluator, state, { self });

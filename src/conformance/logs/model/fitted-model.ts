@@ -7,6 +7,7 @@
 import type { Json } from "../../../base/log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
 import {
+  droppedRepliesError,
   lower,
   type Model,
   type Program,
@@ -127,6 +128,8 @@ export class ModelFitter {
       const message = "a handshake is a joint step of two nodes, but each event in a log belongs to one node";
       return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
     }
+    const dropping = droppedRepliesError(value);
+    if (dropping) return { diagnostics: [dropping] };
     if (this.#original) allowOmittingAddedKeys(value, this.#original);
     // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
     const needsMonitor = (one: Property | TemporalProperty) =>

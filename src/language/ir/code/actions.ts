@@ -2,9 +2,11 @@
  * Lowers a model's code to IR actions: one for each action, handler and task step, and a single one for all round
  * handlers.
  */
+import type { Span } from "../../../base/source/index.ts";
 import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
 import { processConditions } from "../environment/fault-actions.ts";
+import { declaredContent, incarnationCheck } from "../environment/replies.ts";
 import { bindAll, withPlainNames } from "../expressions/binders.ts";
 import { Deduction } from "../expressions/deduction.ts";
 import { condition, typed } from "../expressions/expected.ts";
@@ -22,6 +24,7 @@ import {
   self,
 } from "../model/builders.ts";
 import type { Action, Expr, Message, RoundHandler, Stmt, Variable } from "../model/model.ts";
+import { isTrackedReply } from "../model/replies.ts";
 import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -70,7 +73,7 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
       else restarts.set(kind, [...(restarts.get(kind) ?? []), ...lowerRestart(context, names, node, kind, sends)]);
     }
   }
-  return { actions, rounds, restarts, sent };
+  return { actions: [...actions, ...dropHandlers(context, names, actions)], rounds, restarts, sent };
 }
 
 type Sends = (message: Message) => void;
@@ -155,7 +158,11 @@ function handlerScope(
   const name = node.event.kind === "message" ? node.event.from : undefined;
   const sender = context.local(name?.text ?? "sender", message.from);
   const content = context.local("msg", receivedType(message));
-  const scope: Scope = { ...bindHidden(codeScope(names, kind), "msg", content), sender };
+  const scope: Scope = {
+    ...bindHidden(codeScope(names, kind), "msg", declaredContent(context, message, content, node.span)),
+    sender,
+    content,
+  };
   return { scope: name ? declareLocal(context, scope, name, sender) : scope, receives: { message, sender, content } };
 }
 
@@ -194,10 +201,28 @@ function lowerHandler(
   const body = [...attack.body, ...block(context, { sends }, scope, node.body)];
   const conditions = [
     ...processConditions(names, kind, node.span),
-    ...connected(names, receives, kind, node),
+    ...connected(names, receives, kind, node.span),
+    ...incarnationCheck(names, kind, receives),
     ...attack.conditions,
   ];
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
+}
+
+/** For each caller and each reply that it handles, the handler that drops it if its request preceded a crash. */
+function dropHandlers(context: Context, names: Names, written: readonly ActionDraft[]): readonly ActionDraft[] {
+  return [...names.hidden.incarnations].flatMap(([kind, { span }]) => {
+    const handled = written.flatMap(({ process, receives }) => (process === kind && receives?.message) || []);
+    return [...new Set(handled)].filter(isTrackedReply).map((message) => {
+      const [sender, content] = [context.local("sender", message.from), context.local("msg", receivedType(message))];
+      const receives = { message, sender, content };
+      const conditions = [
+        ...processConditions(names, kind, span),
+        ...connected(names, receives, kind, span),
+        ...incarnationCheck(names, kind, receives, true),
+      ];
+      return draft(`drop ${message.name}`, "handler", span, { process: kind, receives, conditions, dropsReply: true });
+    });
+  });
 }
 
 /** Restricts a handler to the messages that the attacker can derive. These include all that were really sent. */
@@ -221,12 +246,11 @@ function connected(
   names: Names,
   receives: NonNullable<Action["receives"]>,
   kind: ProcessKind,
-  node: HandlerDeclaration,
+  span: Span,
 ): Action["conditions"][number][] {
   const { side } = names.hidden;
   // Each end detects a reset locally, so its notice does not cross the partition.
   if (!side || receives.message.isNotice) return [];
-  const { span } = node;
   const cutOff = readOf(side.variable, undefined, span);
   const separated = domainOf(side.of, span);
   const sender = localOf(receives.sender, span);

@@ -6,6 +6,7 @@
 import { cover, foreignWordHint, unreachable } from "../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { freshPick } from "../environment/fresh.ts";
+import { generatedFields } from "../environment/replies.ts";
 import { bindAll, withPlainNames } from "../expressions/binders.ts";
 import { Deduction } from "../expressions/deduction.ts";
 import { argument } from "../expressions/defines.ts";
@@ -247,7 +248,11 @@ function send(context: Context, code: BlockContext, scope: Scope, node: Sending,
   code.sends?.(message);
   const from: Expr = { kind: "self", type: { kind: "process", kinds: [self] }, span };
   const fields = completeFields(context, scope, message, node.message);
-  return [{ kind: "send", message, fields, from, to, span }, ...overheard(context, scope, message, fields, to)];
+  const generated = generatedFields(context, scope, message, to, span);
+  return [
+    { kind: "send", message, fields: [...fields, ...generated], from, to, span },
+    ...overheard(context, scope, message, fields, to),
+  ];
 }
 
 /** What the attacker learns from a `send`. */

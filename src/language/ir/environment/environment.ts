@@ -15,10 +15,11 @@ import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateConstant } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
-import type { FaultKind, FaultSettings, Settings } from "../program/settings.ts";
+import { type FaultKind, type FaultSettings, isCrash, type Settings } from "../program/settings.ts";
 import { declareAttacker } from "./attacker.ts";
 import { declarePools } from "./fresh.ts";
 import { named, nameList } from "./name-lists.ts";
+import { type DroppingFault, declareIncarnations, listedReplies } from "./replies.ts";
 
 /** A fault with its evaluated settings. */
 export interface FaultPlan {
@@ -34,6 +35,8 @@ export interface FaultPlan {
   readonly used?: Variable;
   /** For a crash fault, whether processes can restart. */
   readonly restarts: boolean;
+  /** For a crash or restart fault that drops replies. */
+  readonly dropping?: DroppingFault;
 }
 
 export interface Environment {
@@ -69,10 +72,20 @@ export function declareEnvironment(
     mode: "value",
     value: literalOf(constant, span),
   });
+  // These are planned first, because they add fields to messages that the other plans refer to.
+  const crashPlans = [...settings.faults].flatMap(
+    ([kind, given]) => (isCrash(kind) && planCrash(context, declared, kind, given)) || [],
+  );
+  declareIncarnations(
+    context,
+    declared,
+    crashPlans.flatMap(({ dropping }) => dropping ?? []),
+    (caller, type, span) => add("incarnation", type, "incarnation", value(0, span), span, caller),
+  );
   const plans: FaultPlan[] = [];
   for (const [kind, given] of settings.faults) {
     if (kind === "attacker") continue;
-    const plan = planFault(context, names, kind, given);
+    const plan = isCrash(kind) ? crashPlans.find((one) => one.kind === kind) : planFault(context, names, kind, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
     const { span } = plan;
     // Every fault with a `total` needs a counter, except `byzantine`, which is chosen once at the start.
@@ -130,6 +143,7 @@ const describe = (plan: FaultPlan): Fault => ({
       : plan.of.kinds.map((kind) => kind.name),
   atOnce: plan.atOnce,
   total: plan.total,
+  ...(plan.dropping && { dropsReplies: plan.dropping.replies }),
   span: plan.span,
 });
 
@@ -142,6 +156,20 @@ type Add = (
   process?: ProcessKind,
 ) => MutableVariable;
 type ValueOf = (constant: Constant, span: Span) => Variable["initial"];
+
+function planCrash(
+  context: Context,
+  declared: Declared,
+  kind: "crash" | "restart",
+  given: FaultSettings,
+): FaultPlan | undefined {
+  const plan = planFault(context, declared.names, kind, given);
+  const node = given.values.get("dropsReplies");
+  if (!plan || !node || plan.total === 0 || plan.atOnce === 0) return plan;
+  const callers = plan.of.kinds;
+  const replies = listedReplies(context, declared, node, callers);
+  return replies.length === 0 ? plan : { ...plan, dropping: { callers, total: plan.total, replies, span: node.span } };
+}
 
 function planFault(
   context: Context,

@@ -24,6 +24,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { disconnect } from "./disconnect.ts";
 import type { FaultPlan } from "./environment.ts";
+import { nextIncarnation } from "./replies.ts";
 import { ticks } from "./ticks.ts";
 
 /** The condition that the fault's budget is not exhausted, and the statement that counts one use. */
@@ -166,6 +167,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
           body: [
             ...uses,
             ...clearPaused(hidden.paused, kind, span),
+            ...(plan.dropping ? nextIncarnation(context, parts.names, kind) : []),
             ...resets(context, kind, parts.variables, span),
             ...(parts.restarts.get(kind) ?? []),
           ],
@@ -235,7 +237,13 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
       ...concurrencyLimit(context, plan, up, false),
       ...conditions,
     ],
-    body: [...uses, set(false), ...clearPaused(paused, kind, span), ...resets(context, kind, parts.variables, span)],
+    body: [
+      ...uses,
+      set(false),
+      ...clearPaused(paused, kind, span),
+      ...(plan.dropping ? nextIncarnation(context, parts.names, kind) : []),
+      ...resets(context, kind, parts.variables, span),
+    ],
   });
   if (!plan.restarts) return [down];
   const back = draft("restart", "restart", span, {

@@ -12,7 +12,7 @@ import { includes, join, showType } from "../model/relations.ts";
 import { isOrderedType } from "../model/type-facts.ts";
 import { type Field, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import type { Scope } from "../names/scope.ts";
+import { findLocal, type Scope } from "../names/scope.ts";
 import { defineExpression } from "./defines.ts";
 import { coerce, expression, mismatchKind, typed } from "./expected.ts";
 import { nameExpression, qualifierOf, scopeIn, variableExpression } from "./name-expressions.ts";
@@ -30,6 +30,11 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
   if (type.kind === "option" && text === "value")
     return { kind: "valueOf", option: object, type: type.item, span: node.span };
   if (caseFields(type).some(({ name }) => name === text)) return caseField(context, object, node);
+  // `msg` stands for a record of the declared fields if the message also has generated ones. Only one of them is read.
+  const isProjection = node.object.kind === "name" && findLocal(scope, node.object.name)?.standsFor?.kind === "record";
+  const projected = isProjection && object.kind === "record" && object.fields.find(({ name }) => name === text)?.value;
+  if (projected && projected.kind === "field")
+    return { ...projected, record: { ...projected.record, span: object.span }, span: node.span };
   const part = partType(type, text);
   if (part) return { kind: "field", record: object, name: text, type: part, span: node.span };
   if (type.kind !== "never") {

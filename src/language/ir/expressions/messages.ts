@@ -3,6 +3,7 @@ import { closest, didYouMean, type Span, spanText } from "../../../base/source/i
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
+import { isTrackedReply } from "../model/replies.ts";
 import { bool, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
@@ -50,8 +51,9 @@ export function messageFields(
   return fields;
 }
 
-/** Lowers the fields of a message that is sent, and reports any that are missing. */
-export function completeFields(context: Context, scope: Scope, message: Message, value: MessageValue): Expr[] {
+/** Lowers the declared fields of a message that is sent, and reports any that are missing. */
+export function completeFields(context: Context, scope: Scope, sent: Message, value: MessageValue): Expr[] {
+  const message = { ...sent, fields: sent.fields.filter(({ isGenerated }) => !isGenerated) };
   const fields = messageFields(context, scope, message, value);
   const missing = message.fields.filter((_, i) => !fields[i]).map((field) => field.name);
   if (missing.length > 0) {
@@ -77,6 +79,10 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
   } else if (scope.names.hidden.attacker?.messages.includes(message)) {
     context.report("attacker", span, `\`sent\` would miss the ${message.name} messages that the attacker forges`, {
       hint: "receive the message in a handler; properties can use `inFlight(…)` for messages that were really sent",
+    });
+  } else if (isTrackedReply(message)) {
+    context.report("drops-replies", span, `\`sent\` would also see the ${message.name} replies that a crash drops`, {
+      hint: "receive the reply in a handler; properties can use `inFlight(…)`",
     });
   } else if (scope.names.networks[message.network]?.discipline !== "set") {
     context.report(

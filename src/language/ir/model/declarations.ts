@@ -20,6 +20,7 @@ export interface Variable {
    * - `timer`: an option of the remaining ticks (None is stopped, Some(0) is expired)
    * - `control`: a task's program counter, a variant whose last case is `done`
    * - `up`, `paused`: per-process flags
+   * - `incarnation`: the number that the requests of a process carry since its last crash, for `dropsReplies`
    * - `byzantine`: the set of Byzantine processes
    * - `known`: the values of one type that the attacker knows
    * - `drawn`: the values of one type that `fresh` has drawn
@@ -36,6 +37,7 @@ export interface Variable {
     | "control"
     | "up"
     | "paused"
+    | "incarnation"
     | "byzantine"
     | "known"
     | "drawn"
@@ -58,7 +60,8 @@ export interface Variable {
 export interface Message {
   readonly id: number;
   readonly name: string;
-  readonly fields: readonly { readonly name: string; readonly type: Type }[];
+  /** The fields that `dropsReplies` generates come last. */
+  readonly fields: readonly { readonly name: string; readonly type: Type; readonly isGenerated?: true }[];
   readonly from: ProcessType;
   readonly to: ProcessType;
   /** Index into `networks`. */
@@ -98,6 +101,8 @@ export interface Action {
   readonly parameters: readonly Binder[];
   /** For a handler: the message type, and the locals that hold the sender and the fields. */
   readonly receives?: { readonly message: Message; readonly sender: Local; readonly content: Local };
+  /** Set for the generated handler that drops the replies to requests from before a crash. */
+  readonly dropsReply?: true;
   /**
    * For loss and duplication: the affected message types. There is one action instance per distinct message in flight.
    */

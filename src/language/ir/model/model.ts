@@ -188,6 +188,8 @@ export interface Fault {
   readonly of: readonly string[];
   readonly atOnce?: number;
   readonly total?: number;
+  /** For a crash or restart: the names of the replies that it drops, if there are any. */
+  readonly dropsReplies?: readonly string[];
   readonly span: Span;
 }
 

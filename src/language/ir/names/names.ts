@@ -98,6 +98,9 @@ export type Knowledge = ReadonlyMap<
 interface Hidden {
   readonly up: Map<ProcessKind, Variable>;
   readonly paused: Map<ProcessKind, Variable>;
+  readonly incarnations: Map<ProcessKind, Variable>;
+  /** Whether a crash reuses an incarnation number that is no longer in flight. */
+  reusesIncarnations?: boolean;
   readonly controls: Map<ProcessKind, Variable[]>;
   byzantine?: Variable;
   attacker?: { readonly messages: readonly Message[]; readonly knowledge: Knowledge; readonly span: Span };
@@ -159,7 +162,14 @@ export class Names implements ConstantNames {
   readonly outer?: Names;
   /** The faults that are declared or set, including those with a budget of 0. */
   readonly faults = new Set<string>();
-  readonly hidden: Hidden = { up: new Map(), paused: new Map(), controls: new Map(), drawn: new Map(), crashes: false };
+  readonly hidden: Hidden = {
+    up: new Map(),
+    paused: new Map(),
+    incarnations: new Map(),
+    controls: new Map(),
+    drawn: new Map(),
+    crashes: false,
+  };
   readonly actions: Action[] = [];
   /** Not a `#` field, because `inObject` makes views of this object with `Object.create`. */
   protected readonly actionsByName = { upTo: 0, lists: new Map<string, Action[]>() };

@@ -39,6 +39,8 @@ export interface Scope {
   readonly inbox?: Set<Message>;
   /** In a handler: the sender, for `reply`. */
   readonly sender?: Local;
+  /** In a handler: the received fields, including generated ones. */
+  readonly content?: Local;
 }
 
 export const findLocal = (scope: Scope, name: string): Local | undefined => scope.locals?.get(name);

@@ -19,8 +19,9 @@ export type FaultKind = (typeof faultKinds)[number];
 
 /** The names of a fault's settings. */
 const faultSettings = ["of", "atOnce", "total", "who", "forges", "restart"] as const;
+const crashSettings = [...faultSettings, "dropsReplies"] as const;
 const attackerSettings = ["of", "secrets", "hashes", "knows", "memory", "active", "total"] as const;
-type FaultSetting = (typeof faultSettings)[number] | (typeof attackerSettings)[number];
+type FaultSetting = (typeof crashSettings)[number] | (typeof attackerSettings)[number];
 
 export interface FaultSettings {
   readonly span: Span;
@@ -35,6 +36,9 @@ export interface Settings {
 }
 
 const isFault = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
+
+/** Whether the fault makes a process lose its volatile state. */
+export const isCrash = (kind: FaultKind): kind is "crash" | "restart" => kind === "crash" || kind === "restart";
 
 /** `N`, `crash.total`. */
 export const settingName = ({ target }: Setting): string =>
@@ -129,7 +133,8 @@ function setFault(
   const name =
     given ??
     (setting.target.kind === "path" && setting.target.names.length === 1 ? (setting.target.names[0]?.text ?? "") : "");
-  const allowed: readonly FaultSetting[] = kind === "attacker" ? attackerSettings : faultSettings;
+  const allowed: readonly FaultSetting[] =
+    kind === "attacker" ? attackerSettings : isCrash(kind) ? crashSettings : faultSettings;
   const known = allowed.find((one) => one === name);
   if (known) {
     values.set(known, setting.value);

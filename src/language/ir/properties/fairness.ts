@@ -197,10 +197,15 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];
     if (environment) return names.actions.filter((candidate) => candidate.kind === environment && canBeFair(candidate));
   }
+  // Otherwise a reply from before a crash could block a FIFO channel for ever.
+  const drops =
+    atom.kind === "on" ? names.actions.filter((one) => one.dropsReply && one.receives?.message.name === name.text) : [];
   const found =
     atom.kind === "deliver"
       ? []
-      : names.actionsNamed(wanted).filter((action) => !atom.process || action.process?.name === atom.process.text);
+      : [...names.actionsNamed(wanted), ...drops].filter(
+          (action) => !atom.process || action.process?.name === atom.process.text,
+        );
   if (found.length === 0) {
     const near = closest(name.text, [
       ...names.actions.map((candidate) => candidate.name),

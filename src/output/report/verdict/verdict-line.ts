@@ -17,7 +17,7 @@ export function boundTexts(model: Model): readonly string[] {
     ...model.parameters.map((parameter) => `${parameter.name}=${parameter.shown}`),
     ...model.faults.map(
       (fault) =>
-        `${fault.kind}${fault.total === undefined ? (fault.atOnce === undefined ? "" : ` ≤ ${fault.atOnce} at once`) : ` ≤ ${fault.total}`}`,
+        `${fault.kind}${fault.total === undefined ? (fault.atOnce === undefined ? "" : ` ≤ ${fault.atOnce} at once`) : ` ≤ ${fault.total}`}${fault.dropsReplies ? " (drops replies)" : ""}`,
     ),
     ...model.networks
       .filter((network) => network.capacity !== undefined && !network.handshake)
