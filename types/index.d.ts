@@ -63,6 +63,8 @@ export interface CheckOptions extends ModelOptions {
   readonly walks?: number;
   /** With `simulate`: the maximum number of states in a walk (default: 100, or 200 if guided). */
   readonly depth?: number;
+  /** With `simulate`: walks sample a parameter or `pick` whose range has more values (default and maximum: 2²⁰). */
+  readonly sampleAbove?: number;
   /** The random seed for the walks or the fingerprints. */
   readonly seed?: number;
   /** Memory limit of the search in bytes (default: 70% of free memory). */

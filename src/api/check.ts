@@ -67,6 +67,8 @@ export interface CheckOptions extends ModelOptions {
   readonly walks?: number;
   /** With `simulate`: the maximum number of states in a walk (default: 100, or 200 if guided). */
   readonly depth?: number;
+  /** With `simulate`: walks sample a parameter or `pick` whose range has more values (default and maximum: 2²⁰). */
+  readonly sampleAbove?: number;
   /** The random seed for the walks or the fingerprints. */
   readonly seed?: number;
   /** Memory limit of the search in bytes (default: 70% of free memory). */
@@ -199,7 +201,7 @@ function walkOptionError(options: CheckOptions): SourceDiagnostic | undefined {
   const { simulate } = options;
   const misplaced = simulate
     ? (["maxStates", "maxDepth", "disk", "reduce"] as const)
-    : (["guided", "walks", "depth"] as const);
+    : (["guided", "walks", "depth", "sampleAbove"] as const);
   const name = misplaced.find((one) => options[one] && options[one] !== "off");
   const problem = simulate ? "applies only to an exhaustive search and cannot be combined with" : "requires";
   return name && { rule: "usage", message: `\`${name}\` ${problem} \`simulate: true\`` };

@@ -110,6 +110,13 @@ export const check = {
       help: "maximum number of states per walk (default: 100, or 200 if guided)",
       again: true,
     },
+    sampleAbove: {
+      flag: "--sample-above <n>",
+      library: types.count,
+      type: types.count,
+      help: "walks sample a parameter or pick whose range has more values (default and maximum: 1,048,576)",
+      again: true,
+    },
     seed: {
       flag: "--seed <n>",
       library: types.integer(0),

@@ -37,7 +37,7 @@ export { sameEnvelope, sameLabel } from "./match.ts";
 export { minimize, minimizeQuickly, type Traced } from "./minimize.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";
-export { replay, replaySteps } from "./replay.ts";
+export { modelToReplay, replay, replaySteps } from "./replay.ts";
 export { extendedTrace, retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
 export { differences } from "./text/changes.ts";

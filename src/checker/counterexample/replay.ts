@@ -5,7 +5,7 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import type { Variable } from "../../language/ir/index.ts";
+import { integer, type Model, type Variable, withSampling } from "../../language/ir/index.ts";
 import type { Expansion, Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { asTemporal, conditionsOf, validateFairnessViolation } from "./abstract-fairness.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
@@ -34,6 +34,24 @@ type Replay =
 
 /** The maximum number of states to explore for a reachability query. */
 const maxReachabilityStates = 100_000;
+
+/**
+ * Returns the model on which to replay a document. If the trace chooses from a range that is too large to enumerate, as
+ * random walks do, the model samples it, and the samples include the saved values.
+ */
+export function modelToReplay(model: Model, document: ItfDocument): Model {
+  const meta = document["#meta"] as { readonly kind?: Json; readonly failed?: { readonly picks?: Json } } | undefined;
+  const known = [...document.states.map((state) => state["mbt::nondetPicks"]), meta?.failed?.picks].map((picks) =>
+    Object.entries(picks ?? {}).map(([name, some]) => ({
+      name,
+      value: decodeValue(integer(-Infinity, Infinity), (some as { readonly value?: Json } | null)?.value),
+    })),
+  );
+  const sampled = withSampling(model, undefined, known);
+  const names = [...(sampled.sampling?.samplers.values() ?? [])].map(({ local }) => local.name);
+  // Otherwise the saved error may be that the range cannot be enumerated.
+  return meta?.kind !== "error" || known.flat().some(({ name }) => names.includes(name)) ? sampled : model;
+}
 
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
   const { trace, reason } = replaySteps(document, machine);

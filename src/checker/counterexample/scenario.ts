@@ -53,7 +53,9 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     }
     const next: State[] = [];
     for (const state of candidates) {
-      const expansion = machine.expand(state, step.target.actions);
+      const expansion = machine.expand(state, step.target.actions, {
+        parameters: integerArguments(machine, step.target, state),
+      });
       const found = expansion.steps.filter((item) => matches(machine, step.target, item.label, state));
       const failed = expansion.failures.find((item) => matches(machine, step.target, item.label, state));
       if (failed)
@@ -82,6 +84,17 @@ export function runScenario(machine: Machine, run: Run): RunResult {
     }
   }
   return { run, trace: traceTo(candidates[0]) };
+}
+
+/** The integers that a line gives for the parameters of its action. Their ranges then need not be enumerated. */
+function integerArguments(machine: Machine, { actions, arguments: given }: RunTarget, state: State) {
+  const names = actions.length === 1 ? actions[0]!.parameters.map(({ local }) => local.name) : [];
+  return new Map(
+    given.flatMap((argument, at) => {
+      const [name, value] = [names[at], machine.value(argument, state)];
+      return name && name !== "_" && typeof value === "number" ? [[name, value] as const] : [];
+    }),
+  );
 }
 
 const text = (target: RunTarget) => `\`${oneLine(spanText(target.span))}\``;

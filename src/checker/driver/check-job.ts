@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
+import { maxEnumeratedRange } from "../../language/ir/index.ts";
 import { type Finding, runScenario, verdictKind, warningsOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
@@ -105,10 +106,12 @@ async function runJob(
     renaming,
     removesDeadData: planRemoval(job, request),
   };
-  const { verdict, simulation, disk, guidedWalks }: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> =
-    request.simulate
-      ? await simulateModel(machine, asked, environment)
-      : await searchExhaustively(job, machine, asked, environment);
+  const { sampleAbove = maxEnumeratedRange } = request;
+  const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
+    Partial<Pick<JobResult, "machine">> = request.simulate
+    ? await simulateModel(machine, { ...asked, sampleAbove }, environment)
+    : await searchExhaustively(job, machine, asked, environment);
+  const { verdict, simulation, disk, guidedWalks } = searched;
   /** The request with its time limit reduced to the time that remains after the search. */
   const remainingRequest = () => {
     const { maxTime } = asked;
@@ -154,7 +157,7 @@ async function runJob(
     job.isAsWritten && !request.compares && (verdict.findings.length === 0 || !(request.continue || job.wanted));
   return {
     job,
-    machine,
+    machine: searched.machine ?? machine,
     // If time ran out before the scenarios finished, the verdict is inconclusive.
     verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
     simulation,

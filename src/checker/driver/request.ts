@@ -62,6 +62,8 @@ export interface JobRequest
   readonly walks?: number;
   /** The maximum number of states in a walk. */
   readonly depth?: number;
+  /** Walks sample the integer ranges that have more values than this. */
+  readonly sampleAbove?: number;
   readonly profile: boolean;
   readonly coverage: boolean;
   /** Whether to check the verdict against the configuration's `expect` clause. */

@@ -3,7 +3,7 @@
  * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
  */
 
-import type { Model } from "../../language/ir/index.ts";
+import { type Model, withSampling } from "../../language/ir/index.ts";
 import { type Finding, minimize, minimizeQuickly, type Traced, type Verdict } from "../counterexample/index.ts";
 import { assembleProbe, type Layout, layOut, viewLayoutOf, withSufficientCapacity } from "../engine/index.ts";
 import {
@@ -34,6 +34,8 @@ interface SimulationRequest extends SearchRequest {
   readonly walks?: number;
   readonly depth?: number;
   readonly guided?: boolean;
+  /** If present, integer ranges with more values are sampled. */
+  readonly sampleAbove?: number;
   readonly countsStates?: boolean;
 }
 
@@ -43,6 +45,8 @@ export interface Simulation extends WalkStatistics {
   readonly guided?: boolean;
   /** The maximum number of states in a walk. */
   readonly depth: number;
+  /** The names of the parameters and picks whose ranges are sampled when they are large. */
+  readonly sampled?: readonly string[];
   /** How the violation was found, if there is one. */
   readonly found?: {
     /** The 1-based number of the walk. */
@@ -75,6 +79,8 @@ const defaults = { walks: 10_000, depth: 100, seed: 1 };
 export const guidedDefaults = { walks: 100_000, depth: 200, seed: 1 };
 
 export interface SimulatedModel {
+  /** The machine that can repeat the steps of the trace, even those with sampled values. */
+  readonly machine: Machine;
   readonly verdict: Verdict;
   readonly simulation: Simulation;
 }
@@ -93,20 +99,26 @@ export async function simulateModel(
 }
 
 async function simulate(
-  machine: Machine,
+  whole: Machine,
   request: SimulationRequest,
   environment: WalkEnvironment,
   watch: Supervisor,
 ): Promise<SimulatedModel> {
   const { walks, depth, seed } = { ...(request.guided ? guidedDefaults : defaults), ...defined(request) };
-  const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment, watch);
+  const model = request.sampleAbove === undefined ? whole.model : withSampling(whole.model, request.sampleAbove);
+  const walked = model.sampling ? createMachine(model) : whole;
+  const result = await takeWalks(walked, { ...request, walks, depth, seed }, environment, watch);
   const { outcome, statistics } = result;
-  const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], machine) : undefined;
+  const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], whole) : undefined;
+  const machine = first && isTraced(first) && isSampled(first, walked) ? walked : whole;
   const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment, watch) : undefined;
   const finding = shorter?.finding ?? first;
+  const follower = finding && isTraced(finding) ? followerOf(finding, machine) : machine;
+  const { sampling } = model;
   return {
+    machine: follower,
     verdict: {
-      findings: finding ? [await reordered(finding, machine, watch)] : [],
+      findings: finding ? [await reordered(finding, follower, watch)] : [],
       limit: outcome.kind === "inconclusive" ? outcome.limit : watch.limit === "interrupted" ? watch.limit : undefined,
       found: outcome.kind === "inconclusive" ? outcome.found : undefined,
       properties: outcome.properties,
@@ -125,6 +137,7 @@ async function simulate(
       seed,
       ...(request.guided && { guided: true }),
       depth,
+      ...(sampling && { sampled: [...new Set([...sampling.samplers.values()].map(({ local }) => local.name))] }),
       found:
         first && isTraced(first) && shorter
           ? { walk: (result.walk ?? 0) + 1, steps: first.trace.steps.length, shortest: shorter.shortest }
@@ -141,6 +154,21 @@ const defined = (request: SimulationRequest): Partial<typeof defaults> =>
   );
 
 const isTraced = (finding: Finding): finding is Traced => "trace" in finding && finding.trace !== undefined;
+
+/** Whether a range is sampled in some state of the trace. Otherwise the trace is treated like that of any other model. */
+const isSampled = ({ trace }: Traced, machine: Machine): boolean =>
+  machine.model.sampling !== undefined &&
+  [trace.initial, ...trace.steps.map(({ target }) => target)].some((state) => machine.expand(state).isSampled);
+
+/** For a model with sampling, returns a machine whose samples include the values in the finding's trace. */
+function followerOf(finding: Traced, machine: Machine): Machine {
+  const { sampling } = machine.model;
+  if (!sampling) return machine;
+  const labels = finding.trace.steps.map(({ label }) => label);
+  if (finding.kind === "error" && finding.label) labels.push(finding.label);
+  const known = labels.map(({ parameters, picks }) => [...parameters, ...picks]);
+  return createMachine({ ...machine.model, sampling: { ...sampling, known } });
+}
 
 type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly kind: "done" }>;
 
@@ -195,12 +223,13 @@ const walkOptions = (request: SimulationRequest & typeof defaults, environment: 
 
 /** Takes the walks in `[from, to)` for a simulation that runs elsewhere. Returns the reports of each block. */
 export function takeWalkBlocks(
-  model: Model,
+  whole: Model,
   request: SimulationRequest,
   { from, to, slots }: { readonly from: number; readonly to: number; readonly slots: Layout["slots"] },
   environment: CheckerEnvironment,
 ): Promise<readonly (readonly WalkReport[])[]> {
   const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, environment);
+  const model = withSampling(whole, request.sampleAbove);
   return walkBlocks(asSearchable(createMachine(model)), walkable(layOut(model, { slots })), options, from);
 }
 
@@ -216,6 +245,11 @@ async function shorten(
 ): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
   watch.enter("shrinking the trace");
   watch.show(`${finding.trace.steps.length} steps`);
+  // An exhaustive search would have to enumerate what the walks sampled.
+  if (machine.model.sampling) {
+    const shrunk = await watch.bestOf(minimizeQuickly(finding, followerOf(finding, machine)));
+    return { finding: shrunk, shortest: shrunk.trace.steps.length === 0 };
+  }
   // Guided walks are for models in which a search for a shorter trace would not get far.
   if (request.guided) return { finding: await watch.bestOf(minimizeQuickly(finding, machine)), shortest: false };
   const minimal = await watch.bestOf(minimize(finding, machine));

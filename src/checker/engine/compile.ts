@@ -32,8 +32,6 @@ import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
 interface StateSlots {
   readonly cur: number;
   readonly next: number;
-  /** An i32 global, set when a step exists that rules out a deadlock. */
-  readonly live: number;
 }
 
 export const compile: Compile = (model, layout, module, runtime, options = {}): CompiledModel => {
@@ -42,7 +40,6 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const slots: StateSlots = {
     cur: unit.area.take(4 * plan.cellCount),
     next: unit.area.take(4 * plan.cellCount),
-    live: module.global("i32"),
   };
   const unpack = module.function("unpack", ["i32"]);
   const expand = module.function("expand");
@@ -57,14 +54,14 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const actions = model.actions.map((action) => actionFunction(unit, slots, action, tables, receivers, removal));
   const expanding = new Routine(unit, expand);
   expanding.finish([
-    global.set(slots.live, i32.const(0)),
+    global.set(unit.live, i32.const(0)),
     callActions(
       expanding,
       actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
       past,
       receivers,
     ),
-    when(i32.eqz(global.get(slots.live)), deadlock(expanding, slots)),
+    when(i32.eqz(global.get(unit.live)), deadlock(expanding, slots)),
   ]);
 
   const { cacheFlags: propertyFlags, ...properties } = compileProperties(
@@ -133,6 +130,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     evaluate: evaluateForm,
     someCompletes,
     cut: module.global("i64"),
+    live: module.global("i32"),
     orderShows: (options.sorts ?? []).length > 0 ? module.global("i32") : undefined,
     functions: new Map(),
     definitions: new Map(),
@@ -179,7 +177,7 @@ function actionFunction(
   const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
   const number = i32.const(unit.model.actions.indexOf(action));
   const markLive = (instance: Instance): Code =>
-    rulesOutDeadlock(action, instance) ? global.set(slots.live, i32.const(1)) : [];
+    rulesOutDeadlock(action, instance) ? global.set(unit.live, i32.const(1)) : [];
   const seen = ({ forged }: Instance): Code => [
     setMark(unit, ({ actions }) => actions.get(action)),
     forged ? setMark(unit, (marks) => marks.forged) : [],

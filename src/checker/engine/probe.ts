@@ -4,12 +4,19 @@
  * not use it for exploration; it serves profiling and random walks. It is assembled once and can be opened on any
  * thread. Its memory is:
  *
- *     | 1 KiB, ending with the actor | parent words | successor words | private area (cells, temporaries, tables) |
+ *     | 1 KiB: random numbers, actor | parent words | successor words | private area (cells, temporaries, tables) |
  *     | hash keys (with `sorts`) |
  */
 
 import { assert } from "../../base/source/index.ts";
-import type { DeadData, Sort, StepClasses, StepLabel } from "../../language/ir/index.ts";
+import {
+  type DeadData,
+  randomCount,
+  randomsPerSampler,
+  type Sort,
+  type StepClasses,
+  type StepLabel,
+} from "../../language/ir/index.ts";
 import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
 import { randomKeys } from "./code/keys.ts";
 import { compile } from "./compile.ts";
@@ -25,6 +32,8 @@ export interface ProbeAssembly {
   readonly wordCount: number;
   readonly cellCount: number;
   readonly actionCount: number;
+  /** How many random numbers the steps of a state read. It is 0 unless the model has sampling. */
+  readonly randomCount: number;
   /** The indices of the properties that are checked, and whether each is a step property. */
   readonly properties: readonly { readonly position: number; readonly isStepProperty: boolean }[];
   /** For each refinement, where the images of a step are stored. */
@@ -79,6 +88,8 @@ export interface Probe {
   inside(): number;
   /** With `reportsActor`, during `emit`: returns the number of the acting process, or -1 if there is none. */
   actor(): number;
+  /** Sets the random numbers with which the steps of the current state sample large ranges. */
+  setRandoms(randoms: readonly number[]): void;
   readonly successor: Uint32Array;
   /** During `emit` and `cutStep`: returns the step's label, if the assembly has labels. */
   label(): StepLabel | undefined;
@@ -120,6 +131,7 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
 
 const base = 1024;
 const actorAddress = base - 4;
+const randomsAddress = base / 2;
 
 interface ProbeOptions
   extends Pick<CompileOptions, "observed" | "deadData" | "sorts" | "maxMemoEntries">,
@@ -156,6 +168,7 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
       ...functions,
       everyImage,
       actor: options.reportsActor ? actorAddress : undefined,
+      randoms: model.sampling && randomsAddress,
       frame,
       tail: module.global("i32", tail),
       parent: module.global("i32", parent),
@@ -189,6 +202,7 @@ export function assembleProbe(layout: Layout, checked: readonly number[], option
     wordCount,
     cellCount,
     actionCount: model.actions.length,
+    randomCount: Math.min(randomCount, randomsPerSampler * (model.sampling?.samplers.size ?? 0)),
     properties: [...compiled.properties.keys()].map((position) => ({
       position,
       isStepProperty: isStepProperty(model.properties[position]!),
@@ -234,6 +248,7 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const cut = instance.exports.cut as WebAssembly.Global<"i64">;
   const input = new Uint32Array(memory.buffer, addresses.parent, wordCount);
   const actor = new Int32Array(memory.buffer, actorAddress, 1);
+  const randoms = new Uint32Array(memory.buffer, randomsAddress, 2 * assembly.randomCount);
   const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
   for (const { address, values } of assembly.tables) new Int32Array(memory.buffer, address, values.length).set(values);
   return {
@@ -252,6 +267,12 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
     inside: () => (inside === undefined ? 1 : inside(addresses.next)),
     label: () => assembly.labels?.[label?.value ?? 0],
     actor: () => actor[0]!,
+    setRandoms(values) {
+      for (const [at, value] of values.entries()) {
+        randoms[2 * at] = value % 2 ** 32;
+        randoms[2 * at + 1] = value / 2 ** 32;
+      }
+    },
     successor: new Uint32Array(memory.buffer, addresses.tail, wordCount),
     images: new Map(
       [...assembly.images].map(([position, { address, abstract }]) => [

@@ -74,7 +74,8 @@ export function createMachine(model: Model, observer?: Observer): Machine {
   return {
     model,
     initialStates: (onProgress) => initialStates(evaluator, onProgress),
-    expand: (state, actions) => expand(evaluator, stored(state), locals, memoOf(stored(state)), actions),
+    expand: (state, actions, options) =>
+      expand(evaluator, stored(state), locals, memoOf(stored(state)), actions, options),
     take: (state, wanted) => take(evaluator, stored(state), wanted, locals, memoOf(stored(state))),
     changes: (before, steps) => changesOf(universe, stored(before), steps),
     changed: (state, changes) => applyChanges(universe, stored(state), changes),

@@ -18,6 +18,7 @@ import type { Observer } from "./expressions/observer.ts";
 import { calculate, combine, compareBy } from "./expressions/operators.ts";
 import { at, caseFieldOf, change, fieldOf, slice } from "./expressions/paths.ts";
 import { recurse } from "./expressions/recursion.ts";
+import { sampleOf } from "./expressions/samples.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
 import { fail } from "./states/failure.ts";
 import { isInFlight, wasSent } from "./states/network.ts";
@@ -32,6 +33,7 @@ export const evaluatorOf = (universe: Universe, observer?: Observer): Evaluator 
   observer,
   isTrial: false,
   isExplaining: false,
+  ...(universe.model.sampling && { candidates: sampleOf }),
 });
 
 function compute(expr: Expr, scope: Scope): Value {

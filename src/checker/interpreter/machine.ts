@@ -13,6 +13,7 @@ import type {
   ClosestAction,
   Envelope,
   Expansion,
+  ExpansionOptions,
   Failure,
   Label,
   Parcel,
@@ -51,7 +52,7 @@ export interface Machine {
     readonly failures: readonly Failure[];
   };
   /** Computes the steps from a state, using all actions or only those given. */
-  expand(state: State, actions?: Model["actions"]): Expansion;
+  expand(state: State, actions?: Model["actions"], options?: ExpansionOptions): Expansion;
   /** Computes only the steps that match a partial description. */
   take(state: State, wanted: StepFilter): Attempt;
   /** Records what a sequence of steps changed in a state, so that it can be applied to other states. */

@@ -12,7 +12,7 @@ export interface SearchableMachine {
     readonly states: readonly State[];
     readonly failures: readonly Failure[];
   };
-  expand(state: State): Expansion;
+  expand(state: State, randoms?: readonly number[]): Expansion;
   key(state: State): string;
   property(position: number, state: State, old?: State): Evaluation;
   terminal(state: State): Evaluation;
@@ -25,7 +25,7 @@ export function asSearchable(machine: Machine): SearchableMachine {
   return {
     properties,
     initial: (onProgress) => machine.initialStates(onProgress),
-    expand: (state) => machine.expand(state),
+    expand: (state, randoms) => (randoms ? machine.expand(state, undefined, { randoms }) : machine.expand(state)),
     key: (state) => machine.key(state),
     property: (position, state, old) => machine.property(properties[position]!, state, old),
     terminal: (state) => {

@@ -28,6 +28,7 @@ export {
   proofOfRound,
 } from "./analysis/loop-order.ts";
 export { renamableParts } from "./analysis/renamable.ts";
+export { maxEnumeratedRange, withSampling } from "./analysis/samplers.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
@@ -66,6 +67,7 @@ export {
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { droppedRepliesError } from "./model/replies.ts";
+export { maxSampleSize, randomCount, randomsPerSampler, type Sampler, type Sampling } from "./model/sampling.ts";
 export {
   allCodeIn,
   type Code,
@@ -75,6 +77,7 @@ export {
   codeOf,
   eachStatement,
 } from "./model/traversal.ts";
+
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";

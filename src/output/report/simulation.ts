@@ -16,6 +16,7 @@ export function simulationTexts(model: Model, simulation: Simulation): readonly 
   const never = untaken(model, simulation);
   return [
     `${plural(walks, simulation.guided ? "guided walk" : "random walk")} of at most ${plural(depth, "state")}, seed ${seed}`,
+    ...(simulation.sampled ? [`sampled where the range is large: ${simulation.sampled.join(", ")}`] : []),
     ...(found ? [`violation found in walk ${count(found.walk)}, after ${plural(found.steps, "step")}`] : []),
     `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never taken: ${never.join(", ")}`}`,
   ];
@@ -52,6 +53,7 @@ export function simulationJson(model: Model, simulation: Simulation): Readonly<R
     depth,
     seed,
     ...(simulation.guided && { guided: true }),
+    ...(simulation.sampled && { sampled: simulation.sampled }),
     actions: Object.fromEntries(model.actions.map(({ name }, at) => [name, taken[at] ?? 0])),
     ...(found ? { found } : {}),
   };

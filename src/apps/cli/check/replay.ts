@@ -6,7 +6,7 @@
 
 import { dirname, isAbsolute, join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { asRun, explainFinding, readDocument, replay } from "../../../checker/counterexample/index.ts";
+import { asRun, explainFinding, modelToReplay, readDocument, replay } from "../../../checker/counterexample/index.ts";
 import {
   type Job,
   limitOf,
@@ -83,7 +83,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   let machine: Machine;
   let result: ReturnType<typeof replay>;
   try {
-    machine = watch.cancellable(() => createMachine(job.model));
+    machine = watch.cancellable(() => createMachine(modelToReplay(job.model, document)));
     result = watch.cancellable(() => replay(document, origin, machine));
     // The trace may have been saved with an earlier text of a bundled model.
     for (const text of current.releasedTexts()) {

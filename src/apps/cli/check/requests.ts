@@ -102,7 +102,12 @@ export function validateOptions(request: CheckRequest): Diagnostic | undefined {
   const given = (flags: Readonly<Record<string, unknown>>) =>
     Object.keys(flags).find((flag) => flags[flag] !== undefined && flags[flag] !== false);
   if (!request.simulate) {
-    const flag = given({ "--guided": request.guided, "--walks": request.walks, "--depth": request.depth });
+    const flag = given({
+      "--guided": request.guided,
+      "--walks": request.walks,
+      "--depth": request.depth,
+      "--sample-above": request.sampleAbove,
+    });
     if (flag === undefined) return undefined;
     return {
       rule: "usage",

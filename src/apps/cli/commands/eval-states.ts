@@ -1,6 +1,6 @@
 /** Loads the states in which `eval` evaluates: a model's initial state, or the states of a saved trace. */
 import { type Diagnostic, type Phase, reportableDiagnostics } from "../../../base/source/index.ts";
-import { readDocument, replaySteps } from "../../../checker/counterexample/index.ts";
+import { modelToReplay, readDocument, replaySteps } from "../../../checker/counterexample/index.ts";
 import { parseSettings, selectJobs } from "../../../checker/driver/index.ts";
 import { createMachine, type Failure, type Machine, type State } from "../../../checker/interpreter/index.ts";
 import { createLibrary, readSource } from "../../../host/files.ts";
@@ -50,7 +50,7 @@ export function loadStates(path: string, options: StateOptions, host: Host): Pha
     return refuse({ rule: "usage", message: `\`${path}\` has several models`, hint });
   }
 
-  let machine = createMachine(job.model);
+  let machine = createMachine(saved ? modelToReplay(job.model, saved.document) : job.model);
   if (!saved) {
     const { states, failures } = machine.initialStates();
     const initialStates = new Set(states.map((state) => machine.key(state))).size;

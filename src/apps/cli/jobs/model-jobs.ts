@@ -38,6 +38,7 @@ export const modelBatchSchema = z.object({
     seed: whole.optional(),
     walks: whole.optional(),
     depth: whole.optional(),
+    sampleAbove: whole.optional(),
   }),
 });
 export type ModelBatch = z.infer<typeof modelBatchSchema>;

@@ -20,6 +20,7 @@ import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, countedLoop, fromLocal, hold, keep, scalar, stored } from "../code/values.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
+import { samplerOf } from "../expressions/samples.ts";
 import { eachForger, isByzantine, mayForge } from "../expressions/sent.ts";
 import { type BitsPlan, bitsOfMessage, contentType, type SlotsPlan } from "../layout/plan.ts";
 import { eachSetBit } from "../network/bits.ts";
@@ -115,7 +116,8 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
 
 /** Whether enumerating the parameters and messages cannot fail. */
 function isInfallible({ parameters, receives }: Action, scope: Scope): boolean {
-  if (parameters.some(({ domain }) => canFail(domain))) return false;
+  // A sample rules out a deadlock as soon as it is taken, so it must be taken in the same states as in the interpreter.
+  if (parameters.some((binder) => canFail(binder.domain) || samplerOf(binder, scope))) return false;
   if (receives && scope.routine.unit.model.attacker?.forgeries.has(receives.message.id)) return false;
   return !receives || !mayForge(receives.message, scope) || canForgeAll(scope.routine, receives.message);
 }

@@ -71,6 +71,8 @@ export interface Runtime {
   readonly crowded: number;
   /** An address at which the number of the acting process, or -1, is stored before `emit` is called. */
   readonly actor?: number;
+  /** In random walks: the address of the state's `randomCount` random numbers, as i64. Without it, nothing is sampled. */
+  readonly randoms?: number;
   /** Present if steps are labelled for a state graph. */
   readonly labels?: StepLabels;
 }

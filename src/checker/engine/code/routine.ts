@@ -81,6 +81,8 @@ export interface Compilation {
   readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */
   readonly cut: number;
+  /** An i32 global: nonzero once the state that is being expanded cannot be called a deadlock. */
+  readonly live: number;
   /** With symmetry reduction: an i32 global, nonzero once a quantifier's body has failed for some symmetric member. */
   readonly orderShows: number | undefined;
   /** The indices of functions generated on demand, by name. */

@@ -23,6 +23,7 @@ import { eachSubset } from "../values/subsets.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
 import { isTrivial } from "./branching.ts";
+import { eachSampled, samplerOf } from "./samples.ts";
 
 /**
  * Generates a loop over a domain's items in order. Types, ranges and subsets are enumerated without building a set.
@@ -70,15 +71,12 @@ export function eachAssignment(
 ): Code {
   const binder = binders[from];
   if (!binder) return where ? when(holds(where, scope), body()) : body();
-  return eachInDomain(
-    binder.domain,
-    scope,
-    (item) => {
-      scope.names.set(binder.local.id, item);
-      return eachAssignment(binders, where, scope, body, lazy, from + 1);
-    },
-    lazy,
-  );
+  const bind = (item: Value): Code => {
+    scope.names.set(binder.local.id, item);
+    return eachAssignment(binders, where, scope, body, lazy, from + 1);
+  };
+  const sampler = samplerOf(binder, scope);
+  return sampler ? eachSampled(sampler, scope, eachAssignment, bind) : eachInDomain(binder.domain, scope, bind, lazy);
 }
 
 /** Returns an upper bound on the number of assignments, or Infinity if none is known. */

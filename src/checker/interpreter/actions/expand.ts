@@ -5,20 +5,24 @@
 import { type Action, isHandshake } from "../../../language/ir/index.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
-import type { Blocked, Expansion, Failure, Label, Step } from "../states/steps.ts";
+import type { Blocked, Expansion, ExpansionOptions, Failure, Label, Step } from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import type { Value } from "../values/values.ts";
-import { actors, eachInstance, type Instance } from "./instances.ts";
+import { actors, eachInstance, type Instance, type Visit } from "./instances.ts";
 import { type Ending, endings } from "./run.ts";
 
 export function expand(
-  evaluator: Evaluator,
+  plain: Evaluator,
   state: StoredState,
   locals: Map<number, Value>,
   memo: Memo,
-  actions = evaluator.universe.model.actions,
+  actions = plain.universe.model.actions,
+  { randoms = [], parameters }: ExpansionOptions = {},
 ): Expansion {
-  const { universe } = evaluator;
+  const { universe } = plain;
+  const evaluator = universe.model.sampling
+    ? { ...plain, draw: { randoms, isSampled: false, mayMissSteps: false } }
+    : plain;
   const steps: Step[] = [];
   const failures: { label: Label; failure: Failure }[] = [];
   const cuts: Label[] = [];
@@ -26,7 +30,7 @@ export function expand(
   for (const action of actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, state, { self, locals, memo });
-      eachInstance(action, self, scope, (instance, status) => {
+      const visit: Visit = (instance, status) => {
         const live = countsAgainstDeadlock(instance);
         if (status.kind === "refused") return;
         if (status.kind !== "ready") {
@@ -43,10 +47,13 @@ export function expand(
           else steps.push(stepOf(universe, instance, ending.branch));
           if (live && makesProgress(universe, state, action, ending)) deadlocked = false;
         });
-      });
+      };
+      eachInstance(action, self, scope, visit, parameters && { parameters });
     }
   }
-  return { steps, failures, cuts, cut: cuts.length, deadlocked };
+  const expansion = { steps, failures, cuts, cut: cuts.length, deadlocked };
+  const { draw } = evaluator;
+  return draw?.isSampled ? { ...expansion, isSampled: true, deadlocked: deadlocked && !draw.mayMissSteps } : expansion;
 }
 
 export function labelOf({ action, self, parameters, envelope, forged }: Instance, branch?: Branch): Label {

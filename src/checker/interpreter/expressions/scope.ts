@@ -26,6 +26,11 @@ export interface Evaluator {
   readonly isExplaining: boolean;
   /** Returns the values that replace the domain of a binder, if any do. */
   readonly candidates?: ((binder: Binder, scope: Scope) => readonly Value[] | undefined) | undefined;
+  /**
+   * In a model with sampling: the random numbers for this state, whether a range was sampled, and whether a sample may
+   * have missed its only steps.
+   */
+  readonly draw?: { readonly randoms: readonly number[]; isSampled: boolean; mayMissSteps: boolean };
   /** Present if values may contain unknowns. Stored values are not checked then, nor is the order of loops. */
   readonly symbolic?: SymbolicHooks;
 }

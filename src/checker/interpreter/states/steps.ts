@@ -100,6 +100,13 @@ export interface Failure {
   };
 }
 
+export interface ExpansionOptions {
+  /** In a model with sampling: the random numbers of the state. By default they are 0. */
+  readonly randoms?: readonly number[];
+  /** Restricts the parameters with these names to one value. */
+  readonly parameters?: ReadonlyMap<string, Value>;
+}
+
 /** All steps, failures and cut steps from one state. */
 export interface Expansion {
   readonly steps: readonly Step[];
@@ -111,6 +118,8 @@ export interface Expansion {
   readonly cut: number;
   /** Whether no step that counts as progress is enabled or cut (see docs/reference/semantics.md). */
   readonly deadlocked: boolean;
+  /** Set if a range was sampled, so that there may be further steps. */
+  readonly isSampled?: true;
 }
 
 /** A global variable, or the variable of one process. */

@@ -30,8 +30,11 @@ export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
     readonly states: readonly State[];
     readonly failures: readonly Failure[];
   };
-  /** Must be deterministic, because traces are reconstructed from step indices. */
-  expand(state: State): {
+  /** Must be deterministic, because traces are reconstructed from step indices. Only random walks pass `randoms`. */
+  expand(
+    state: State,
+    randoms?: readonly number[],
+  ): {
     readonly steps: readonly Step[];
     readonly failures: readonly FailedStep<Label, Failure>[];
     /** The number of branches that bounds cut off. */

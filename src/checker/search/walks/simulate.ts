@@ -15,9 +15,10 @@ import type { Edge, Searchable } from "../generic/searchable.ts";
 import { type Cancellable, Cancelled, runToCompletion } from "../generic/time-slices.ts";
 import type { StartWorkerFor } from "../generic/worker.ts";
 import { GuidedWalks } from "./archive.ts";
+import { randomsOf } from "./randoms.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner, type WalkSource } from "./walk-runner.ts";
-import type { WalkAssignment, WalkFailure, WalkReport, WalkTask } from "./walker.ts";
+import { originOf, type WalkAssignment, type WalkFailure, type WalkReport, type WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
@@ -77,10 +78,18 @@ export interface WalkableModel<State> {
 
 /** Checks the initial states, and packs those that walks can start in. */
 function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
-  machine: Searchable<State, Step, Label, Failure>,
+  plain: Searchable<State, Step, Label, Failure>,
   { probe, encode, views }: WalkableModel<State>,
   options: SimulationOptions,
 ) {
+  // The interpreter follows a failing walk with that walk's samples.
+  const followed = { salt: 0 };
+  const expand = (state: State) => {
+    const words = encode(state);
+    assert(!("crowded" in words), "the states of a walk fit the layout");
+    return plain.expand(state, randomsOf(options.seed, followed.salt, words, probe.randomCount));
+  };
+  const machine = probe.randomCount > 0 ? { ...plain, expand } : plain;
   const findings = new Findings(machine, undefined);
   const { states, failures } = machine.initial();
   for (const failure of failures) findings.fail(failure, 1, undefined);
@@ -106,7 +115,7 @@ function prepareWalks<State, Step extends Edge<State>, Label, Failure>(
     deadlock: options.deadlock,
     stop: new SharedArrayBuffer(4),
   };
-  return { findings, starts, assignment };
+  return { findings, starts, assignment, machine, followed };
 }
 
 /** Takes the walks from number `first` on, and returns the reports of each block up to the first that ends a simulation. */
@@ -133,16 +142,16 @@ export async function walkBlocks<State, Step extends Edge<State>, Label, Failure
 }
 
 export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
-  machine: Searchable<State, Step, Label, Failure>,
+  plain: Searchable<State, Step, Label, Failure>,
   { probe, encode, views }: WalkableModel<State>,
   options: SimulationOptions,
   progress?: WalkProgress,
 ): Promise<SimulationResult<State, Step, Label, Failure>> {
   const started = options.now();
   const { cancellable = runToCompletion } = options;
-  const prepared = cancellable(() => prepareWalks(machine, { probe, encode, views }, options));
+  const prepared = cancellable(() => prepareWalks(plain, { probe, encode, views }, options));
   if (!("assignment" in prepared)) return prepared;
-  const { findings, starts, assignment } = prepared;
+  const { findings, starts, assignment, machine, followed } = prepared;
   const local = () => new WalkRunner(assignment, options);
   const runner = views ? new GuidedWalks(local(), assignment) : (options.source ?? local());
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
@@ -170,7 +179,9 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     await runner.terminate();
   }
   for (const position of total.reached) findings.reach(position);
-  const ordinals = [starts[walkFailure?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
+  const origin = originOf(walkFailure?.ordinals[0] ?? 0, assignment);
+  followed.salt = origin.salt;
+  const ordinals = [starts[origin.index]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
   const levels = new WalkPath(ordinals);
   const events = (walkFailure ? [walkFailure] : []).map(({ notice, id, expanding, words }) => ({
     event: { notice, id, expanding, position: 0, words },

@@ -9,6 +9,7 @@
 import { type Notice, openProbe, type Probe, type ProbeAssembly, type ViewLayout } from "../../engine/index.ts";
 import { AbstractSteps } from "../compiled/abstract-steps.ts";
 import { createGenerator, type Generator } from "./generator.ts";
+import { randomsOf } from "./randoms.ts";
 import { hashes, SeenStates } from "./seen.ts";
 import { type Sighting, ViewTracker } from "./view-tracker.ts";
 
@@ -46,11 +47,17 @@ export interface WalkGuide {
   /** The weight of each action. */
   readonly weights: readonly number[];
   /**
-   * The state to continue from, and the choices that lead to it: the index of an initial state, then for each step
+   * The state to continue from, and the choices that lead to it: the walk's origin (see `originOf`), then for each step
    * `action + actionCount × (index among that action's steps)`.
    */
   readonly start?: { readonly words: Uint32Array; readonly choices: readonly number[] };
 }
+
+/** Splits the first choice of a walk into the index of its initial state and the salt of its samples. */
+export const originOf = (choice: number, { initial }: WalkAssignment) => ({
+  index: choice % initial.length,
+  salt: Math.floor(choice / initial.length),
+});
 
 const processWeights = [1, 3];
 /** The number of steps of a guided walk that continues from an archived state. */
@@ -67,7 +74,7 @@ interface WalkEvent {
 /** The failure that ended a walk. */
 export interface WalkFailure extends WalkEvent {
   readonly walk: number;
-  /** The index of the initial state, followed by the index of each step taken. */
+  /** The walk's origin (see `originOf`), followed by the index of each step taken. */
   readonly ordinals: readonly number[];
   /** The last state. */
   readonly words: Uint32Array;
@@ -114,6 +121,7 @@ export class Walker {
   #reached = new Set<number>();
   #fresh: number[] = [];
   #ordinals: number[] = [];
+  #salt = 0;
   #expanding = false;
   #failure: WalkEvent | undefined;
   #crowded: number | undefined;
@@ -194,13 +202,30 @@ export class Walker {
     return Atomics.load(this.#stop, 0) !== 0;
   }
 
+  #drawOrigin(walk: number, draw: Generator): number {
+    const { initial, assembly } = this.#assignment;
+    return draw(initial.length) + (assembly.randomCount > 0 ? initial.length * walk : 0);
+  }
+
+  /** Adopts the salt of an origin, and returns a copy of the state to start from. */
+  #start(origin: number, words?: Uint32Array): Uint32Array {
+    const { index, salt } = originOf(origin, this.#assignment);
+    this.#salt = salt;
+    return (words ?? this.#assignment.initial[index]!).slice();
+  }
+
+  #load(words: Uint32Array): void {
+    const { seed, assembly } = this.#assignment;
+    this.#probe.load(words);
+    if (assembly.randomCount > 0) this.#probe.setRandoms(randomsOf(seed, this.#salt, words, assembly.randomCount));
+  }
+
   /** Runs one walk and returns its last state. */
   #walk(number: number): Uint32Array {
-    const { initial, seed, depth } = this.#assignment;
+    const { seed, depth } = this.#assignment;
     const draw = createGenerator(seed, number);
-    const first = draw(initial.length);
-    this.#ordinals = [first];
-    const words = Uint32Array.from(initial[first]!);
+    this.#ordinals = [this.#drawOrigin(number, draw)];
+    const words = this.#start(this.#ordinals[0]!);
     for (;;) {
       this.#checkState(words);
       if (this.#failure || this.#ordinals.length >= depth || this.#isStopped) return words;
@@ -219,12 +244,12 @@ export class Walker {
 
   /** Like `#walk`, but leaves choices instead of ordinals (see `WalkGuide`). */
   #guidedWalk(number: number, { weights, start }: WalkGuide): Uint32Array {
-    const { initial, seed, depth, views } = this.#assignment;
+    const { seed, depth, views } = this.#assignment;
     const draw = createGenerator(seed, number);
     const speeds = Array.from({ length: views!.ownerCount }, () => processWeights[draw(processWeights.length)]!);
-    const choices = start ? start.choices.slice() : [draw(initial.length)];
+    const choices = start ? start.choices.slice() : [this.#drawOrigin(number, draw)];
     this.#ordinals = choices;
-    const words = (start?.words ?? initial[choices[0]!]!).slice();
+    const words = this.#start(choices[0]!, start?.words);
     const end = start ? Math.min(depth, choices.length + continuedSteps) : depth;
     this.#checkState(words);
     this.#views!.start();
@@ -269,10 +294,10 @@ export class Walker {
 
   /** Converts the choices of a guided walk to indices among all steps of each state. */
   #ordinalsOf([first = 0, ...choices]: readonly number[]): readonly number[] {
-    const { initial, assembly } = this.#assignment;
-    const words = initial[first]!.slice();
+    const { assembly } = this.#assignment;
+    const words = this.#start(first);
     const ordinals = choices.map((choice) => {
-      this.#probe.load(words);
+      this.#load(words);
       this.#expand(this.#probe.expand);
       const ordinal = this.#actions.indexOf(choice % assembly.actionCount) + Math.floor(choice / assembly.actionCount);
       this.#copySuccessor(ordinal, words);
@@ -308,7 +333,7 @@ export class Walker {
 
   /** Loads a state and checks its properties. */
   #checkState(words: Uint32Array): void {
-    this.#probe.load(words);
+    this.#load(words);
     for (const position of this.#stateProperties) {
       // A `reachable` property is not evaluated again once it has been reached.
       if (!this.#reached.has(position)) this.#probe.properties.get(position)?.();

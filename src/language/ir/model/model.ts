@@ -15,6 +15,7 @@ import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
 import type { Action, Binder, Citation, Local, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
+import type { Sampling } from "./sampling.ts";
 import type { ProcessKind, Type } from "./types.ts";
 
 export type * from "./behaviours.ts";
@@ -45,6 +46,8 @@ export interface Model {
   /** The parameters in declaration order, with their values in this configuration. */
   readonly parameters: readonly Parameter[];
   readonly widening?: Widening;
+  /** Set for random walks and their traces. The evaluators then find only some of the steps of a state. */
+  readonly sampling?: Sampling;
   /** Whether only the interpreter's stack limits recursion. Set for models that follow real runs. */
   readonly allowsDeepRecursion?: boolean;
   readonly processes: readonly ProcessKind[];
