@@ -4,12 +4,12 @@ import { runScenario } from "../../../../src/checker/counterexample/index.ts";
 import { dispatches } from "../../../../src/checker/counterexample/text/label.ts";
 import type { State } from "../../../../src/checker/interpreter/index.ts";
 import { validateCode } from "../../../../src/conformance/compare/index.ts";
-import { checkLog } from "../../conformance/logs/logs.ts";
-import { diagnose, modelOf } from "../../language/ir/program.ts";
-import { compare } from "../engine/differential.ts";
-import { allSymmetry } from "../engine/symmetry/behaviours.ts";
-import { check, summary } from "../search/liveness/check.ts";
-import { machineOf } from "./spec.ts";
+import { compare } from "../../../unit/checker/engine/differential.ts";
+import { allSymmetry } from "../../../unit/checker/engine/symmetry/behaviours.ts";
+import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
+import { check, summary } from "../../../unit/checker/search/liveness/check.ts";
+import { checkLog } from "../../../unit/conformance/logs/logs.ts";
+import { diagnose, modelOf } from "../../../unit/language/ir/program.ts";
 
 /** The client asks twice. `got` records which of its requests were answered, and `served` which took effect. */
 const calls = (network: string, faults: string, isByHand = false) => {

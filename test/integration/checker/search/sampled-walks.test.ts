@@ -7,9 +7,9 @@ import { assembleProbe, layOut, openProbe } from "../../../../src/checker/engine
 import { createMachine, type State, type Step } from "../../../../src/checker/interpreter/index.ts";
 import { randomsOf } from "../../../../src/checker/search/walks/randoms.ts";
 import { maxEnumeratedRange, withSampling } from "../../../../src/language/ir/index.ts";
-import { createFakeHost } from "../../apps/cli/fake-host.ts";
-import { modelOf } from "../../language/ir/program.ts";
-import { usualRequest } from "./liveness/check.ts";
+import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
+import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";
+import { modelOf } from "../../../unit/language/ir/program.ts";
 
 /** An order of some total, which `action` may pay. */
 const order = (action: string, max = 10_000_000, ending = "invariant Unpaid: not isPaid") => `model Order
