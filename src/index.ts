@@ -39,6 +39,7 @@ export type { LogEvent, Mapping, ModelEvent } from "./conformance/logs/index.ts"
 export {
   type Ask,
   type Call,
+  type Capacity,
   type Client,
   type Command,
   type CommandClient,

@@ -974,6 +974,30 @@ export interface Call {
   readonly steps: readonly Step[];
   readonly after: any;
 }
+/**
+ * The data that a protocol transfers in one message, such as a history or a snapshot. A cluster measures it after each
+ * step, and discards the step of a client's request if that would make it too large.
+ *
+ * @example
+ * const capacity: Capacity = { data: ({ history }) => ({ "the history": history }), timeouts: ["election"] };
+ */
+export interface Capacity {
+  /**
+   * The contents of each such message, under the name that warnings use, or `undefined` if this node has none. Return
+   * parts of the state rather than copies, because only what has changed is measured again.
+   */
+  data(state: any, me: NodeContext): {
+    readonly [name: string]: unknown;
+  } | undefined;
+  /** For a node that accepts requests whose data other nodes hold: what it has accepted, but they may not have yet. */
+  backlog?(state: any, me: NodeContext): unknown;
+  /** Whether a request may grow the data to 1.5 times the limit, such as a read that goes through the log. */
+  mayUseReserve?(request: any, state: any): boolean;
+  /** The `waits` that must outlast a transfer. Each gets 250 ms longer for every MiB of data after the first. */
+  readonly timeouts?: readonly string[];
+  /** How to shrink the data, for the warning and the refusal: "delete keys". */
+  readonly remedy?: string;
+}
 /** The client that runs a {@link Workload}. */
 export interface Client {
   /** The client's name. It changes after an operation whose outcome is unknown. */
@@ -1463,6 +1487,8 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
   readonly tunable?: readonly string[];
   /** The version of the stored fields' layout (default: 1). A node refuses data that a later version has written to. */
   readonly dataVersion?: number;
+  /** The data that must fit in one message. A cluster refuses requests that would grow it beyond `--max-data`. */
+  readonly capacity?: Capacity;
   /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: {
     encode(value: unknown): Uint8Array;

@@ -148,6 +148,9 @@ export default {
   // Raise this when earlier code would misread the stored fields.
   // dataVersion: 1,
 
+  // The data that must fit in one message, such as a history. A cluster refuses requests that would make it too large.
+  // capacity: { data: (state) => ({ "the state": state }) },
+
   // How a cluster encodes messages and stored data. The default is JSON.
   // encoding: {
   //   encode: (value) => new TextEncoder().encode(JSON.stringify(value)),

@@ -104,6 +104,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "node:",
   ],
   "conformance/cluster": [
+    "base/options",
     "base/source",
     "base/log",
     "language/ir",

@@ -16,6 +16,15 @@ const waits: types.ValueType = {
   isValid: (value) => types.isListOf(value, (item) => parseWait(String(item)) !== undefined),
 };
 
+/** The values of `--max-data`, in bytes. */
+export const maxDataRange = { min: 2 ** 14, max: 2 ** 28 };
+
+const dataSize: types.ValueType = {
+  ...types.bytes,
+  expectedText: "a size from 16KiB to 256MiB, such as `100MiB`",
+  isValid: (value) => typeof value === "number" && value >= maxDataRange.min && value <= maxDataRange.max,
+};
+
 const system = {
   config: shared.config,
   set: shared.set,
@@ -23,6 +32,11 @@ const system = {
   wait: {
     ...shared.repeatable("--wait <name=ms>", "duration of a named timer in milliseconds, e.g. election=150..300"),
     type: waits,
+  },
+  maxData: {
+    flag: "--max-data <size>",
+    type: dataSize,
+    help: "limit for data that a protocol transfers in one message, such as a history (default: 16MiB)",
   },
 };
 

@@ -1,5 +1,5 @@
 /** The option table, from which the library, the command line and MCP take names, validation, help and advice. */
-export { parseWait } from "./cluster-options.ts";
+export { maxDataRange, parseWait } from "./cluster-options.ts";
 export { againValues, flagsFor, type OptionSyntax, optionNamer, valueText } from "./format.ts";
 export { type OptionSpec, optionGroups } from "./option.ts";
 export { type CommandName, type OptionName, type OptionValues, optionsOf, optionTable } from "./table.ts";

@@ -40,6 +40,7 @@ interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzanti
   /** How long to wait for a response, in seconds. */
   readonly answerTimeout?: number;
   readonly wait: readonly string[];
+  readonly maxData?: number;
 }
 
 export const cluster: Subcommand = {
@@ -83,6 +84,10 @@ interface Run {
 
 function connect(run: Run, peers: Parameters<typeof addressesOf>[0]): Promise<ExitCode> | ExitCode {
   const { system, request, context } = run;
+  if (request.maxData !== undefined) {
+    const hint = "pass it to each `node` command";
+    return exitWith({ about: "usage", failure: "`--max-data` cannot change running nodes", hint }, context);
+  }
   const addresses = addressesOf(peers, system.nodes);
   if (isFailure(addresses)) return exitWith(addresses, context);
   const file = request.key ?? (request.data === undefined ? undefined : join(request.data, "key"));
@@ -117,7 +122,11 @@ async function startNodes(run: Run): Promise<ExitCode> {
       key: keyFile,
       traceFolder: request.traceDir,
       model: system.modelToSend(),
-      optionsOf: () => [...system.options, ...request.wait.flatMap((wait) => ["--wait", wait])],
+      optionsOf: () => [
+        ...system.options,
+        ...request.wait.flatMap((wait) => ["--wait", wait]),
+        ...(request.maxData === undefined ? [] : ["--max-data", String(request.maxData)]),
+      ],
       onOutput: (node, line) => context.printLine(context.paint.faint(`${node} ${line}`)),
     };
     const started = await Cluster.start(settings, undefined, shutdown.signal);

@@ -23,6 +23,7 @@ interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"
   readonly key?: string;
   readonly traceFile?: string;
   readonly wait: readonly string[];
+  readonly maxData?: number;
   readonly cut: readonly string[];
   readonly untilInputEnds?: boolean;
   readonly modelIsSent?: boolean;
@@ -74,6 +75,7 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
     dieAfter,
     cut: request.cut,
     waits,
+    maxData: request.maxData,
     printLine: log,
   };
   // Install the signal handlers first: the parent may stop the node as soon as it listens.

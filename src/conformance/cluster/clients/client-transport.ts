@@ -10,13 +10,20 @@ import type { RequestProgress } from "../node/request-tracker.ts";
 import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
+import type { NoEffectNotice } from "./attempts.ts";
 import { type ConnectionSettings, NodeLinks } from "./node-links.ts";
 
 /**
  * What a client receives: a message from a node, a confirmation of its request, or the reason why the request was
  * rejected.
  */
-type NodeAnswer = NodeMessage | Confirmation | { readonly problem: string } | OversizedNotice;
+type NodeAnswer =
+  | NodeMessage
+  | Confirmation
+  | { readonly problem: string }
+  | OversizedNotice
+  | NoEffectNotice
+  | { readonly warning: string };
 /** Takes the place of a message that is too large to send. */
 type OversizedNotice = { readonly oversized: string; readonly type: string };
 /** A node's confirmation of a request. Nodes of earlier releases send only `taken`. */
@@ -35,6 +42,8 @@ export interface ClientTransportSettings {
   traceOf(name: string): NodeTrace | undefined;
   /** Receives every incoming message, for any client. */
   hear(outgoing: Outgoing): void;
+  /** Receives the notices about requests that were sent with an `attempt`. */
+  noEffect?(client: string, node: string, notice: NoEffectNotice): void;
   /** Receives every request that is handed to the network. */
   sent?(outgoing: Outgoing): void;
   /** Milliseconds. A node has at least this long to confirm a request. */
@@ -78,9 +87,9 @@ export class ClientTransport {
 
   /**
    * Returns whether the request was handed to the network; if not, nothing has happened. With an `id`, the node reports
-   * the request's progress.
+   * the request's progress. With an `attempt`, a node that limits its data says if the request had no effect.
    */
-  send({ to, message }: Outgoing, id?: number): boolean {
+  send({ to, message }: Outgoing, { id, attempt }: { readonly id?: number; readonly attempt?: number } = {}): boolean {
     const { system, traceOf } = this.#settings;
     const client = message.from;
     const node = system.nodeCalled(to)?.me.name ?? to;
@@ -95,6 +104,7 @@ export class ClientTransport {
       message: system.codec.send(message),
       ...clock,
       ...(id === undefined ? {} : { confirm: true, id }),
+      ...(system.capacity ? { attempt } : {}),
     });
   }
 
@@ -124,7 +134,7 @@ export class ClientTransport {
       if (progress.timer === undefined) this.#observers.delete(id);
       observe(progress);
     });
-    while (!this.send(outgoing, id)) {
+    while (!this.send(outgoing, { id })) {
       if (performance.now() > end || !this.links.living.includes(node)) return "the node is not reachable";
       this.seek(to);
       await pause();
@@ -151,6 +161,8 @@ export class ClientTransport {
       if ("taken" in answer) this.#observers.get(answer.id ?? this.#waiting.get(client)?.id ?? 0)?.(answer);
       else if ("problem" in answer) this.#refuse(client, from, answer.problem);
       else if ("oversized" in answer) this.#noteOversized(from, answer);
+      else if ("attempt" in answer) this.#settings.noEffect?.(client, from, answer);
+      else if ("warning" in answer) this.#noteWarning(from, answer.warning);
       else this.#receive(client, from, answer);
     });
   }
@@ -163,6 +175,11 @@ export class ClientTransport {
     const wait = this.#waiting.get(client);
     if (wait) wait.refuse(problem);
     else this.#settings.reach.printLine?.(`${node} rejected a request from ${client}: ${problem}`);
+  }
+
+  #noteWarning(node: string, warning: string): void {
+    const { reach } = this.#settings;
+    if (!reach.isRunning) reach.printLine?.(`${node} ${warning}`);
   }
 
   #noteOversized(node: string, { type, oversized }: OversizedNotice): void {

@@ -1,4 +1,5 @@
 /** Generates load: many concurrent clients, each performing random operations one at a time. */
+import { RefusedError } from "./attempts.ts";
 import type { LoadArguments } from "./load-arguments.ts";
 import type { Worker } from "./worker.ts";
 
@@ -10,6 +11,10 @@ export interface LoadResult {
   readonly unknown: number;
   /** For each operation that the workload ended with `client.fail`, its reason. */
   readonly failures: readonly string[];
+  /** Operations that a node refused, and that had no effect. */
+  readonly refused: number;
+  /** The last refusal, in words. */
+  readonly refusal: string | undefined;
   /** Operations that the workload skipped. */
   readonly passed: number;
   /** Operations that were never started. */
@@ -35,6 +40,8 @@ export async function runLoad(
   addWorker: () => Worker | undefined,
 ): Promise<LoadResult> {
   let [left, done, unknown, skipped, isUnresponsive] = [operations, 0, 0, 0, false];
+  let refused = 0;
+  let refusal: string | undefined;
   const latencies: number[] = [];
   const failures: string[] = [];
   const work = async (first: Worker) => {
@@ -43,7 +50,13 @@ export async function runLoad(
       left--;
       const before = done;
       const from = performance.now();
-      if ((await worker.perform(undefined, shape)) !== undefined) done = latencies.push(performance.now() - from);
+      const result = await worker.perform(undefined, shape).catch((problem: unknown) => {
+        if (!(problem instanceof RefusedError)) throw problem;
+        [refusal] = problem.lines;
+        return problem.isDefinite ? problem : undefined;
+      });
+      if (result instanceof RefusedError) refused++;
+      else if (result !== undefined) done = latencies.push(performance.now() - from);
       else if (worker.isRetired) {
         if (worker.failure === undefined) unknown++;
         else failures.push(worker.failure);
@@ -63,5 +76,5 @@ export async function runLoad(
     ),
   );
   for (const end of ends) if (end.status === "rejected") throw end.reason;
-  return { done, latencies, unknown, failures, passed: skipped, left, isUnresponsive };
+  return { done, latencies, unknown, failures, refused, refusal, passed: skipped, left, isUnresponsive };
 }

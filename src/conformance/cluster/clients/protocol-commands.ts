@@ -5,6 +5,7 @@ import type { Ask, Command, CommandClient, CommandRun } from "../../protocol/def
 import { canonicalText, ImplementationError, type WorkloadContext } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
+import { RefusedError } from "./attempts.ts";
 import { readDataBytes, readDataFile } from "./data-file.ts";
 import type { FailedRequest, Feedback } from "./shell.ts";
 import type { Worker } from "./worker.ts";
@@ -27,6 +28,13 @@ class CommandEnd extends Error {
 }
 
 const noAnswer: Feedback = { lines: ["no answer: the command may or may not have taken effect"], unknown: true };
+
+/** Describes a refusal, or an error in a workload or a command. Returns undefined for an internal error. */
+export function feedbackOf(problem: unknown): Feedback | undefined {
+  if (problem instanceof RefusedError) return { lines: problem.lines, unknown: true };
+  if (problem instanceof ImplementationError) return { lines: [problem.message, ...problem.details], unknown: true };
+  return undefined;
+}
 
 /** Whether a command's `usage` allows this many arguments. `[X]` is optional, and `X...` may repeat. */
 export function acceptsCount({ usage }: Command, count: number): boolean {
@@ -72,10 +80,11 @@ export class ProtocolCommands {
         .runCommand((context) => this.#drive(call, this.#clientOf(call, context, worker, detach), worker))
         .then(
           (feedback) => end(feedback as Feedback),
-          (problem) =>
-            problem instanceof ImplementationError
-              ? end({ lines: [problem.message, ...problem.details], unknown: true })
-              : reject(problem),
+          (problem) => {
+            const feedback = feedbackOf(problem);
+            if (feedback) end(feedback);
+            else reject(problem);
+          },
         );
     });
   }

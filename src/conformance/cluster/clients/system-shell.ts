@@ -5,14 +5,10 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
-import {
-  ImplementationError,
-  type ObjectOperation,
-  type Outgoing,
-  type TypedData,
-} from "../../protocol/runtime/index.ts";
+import type { ObjectOperation, Outgoing, TypedData } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
+import type { NoEffectNotice } from "./attempts.ts";
 import { ClientNames } from "./client-names.ts";
 import { ClientTransport } from "./client-transport.ts";
 import { describeLatencies, runLoad } from "./load.ts";
@@ -21,7 +17,7 @@ import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { OutputVerifier } from "./output-verifier.ts";
-import { acceptsCount, type CommandCall, type OutputCheck, ProtocolCommands } from "./protocol-commands.ts";
+import { acceptsCount, type CommandCall, feedbackOf, type OutputCheck, ProtocolCommands } from "./protocol-commands.ts";
 import { requestOf } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
@@ -83,7 +79,11 @@ class SystemShell implements Shell {
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
     this.#verifier = protocol.output && new OutputVerifier(protocol, system, settings.isNew ?? false);
     const sent = (outgoing: Outgoing) => this.#verifier?.record("requests", outgoing);
-    this.#transport = new ClientTransport({ system, reach, traceOf, hear, sent, answerTimeout });
+    const noEffect = (client: string, node: string, notice: NoEffectNotice) => {
+      const worker = this.#commandWorkers.find(({ name, isRetired }) => name === client && !isRetired);
+      (worker ?? this.#workers.find(client))?.hearNoEffect(node, notice);
+    };
+    this.#transport = new ClientTransport({ system, reach, traceOf, hear, sent, noEffect, answerTimeout });
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
     this.control = new NodeControl(
       this.#transport.links,
@@ -241,23 +241,27 @@ class SystemShell implements Shell {
     if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
     const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
-    const { done, latencies, unknown, failures, passed, left, isUnresponsive } = await runLoad(load, workers, () =>
-      this.#workers.add(),
+    const { done, latencies, unknown, failures, refused, refusal, passed, left, isUnresponsive } = await runLoad(
+      load,
+      workers,
+      () => this.#workers.add(),
     );
     const seconds = (performance.now() - from) / 1000;
     const stall = unknown === 0 && failures.length > 0 ? "operations fail" : "the nodes stopped answering";
     const why = isUnresponsive ? stall : `no client is left: ${this.#names.shortageHint}`;
     const rest = left === 0 ? "" : `, ${left} not started because ${why}`;
     const failed = failures.length === 0 ? "" : `, ${failures.length} failed`;
-    const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
+    const skipped = passed === 0 ? "" : `, ${passed} skipped by the workload`;
+    const others = `${refused === 0 ? "" : `, ${refused} refused`}${skipped}`;
     const rate = Math.round(done / seconds);
     return {
       lines: [
         `${done} done, ${unknown} unknown${failed}${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`,
         ...(done > 0 ? [describeLatencies(latencies)] : []),
+        ...(refusal ? [refusal] : []),
         ...[...new Set(failures)].slice(0, maxReasons),
       ],
-      unknown: unknown > 0 || failures.length > 0 || left > 0 || done === 0,
+      unknown: unknown > 0 || failures.length > 0 || refused > 0 || left > 0 || done === 0,
     };
   }
 
@@ -306,13 +310,14 @@ class SystemShell implements Shell {
     this.#settings.printLine?.([`${from}:`, type, ...fieldTexts, ...receiver].join(" "));
   }
 
-  /** Reports errors in the workload as ordinary feedback. */
+  /** Reports refusals and errors in the workload as ordinary feedback. */
   async #guarded(work: () => Promise<Feedback>): Promise<Feedback> {
     try {
       return await work();
     } catch (problem) {
-      if (!(problem instanceof ImplementationError)) throw problem;
-      return { lines: [problem.message, ...problem.details], unknown: true };
+      const feedback = feedbackOf(problem);
+      if (!feedback) throw problem;
+      return feedback;
     }
   }
 }

@@ -11,6 +11,7 @@ import {
   type Outgoing,
   WorkloadClient,
 } from "../../protocol/runtime/index.ts";
+import { Attempts, type NoEffectNotice } from "./attempts.ts";
 import type { ClientTransport } from "./client-transport.ts";
 
 /**
@@ -34,6 +35,7 @@ export class Worker {
   #wanted: ObjectOperation | undefined;
   #shape: DataShape | undefined;
   readonly #transport: ClientTransport;
+  readonly #attempts = new Attempts();
   readonly #log: (line: OperationLine) => void;
   #timeoutTimer: NodeJS.Timeout | undefined;
   #retryTimer: NodeJS.Timeout | undefined;
@@ -66,7 +68,7 @@ export class Worker {
 
   /**
    * Performs the given operation, or a random one. Resolves with the result, or with undefined if there is none because
-   * the outcome is unknown or the operation was skipped.
+   * the outcome is unknown or the operation was skipped. Rejects with a `RefusedError` if a node refuses it.
    */
   perform(wanted?: ObjectOperation, shape?: DataShape): Promise<Json | undefined> {
     this.#wanted = wanted;
@@ -85,8 +87,7 @@ export class Worker {
 
   /** Abandons what it is doing, and retires. */
   cancel(): void {
-    clearTimeout(this.#timeoutTimer);
-    clearTimeout(this.#retryTimer);
+    this.#stopTimers();
     this.isRetired = true;
   }
 
@@ -94,12 +95,28 @@ export class Worker {
     return new Promise((resolve, reject) => {
       this.#finish = resolve;
       this.#fail = reject;
+      this.#attempts.beginOperation();
       this.#act(begin);
     });
   }
 
   hear(outgoing: Outgoing): void {
     this.#act(() => this.#client.receive(outgoing));
+  }
+
+  hearNoEffect(node: string, notice: NoEffectNotice): void {
+    const error = this.#client.isBusy && this.#attempts.noteNoEffect(node, notice);
+    if (!error) return;
+    this.#stopTimers();
+    for (const line of this.#client.abandon(error.isDefinite)) this.#log(line);
+    this.isRetired ||= !error.isDefinite;
+    this.#fail(error);
+  }
+
+  #stopTimers(): void {
+    clearTimeout(this.#timeoutTimer);
+    clearTimeout(this.#retryTimer);
+    this.#timeoutTimer = undefined;
   }
 
   #act(move: () => ClientAction | undefined): void {
@@ -117,7 +134,8 @@ export class Worker {
    * started is still being connected.
    */
   #deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
-    const isSent = this.#transport.send(ask);
+    const isSent = this.#transport.send(ask, { attempt: this.#attempts.next });
+    if (isSent) this.#attempts.noteSent(ask.message);
     const isComing = !isSent && tries < maxTries && this.#transport.seek(ask.to);
     if (!isComing) this.#wait(within);
     if (!isSent) this.#retryTimer = setTimeout(() => this.#deliver(ask, within, tries + 1), retryInterval);
@@ -132,17 +150,18 @@ export class Worker {
 
   #execute({ historyLines, ask, within, returned, failure }: ClientAction): void {
     this.failure = failure;
-    clearTimeout(this.#timeoutTimer);
-    clearTimeout(this.#retryTimer);
-    this.#timeoutTimer = undefined;
+    this.#stopTimers();
     const problem = ask && this.#transport.validate(ask);
     if (problem !== undefined)
       throw new ImplementationError(`${this.#client.subject} sent ${ask?.to} an invalid request: ${problem}`);
-    for (const line of historyLines) this.#log(line);
     this.isRetired ||= historyLines.some(({ operation }) => operation === "info");
+    // The client has given up, perhaps because a node kept refusing its request.
+    const error = within === undefined && this.isRetired ? this.#attempts.error : undefined;
+    for (const line of historyLines) this.#log(error?.isDefinite ? { ...line, operation: "fail" } : line);
+    if (error) this.#fail(error);
     if (ask) this.#deliver(ask, within);
     else this.#wait(within);
-    if (within === undefined)
+    if (within === undefined && !error)
       this.#finish(returned ?? historyLines.find(({ operation }) => operation === "ok")?.result);
   }
 }

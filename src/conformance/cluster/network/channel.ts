@@ -8,7 +8,7 @@ import type { Json } from "../../../base/log/index.ts";
 import { FrameReader, FrameWriter } from "./frames.ts";
 import { handshake, type Role } from "./handshake.ts";
 
-/** The maximum size of one value in bytes: during the greeting, to or from a client, and between nodes. */
+/** The maximum size of one value in bytes: during the greeting, to or from a client, and by default between nodes. */
 export const maxValueSize = { greeting: 16 * 1024, client: 256 * 1024, peer: 64 * 1024 * 1024 };
 
 /** Called instead of sending a value that is too large. `reason` states its size and the limit. */

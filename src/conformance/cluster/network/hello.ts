@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import type { Identity } from "../disk/node-log.ts";
-import { either, list, literal, record, text } from "../outside/shape.ts";
+import { either, list, literal, natural, optional, record, text } from "../outside/shape.ts";
 
 export interface PeerHello {
   readonly protocol: string;
@@ -24,7 +24,7 @@ const helloShape = either(
   record({ protocol: text, nodes: list(text), from: text, to: text }),
   record({ protocol: text, client: literal(true) }),
 );
-export const welcomeShape = either(record({ welcome: text }), record({ refused: text }));
+export const welcomeShape = either(record({ welcome: text, size: optional(natural) }), record({ refused: text }));
 
 export type Greeted = { readonly kind: "peer"; readonly name: string } | { readonly kind: "client" };
 

@@ -10,8 +10,8 @@ import { Channel, flushChannels, maxValueSize, type OnOversized } from "./channe
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
 
 export interface LinkEvents {
-  /** Called when the remote node has accepted the connection. */
-  up?(): void;
+  /** Called when the remote node has accepted the connection, with the size of its data if it reports one. */
+  up?(size: number | undefined): void;
   down?(): void;
   /** Called with the reason for a failed handshake. Consecutive failures with the same reason are reported once. */
   refused?(reason: string): void;
@@ -39,6 +39,7 @@ export class Link {
   readonly #key: Uint8Array;
   readonly #hello: PeerHello | ClientHello;
   readonly #events: LinkEvents;
+  readonly #maxFrameSize: number;
   #channel: Channel | undefined;
   #retry: NodeJS.Timeout | undefined;
   #delay = backoff.first;
@@ -46,7 +47,14 @@ export class Link {
   #closed = false;
   #lastRefusal: string | undefined;
 
-  constructor(address: Address, key: Uint8Array, hello: PeerHello | ClientHello, events: LinkEvents) {
+  constructor(
+    address: Address,
+    key: Uint8Array,
+    hello: PeerHello | ClientHello,
+    events: LinkEvents,
+    maxFrameSize: number = "client" in hello ? maxValueSize.client : maxValueSize.peer,
+  ) {
+    this.#maxFrameSize = maxFrameSize;
     this.#address = address;
     this.#key = key;
     this.#hello = hello;
@@ -65,8 +73,7 @@ export class Link {
 
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown, onOversized?: OnOversized): boolean {
-    const maxFrameSize = "client" in this.#hello ? maxValueSize.client : maxValueSize.peer;
-    return this.#open && this.#channel?.send(frame, maxFrameSize, maxWaiting, onOversized) === true;
+    return this.#open && this.#channel?.send(frame, this.#maxFrameSize, maxWaiting, onOversized) === true;
   }
 
   /** Reconnects immediately if a retry is pending. */
@@ -115,7 +122,7 @@ export class Link {
     this.#open = true;
     this.#delay = backoff.first;
     this.#lastRefusal = undefined;
-    this.#events.up?.();
+    this.#events.up?.(answer.size);
   }
 
   #refuse(channel: Channel, reason: string): void {

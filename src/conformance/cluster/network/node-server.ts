@@ -27,6 +27,8 @@ export interface ConnectionHandlers {
   lost?(peer: string): void;
   /** Whether to close a peer's connection without an answer, as if the network were cut. */
   isCut?(peer: string): boolean;
+  /** The size of the node's data, which it reports to a peer that connects. */
+  size?(): number | undefined;
   printLine(text: string): void;
 }
 
@@ -36,8 +38,17 @@ export interface Quotas extends Timeouts {
   readonly clients: number;
   /** The maximum bytes of answers that a client has not read. */
   readonly waiting: number;
+  /** The maximum bytes of a peer's message (default: `maxValueSize.peer`). */
+  readonly message?: number;
 }
 const defaultQuotas: Quotas = { ...timeouts, strangers: 64, clients: 256, waiting: 1024 * 1024 };
+
+/** The quotas for this size of a peer's message. A size above the default gets more time to arrive. */
+export const quotasFor = (message: number): Quotas => ({
+  ...defaultQuotas,
+  message,
+  value: timeouts.value * Math.max(1, message / maxValueSize.peer),
+});
 
 export class NodeServer {
   readonly #identity: Identity;
@@ -140,8 +151,13 @@ export class NodeServer {
       this.#peers.get(caller.name)?.destroy();
       this.#peers.set(caller.name, socket);
     }
-    channel.welcome(maxValueSize[caller.kind]);
-    channel.send({ welcome: this.#identity.node }, maxValueSize.greeting, this.#limits.waiting);
+    const { message = maxValueSize.peer } = this.#limits;
+    channel.welcome(caller.kind === "peer" ? message : maxValueSize.client);
+    channel.send(
+      { welcome: this.#identity.node, size: this.#handlers.size?.() },
+      maxValueSize.greeting,
+      this.#limits.waiting,
+    );
     if (caller.kind === "client") this.#handlers.connected?.(answer);
     return caller;
   }

@@ -14,6 +14,10 @@ export interface ReceivedInput {
   readonly confirm?: boolean | undefined;
   /** With an id, the client also gets the request's later progress. */
   readonly id?: number | undefined;
+  /** With this number, the client is told if the request had no effect. */
+  readonly attempt?: number | undefined;
+  /** From a peer: the size of its data, if the protocol has a `capacity`. */
+  readonly size?: number | undefined;
 }
 
 /** The maximum length of a client name. */
@@ -26,6 +30,8 @@ const envelopeOf = (processes: readonly string[]) =>
     clock: optional(fields(processes, natural)),
     confirm: optional(truth),
     id: optional(natural),
+    attempt: optional(natural),
+    size: optional(natural),
   });
 
 export class InputValidator {
@@ -76,6 +82,8 @@ export class InputValidator {
       clock: found?.clock,
       confirm: found?.confirm,
       id: found?.id,
+      attempt: found?.attempt,
+      size: found?.size,
     };
   }
 }

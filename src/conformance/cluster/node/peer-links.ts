@@ -15,6 +15,8 @@ export interface PeerLinkSettings {
   /** The shared key that peers and clients need in order to connect. */
   readonly key: Uint8Array;
   readonly addresses: ReadonlyMap<string, Address>;
+  /** In bytes. */
+  readonly maxMessageSize: number;
   /** The peers from which the node is cut when it starts. */
   readonly cut?: readonly string[] | undefined;
   /** Receives status lines for the user. */
@@ -22,6 +24,8 @@ export interface PeerLinkSettings {
 }
 
 export interface PeerEvents {
+  /** A peer has accepted a connection, and may have reported the size of its data. */
+  reached(peer: string, size: number | undefined): void;
   lost(peer: string): void;
   /** Delivers the model's notice of a connection reset. */
   notice(input: TypedData): void;
@@ -108,19 +112,20 @@ export class PeerLinks {
   }
 
   #connect(peer: string): void {
-    const { identity, key, addresses, printLine } = this.#settings;
+    const { identity, key, addresses, maxMessageSize, printLine } = this.#settings;
     const { protocol, nodes, node } = identity;
     const address = addresses.get(peer);
     if (!address) return;
     const events = {
-      up: () => {
+      up: (size: number | undefined) => {
+        this.#events.reached(peer, size);
         printLine(`is connected to ${peer}`);
         this.#resets.get(peer)?.opened(this.#links.get(peer)!);
       },
       down: () => this.#reportLoss(peer),
       refused: (reason: string) => printLine(`was rejected by ${peer}: ${reason}`),
     };
-    this.#links.set(peer, new Link(address, key, { protocol, nodes, from: node, to: peer }, events));
+    this.#links.set(peer, new Link(address, key, { protocol, nodes, from: node, to: peer }, events, maxMessageSize));
   }
 
   #reportLoss(peer: string): void {

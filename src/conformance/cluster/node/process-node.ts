@@ -9,6 +9,8 @@ import {
   LostStateError,
   type NodeBackend,
   type Outgoing,
+  partsOfStep,
+  type StepCall,
   type StorePart,
   type Timer,
   type TraceNote,
@@ -18,12 +20,13 @@ import {
 } from "../../protocol/runtime/index.ts";
 import type { DurableLine, NodeLog, Start } from "../disk/node-log.ts";
 import { flushChannels } from "../network/channel.ts";
-import { type Answer, NodeServer } from "../network/node-server.ts";
+import { type Answer, type ConnectionHandlers, NodeServer, quotasFor } from "../network/node-server.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
 import { ClientRegistry } from "./client-registry.ts";
 import { type ControlRequest, controlShape, type NodeReport, StateSnapshot, statusOf } from "./control.ts";
 import type { CrashPoint } from "./crash-point.ts";
+import { DataLimit, type Refusal } from "./data-limit.ts";
 import { DurableData, type Written } from "./durable-data.ts";
 import { GroupCommit } from "./group-commit.ts";
 import { InputValidator, type ReceivedInput } from "./input-validator.ts";
@@ -38,8 +41,11 @@ export interface NodeResources extends PeerLinkSettings {
   readonly trace: NodeTraces | undefined;
   readonly start: Start;
   readonly waits: { readonly [name: string]: Wait };
+  readonly maxData: number;
   readonly crashPoint: CrashPoint;
 }
+
+const peerHint = "restart every node with a larger `--max-data`, and with a longer `--wait` if they then time out";
 
 export class ProcessNode implements NodeBackend {
   /** Resolves when the node has stopped, with the failure that stopped it, if any. Rejects on an internal error. */
@@ -50,6 +56,10 @@ export class ProcessNode implements NodeBackend {
   readonly #live: LiveNode;
   readonly #validator: InputValidator;
   readonly #data: DurableData;
+  /** Absent if the protocol has no `capacity`, or the node is Byzantine. */
+  readonly #limit: DataLimit | undefined;
+  /** The last warning of `#limit` that each client connection has received. */
+  readonly #warned = new WeakMap<Answer, string>();
   readonly #timers: Timers;
   /** The input to deliver when a timer fires, by timer key. */
   readonly #timerInputs = new Map<string, TypedData>();
@@ -67,13 +77,17 @@ export class ProcessNode implements NodeBackend {
 
   /** Throws an `ImplementationError` if the log cannot be decoded. */
   constructor(resources: NodeResources) {
-    const { own, identity, key, system, log, trace, printLine } = resources;
+    const { own, identity, key, system, log, trace, maxData, printLine } = resources;
     this.#resources = resources;
     this.#name = own.me.name;
     this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
     this.#validator = new InputValidator(system, own);
     this.#data = new DurableData(log, system.codec, system.dataVersion);
+    const capacity = own.names.parts.length > 0 ? system.capacity : undefined;
+    const hasRestarted = log.starts.length > 0;
+    this.#limit = capacity && new DataLimit({ capacity, me: own.me, maxData, hasRestarted, printLine });
     this.#links = new PeerLinks(resources, {
+      reached: (peer, size) => this.#limit?.notePeer(peer, size),
       lost: (peer) => this.#reportFailure(peer),
       notice: (input) => this.#take({ input }, true),
     });
@@ -94,7 +108,7 @@ export class ProcessNode implements NodeBackend {
       this.#timerInputs.delete(key);
       if (input) this.#requests.runTimer(key, () => this.#take({ input }, false));
     });
-    this.#entrance = new NodeServer(identity, key, {
+    const handlers: ConnectionHandlers = {
       message: (from, value) => this.#onPeerMessage(from, value),
       request: (value, answer) => {
         const asked = controlShape(value);
@@ -112,8 +126,10 @@ export class ProcessNode implements NodeBackend {
       disconnected: (answer) => this.#clients.removeConnection(answer),
       lost: (peer) => this.#reportFailure(peer),
       isCut: this.#links.isCut,
+      size: () => this.#limit?.size,
       printLine,
-    });
+    };
+    this.#entrance = new NodeServer(identity, key, handlers, quotasFor(resources.maxMessageSize));
   }
 
   /** Whether this is the first start since `wipe` erased the node's data. */
@@ -137,7 +153,9 @@ export class ProcessNode implements NodeBackend {
       this.#hasBegun = true;
       // To the model, a wiped node restarts with its old data, and then takes a step that changes every variable.
       if (isWiped) for (const { process } of own.names.parts) this.note({ fault: "restart", node: process });
-      this.#live.apply({ ...this.#live.computeStep({ type, from: this.#name }), isAfterWipe: isWiped });
+      const call = this.#live.computeStep({ type, from: this.#name });
+      this.#limit?.follow(call);
+      this.#live.apply({ ...call, isAfterWipe: isWiped });
       this.#batch.commit();
       return undefined;
     } catch (problem) {
@@ -190,20 +208,48 @@ export class ProcessNode implements NodeBackend {
     if (this.#links.handleReset(from, value)) return true;
     const received = this.#validator.message(value, from);
     if (typeof received === "string") this.#reportOnce(`rejects a message from ${from}: ${received}`);
-    else this.#take(received, true);
+    else {
+      if (from !== this.#name) this.#limit?.notePeer(from, received.size);
+      this.#take(received, true);
+    }
     return typeof received !== "string";
   }
 
   #onClientRequest(received: ReceivedInput, answer: Answer): void {
     const { input, confirm, id } = received;
     this.#clients.remember(input.from, answer);
-    const step = () => this.#take(received, this.#resources.system.outside.isMessage(input.type));
+    const isMessage = this.#resources.system.outside.isMessage(input.type);
+    const step = () => this.#take(received, isMessage, (call) => this.#admit(call, received, answer));
     const report = (progress: object) => {
       if (confirm && !this.#stopped)
         this.#batch.send(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
     };
     if (id !== undefined) this.#requests.runRequest(report, step);
     else report({ problem: step() });
+  }
+
+  /** Checks the step of a client's request against the data limit, and tells the client what it needs to know. */
+  #admit(call: StepCall, { input, attempt }: ReceivedInput, answer: Answer): Refusal | undefined {
+    const limit = this.#limit;
+    const refusal = limit?.admit(call);
+    if (attempt === undefined) return refusal;
+    const tell = (notice: object) => this.#batch.send(() => answer({ client: input.from, answer: notice }));
+    const warning = limit?.warning;
+    if (warning !== undefined && this.#warned.get(answer) !== warning) {
+      this.#warned.set(answer, warning);
+      tell({ warning });
+    }
+    if (refusal || this.#onlyAnswers(call)) tell({ attempt, refusal });
+    return refusal;
+  }
+
+  /** Whether the only effects of a call are messages to clients, as in a redirect. */
+  #onlyAnswers({ before, after, steps }: StepCall): boolean {
+    if (after !== before) return false;
+    const isNode = (name: unknown) => this.#resources.system.nodeCalled(String(name)) !== undefined;
+    return steps
+      .flatMap((step) => partsOfStep(step, this.#name))
+      .every((part) => part.kind === "state" || (part.kind === "send" && ![part.message.to].flat().some(isNode)));
   }
 
   #onControl(client: string, { control, peers, offset = 0 }: ControlRequest, answer: Answer): void {
@@ -232,11 +278,12 @@ export class ProcessNode implements NodeBackend {
 
   /**
    * Delivers an input to the code. Inputs are ignored until the node has started. Returns the error message if the code
-   * threw.
+   * threw, or the reason if `admit` has refused the step.
    */
   #take(
     { input, clock }: ReceivedInput | { readonly input: TypedData; readonly clock?: VectorClock },
     isMessage: boolean,
+    admit?: (call: StepCall) => Refusal | undefined,
   ): string | undefined {
     if (this.#stopped || !this.#hasBegun) return undefined;
     // Receiving a message establishes causality, even if it changes nothing.
@@ -244,6 +291,9 @@ export class ProcessNode implements NodeBackend {
     let call: ReturnType<LiveNode["computeStep"]> | undefined;
     try {
       call = this.#live.computeStep(input);
+      const refusal = admit?.(call);
+      if (refusal) return refusal.reason;
+      this.#limit?.follow(call);
       if (call.after !== call.before) this.#requests.noteEffect();
       this.#live.apply(call, isMessage);
     } catch (problem) {
@@ -322,9 +372,13 @@ export class ProcessNode implements NodeBackend {
     if (isPeer && this.#links.dropsMessage(receiver)) return;
     // A node that implements several processes needs to know which one is the receiver.
     const reported = node && node.kinds.length > 1 ? { ...message, to } : message;
-    const packed = { message: system.codec.send(reported), ...(trace ? { clock: trace.clock } : {}) };
+    const packed = {
+      message: system.codec.send(reported),
+      clock: trace?.clock,
+      size: isPeer ? this.#limit?.size : undefined,
+    };
     const onOversized = (reason: string) => {
-      const text = `cannot send \`${message.type}\` to ${to}: ${reason}; send the data in pieces`;
+      const text = `cannot send \`${message.type}\` to ${to}: ${reason}; ${node ? peerHint : "send the data in pieces"}`;
       this.#reportOnce(text, `oversized ${message.type} ${receiver}`);
       if (!node) this.#clients.answer(to, { oversized: text, type: message.type });
     };
@@ -345,7 +399,8 @@ export class ProcessNode implements NodeBackend {
       return;
     }
     this.#timerInputs.set(key, input);
-    const wait = waitOf(after, this.#resources.waits);
+    const declared = waitOf(after, this.#resources.waits);
+    const wait = this.#limit?.extended(after, declared) ?? declared;
     this.#timers.start(key, wait);
     this.#requests.noteTimer(key, wait[1]);
   }

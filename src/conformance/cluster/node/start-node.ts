@@ -4,6 +4,7 @@ import { type Identity, logVersion } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { type CrashPoint, dieAfter, never } from "./crash-point.ts";
+import { defaultMaxData, maxMessageSize } from "./data-limit.ts";
 import { writtenShape } from "./durable-data.ts";
 import { type NodeFileOptions, openNodeFiles, tornText } from "./node-files.ts";
 import { ProcessNode } from "./process-node.ts";
@@ -16,6 +17,8 @@ export interface StartSettings extends NodeFileOptions {
   readonly key: Uint8Array;
   /** Timer durations that override those of the protocol. */
   readonly waits: { readonly [name: string]: Wait };
+  /** The limit for the data that the protocol transfers in one message, in bytes. */
+  readonly maxData?: number | undefined;
   /** For tests: kills the process after this many effects and messages. */
   readonly dieAfter?: number | undefined;
   /** The peers from which the node is cut until a shell heals the link. */
@@ -35,8 +38,15 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const { log, trace, start, release } = files;
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
   const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, printLine };
+  const { maxData = defaultMaxData } = settings;
+  const limits = { maxData, maxMessageSize: maxMessageSize(maxData, system.capacity ? nodes.length : 1) };
   try {
-    const running = new ProcessNode({ ...resources, cut: settings.cut, waits: { ...system.waits, ...waits } });
+    const running = new ProcessNode({
+      ...resources,
+      ...limits,
+      cut: settings.cut,
+      waits: { ...system.waits, ...waits },
+    });
     if (running.isWiped) printLine("starts with an empty disk");
     else if (log.starts.length > 0) printLine(`has recovered its stored state${tornText(log.torn)}`);
     running.ended.then(release, release);

@@ -12,7 +12,7 @@ import {
   traceHeaderOf,
   withByzantineImplementation,
 } from "../../compare/index.ts";
-import { clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
+import { type Capacity, clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
 import type { DataParameters } from "../disk/parameters-file.ts";
 import { resetNoticesOf } from "./connection-resets.ts";
@@ -39,6 +39,7 @@ export interface System {
   /** The parameters on which the meaning of stored data may depend. */
   readonly dataParameters: DataParameters;
   readonly dataVersion: number | undefined;
+  readonly capacity: Capacity | undefined;
   readonly waits: { readonly [name: string]: Wait };
   readonly object: ClientObject | undefined;
   readonly codec: Codec;
@@ -106,6 +107,7 @@ export function systemOf(
   return {
     name: model.name,
     dataVersion: protocol.dataVersion,
+    capacity: protocol.capacity,
     dataParameters: Object.fromEntries(fixed.map(({ name, shown }) => [name, shown])),
     mayLose: (type) => !reliableTypes.has(type),
     nodes,

@@ -4,7 +4,7 @@ import { aliasConflict } from "../../../base/options/index.ts";
 import { closest } from "../../../base/source/index.ts";
 import { isRecord } from "../runtime/index.ts";
 import { builtInCommands, type Command } from "./commands.ts";
-import type { Protocol, Search } from "./protocol.ts";
+import type { Capacity, Protocol, Search } from "./protocol.ts";
 import { allSearches } from "./searches.ts";
 
 const isText = (value: unknown) => typeof value === "string";
@@ -95,6 +95,7 @@ export const protocolProperties: { readonly [name in Exclude<keyof Protocol, key
   },
   dataVersion: { isValid: (value) => Number.isSafeInteger(value) && Number(value) > 0, what: "a positive integer" },
   tunable: { isValid: (value) => Array.isArray(value) && value.every(isText), what: "a list of names of parameters" },
+  capacity: { isValid: isRecord, what: "an object with a function `data`" },
   encoding: {
     isValid: (value) => isRecord(value) && isFunction(value.encode) && isFunction(value.decode),
     what: "an object with `encode` and `decode`",
@@ -107,6 +108,14 @@ const searchProperties: { readonly [name in Exclude<keyof Search, keyof typeof a
   within: { isValid: (value) => value === null || isFunction(value), what: "a function, or null for no bound" },
   maxStates: protocolProperties.maxStates,
   partial: protocolProperties.partial,
+};
+
+const capacityProperties: { readonly [name in keyof Required<Capacity>]: PropertyRule } = {
+  data: { isValid: isFunction, what: "a function of a node's state" },
+  backlog: { isValid: isFunction, what: "a function of a node's state" },
+  mayUseReserve: { isValid: isFunction, what: "a function of a request" },
+  timeouts: { isValid: protocolProperties.tunable.isValid, what: "a list of names of `waits`" },
+  remedy: { isValid: isText, what: "a text, such as `delete keys`" },
 };
 
 const commandProperties: { readonly [name in keyof Required<Command>]: PropertyRule } = {
@@ -131,10 +140,20 @@ export function validateDefinition(value: unknown): string | undefined {
     const problem = validateCommand(name, command);
     if (problem !== undefined) return `in the command \`${name}\`: ${problem}`;
   }
+  const capacityProblem = isRecord(value.capacity) ? validateCapacity(value.capacity, value.waits) : undefined;
+  if (capacityProblem !== undefined) return `in \`capacity\`: ${capacityProblem}`;
   if (Object.keys(value.output ?? {}).length > 0 && !value.goal && !value.workload)
     return "`output` needs a `goal` or a `workload`, which determine when a run has finished";
   const missing = (["model", "processes"] as const).find((name) => value[name] === undefined);
   return missing && `\`${missing}\` is missing; it must be ${protocolProperties[missing].what}`;
+}
+
+function validateCapacity(capacity: Partial<Capacity>, waits: unknown): string | undefined {
+  const problem = validateProperties(capacity, capacityProperties);
+  if (problem !== undefined) return problem;
+  if (!capacity.data) return `\`data\` is missing; it must be ${capacityProperties.data.what}`;
+  const unknown = capacity.timeouts?.find((name) => !Object.hasOwn(waits ?? {}, name));
+  return unknown === undefined ? undefined : `\`timeouts\` names \`${unknown}\`, which \`waits\` does not define`;
 }
 
 function validateSearch(name: string, search: unknown): string | undefined {

@@ -4,6 +4,7 @@
  */
 
 export { isRecord } from "../../../base/source/index.ts";
+export { dataSize, sizeChange } from "./data-size.ts";
 export type { HeldMessage } from "./held-log.ts";
 export { areListed } from "./held-messages.ts";
 export * from "./live-node.ts";

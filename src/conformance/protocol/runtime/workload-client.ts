@@ -167,6 +167,14 @@ export class WorkloadClient {
     return this.#running ? this.#resume(undefined) : { historyLines: [] };
   }
 
+  /** Ends what is running, because a node has refused it. `isDefinite` says that none of its requests had an effect. */
+  abandon(isDefinite: boolean): readonly OperationLine[] {
+    const running = this.#running;
+    this.#running = undefined;
+    if (!running || running.isCommand) return [];
+    return isDefinite ? [{ operation: "fail", client: this.name, id: this.#count }] : this.#end(running, undefined);
+  }
+
   #resume(answer: TypedData | undefined): ClientAction {
     const running = this.#running as Running;
     const { name: client } = this;
