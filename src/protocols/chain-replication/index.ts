@@ -64,5 +64,6 @@ const chainReplication: Protocol = {
   object: "kv",
   waits: { repeat: [200, 300] },
   properties,
+  capacity: { data: ({ hist }) => ({ "the history": hist }) },
 };
 export default chainReplication;

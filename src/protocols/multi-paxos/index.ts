@@ -52,5 +52,13 @@ const multiPaxos: Protocol = {
   /** §2.4: the election timeout is randomized, so that two proposers do not keep preempting each other. */
   waits: { election: [300, 500], heartbeat: [100, 100] },
   properties,
+  capacity: {
+    // A leader takes no commands while more slots than its window are pending.
+    data: ({ log, pending }: State, { parameters }) => ({
+      "the log": [log, pending.size > parameters.Window ? null : pending],
+    }),
+    mayUseReserve: ({ command }) => command?.operation?.kind === "get",
+    timeouts: ["election"],
+  },
 };
 export default multiPaxos;

@@ -57,5 +57,9 @@ const multiPrimary: Protocol = {
   linearizable: ({ Waits }) => Waits,
   waits: { antiEntropy: [150, 250] },
   properties,
+  capacity: {
+    data: ({ log }: State) => ({ "the write log": [log.stable, log.tentative] }),
+    mayUseReserve: ({ kind }) => kind === "get",
+  },
 };
 export default multiPrimary;

@@ -64,5 +64,11 @@ const pbft: Protocol = {
   workload,
   object: "kv",
   waits: { resend: [150, 150], patience: [400, 400] },
+  capacity: {
+    data: ({ service }) => service && { "the state": [service[0], service[1], service[2]?.segments] },
+    backlog: ({ open }) => open && Object.keys(open),
+    mayUseReserve: ({ operation }) => operation?.kind === "get",
+    timeouts: ["patience"],
+  },
 };
 export default pbft;

@@ -72,5 +72,10 @@ const primaryBackup: Protocol = {
   object: "kv",
   waits: { beacon: [150, 200], silence: [500, 700] },
   properties,
+  capacity: {
+    data: ({ prepared }) => ({ "the prepared list": prepared }),
+    mayUseReserve: ({ request }) => request?.kind === "get",
+    timeouts: ["silence"],
+  },
 };
 export default primaryBackup;

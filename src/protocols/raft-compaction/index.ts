@@ -10,6 +10,7 @@ import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
+import { capacity } from "./capacity.ts";
 import { contract, properties, withSnapshotObligations } from "./contract.ts";
 import { searches } from "./searches.ts";
 import { messages, shows } from "./shown.ts";
@@ -31,5 +32,6 @@ const raftCompaction: Protocol = {
   contract: { ...contractOf(obligations), ...contract },
   timing: timingOf(obligations),
   properties: (parameters) => ({ ...raft.properties!(parameters), ...properties() }),
+  capacity,
 };
 export default raftCompaction;

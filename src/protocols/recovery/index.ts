@@ -56,5 +56,11 @@ const recovery: Protocol = {
   object: "kv",
   waits: { heartbeat: [150, 200], silence: [500, 600] },
   properties,
+  capacity: {
+    data: ({ log }) => ({ "the log": log }),
+    mayUseReserve: ({ request }) => request?.kind === "get",
+    timeouts: ["silence"],
+    remedy: "run `checkpoint`",
+  },
 };
 export default recovery;

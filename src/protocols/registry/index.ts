@@ -5,6 +5,7 @@
 import type { Protocol } from "lockstep";
 import { timingOf } from "../raft/timing.ts";
 import { agent } from "./agent.ts";
+import { capacity } from "./capacity.ts";
 import { commands } from "./commands.ts";
 import { contract, obligations, onlyFor } from "./contract.ts";
 import { goal, properties } from "./properties.ts";
@@ -52,5 +53,6 @@ const registry: Protocol = {
   waits,
   timing: (now) => onlyFor("Server", { ...timingOf(obligations, waits)(now), ...leaseTiming(now) } as never),
   properties,
+  capacity,
 };
 export default registry;

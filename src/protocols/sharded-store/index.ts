@@ -4,7 +4,7 @@ import { commands, membership } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { controller } from "./controller.ts";
 import { ShardedStore } from "./model.ts";
-import { dataOf, node } from "./node.ts";
+import { dataOf, type NodeState, node } from "./node.ts";
 import { missing, properties } from "./properties.ts";
 import { requestOf } from "./requests.ts";
 import { searches } from "./searches.ts";
@@ -57,5 +57,13 @@ const shardedStore: Protocol = {
   properties,
   commands,
   membership,
+  capacity: {
+    data: ({ replicas = {} }: Partial<NodeState>) =>
+      Object.fromEntries(
+        Object.entries(replicas).map(([shard, { store }]) => [`the session table of shard ${shard}`, store.sessions]),
+      ),
+    mayUseReserve: ({ operation }) => operation?.kind === "get",
+    timeouts: ["silence"],
+  },
 };
 export default shardedStore;

@@ -3,6 +3,7 @@
  * aligned checkpoints with a transactional sink (Carbone et al., "State Management in Apache Flink", VLDB 2017).
  */
 import type { NodeContext, Protocol } from "lockstep";
+import { capacity } from "./capacity.ts";
 import { workload } from "./client.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
@@ -131,5 +132,6 @@ const stream: Protocol = {
   output,
   workload,
   commands,
+  capacity,
 };
 export default stream;

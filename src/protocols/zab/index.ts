@@ -42,5 +42,10 @@ const zab: Protocol = {
    */
   waits: { heartbeat: [150, 150], election: [200, 500], silence: [600, 900] },
   properties,
+  capacity: {
+    data: ({ history }) => ({ "the history": history }),
+    mayUseReserve: ({ value }) => value?.operation?.kind === "get",
+    timeouts: ["silence"],
+  },
 };
 export default zab;

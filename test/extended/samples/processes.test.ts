@@ -3,12 +3,14 @@ import { describe } from "vitest";
 import { randomKillTests } from "../../e2e/cli/kills.suite.ts";
 import { etcdTests } from "../../e2e/installed/etcd-raft.suite.ts";
 import { protocolCopyTests } from "../../e2e/installed/package.suite.ts";
+import { dataLimitTests } from "../../integration/protocols/data-limit.suite.ts";
 import { jobsClusterTests } from "../../integration/protocols/jobs-programs.suite.ts";
 import { protocolProcessTests } from "../../integration/protocols/processes.suite.ts";
 import { streamClusterTests } from "../../integration/protocols/stream-processes.suite.ts";
 import { extendedSample } from "../../sample.ts";
 
 describe("cli/kills", () => randomKillTests(extendedSample));
+describe("protocols/data-limit", () => dataLimitTests(extendedSample));
 describe("protocols/jobs-programs", () => jobsClusterTests(extendedSample));
 describe("protocols/stream-processes", () => streamClusterTests(extendedSample));
 describe("installed/package", () => protocolCopyTests(extendedSample));

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { dataLimitTests } from "./data-limit.suite.ts";
+
+dataLimitTests(standardSample);
