@@ -67,7 +67,7 @@ export interface CheckOptions extends ModelOptions {
   readonly walks?: number;
   /** With `simulate`: the maximum number of states in a walk (default: 100, or 200 if guided). */
   readonly depth?: number;
-  /** With `simulate`: walks sample a parameter or `pick` whose range has more values (default and maximum: 2²⁰). */
+  /** With `simulate`: walks sample a parameter or `pick` whose range has more values (default: 1,024). */
   readonly sampleAbove?: number;
   /** The random seed for the walks or the fingerprints. */
   readonly seed?: number;

@@ -114,7 +114,7 @@ export const check = {
       flag: "--sample-above <n>",
       library: types.count,
       type: types.count,
-      help: "walks sample a parameter or pick whose range has more values (default and maximum: 1,048,576)",
+      help: "walks sample a parameter or pick whose range has more values (default: 1,024)",
       again: true,
     },
     seed: {

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { maxEnumeratedRange } from "../../language/ir/index.ts";
+import { defaultSampleAbove } from "../../language/ir/index.ts";
 import { type Finding, runScenario, verdictKind, warningsOf } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
@@ -106,7 +106,7 @@ async function runJob(
     renaming,
     removesDeadData: planRemoval(job, request),
   };
-  const { sampleAbove = maxEnumeratedRange } = request;
+  const { sampleAbove = defaultSampleAbove } = request;
   const searched: Pick<JobResult, "guidedWalks" | "verdict" | "simulation" | "disk"> &
     Partial<Pick<JobResult, "machine">> = request.simulate
     ? await simulateModel(machine, { ...asked, sampleAbove }, environment)

@@ -3,7 +3,7 @@
  * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
  */
 
-import { type Model, withSampling } from "../../language/ir/index.ts";
+import { defaultSampleAbove, type Model, withSampling } from "../../language/ir/index.ts";
 import { type Finding, minimize, minimizeQuickly, type Traced, type Verdict } from "../counterexample/index.ts";
 import { assembleProbe, type Layout, layOut, viewLayoutOf, withSufficientCapacity } from "../engine/index.ts";
 import {
@@ -229,7 +229,7 @@ export function takeWalkBlocks(
   environment: CheckerEnvironment,
 ): Promise<readonly (readonly WalkReport[])[]> {
   const options = walkOptions({ ...request, ...defaults, ...defined(request), walks: to }, environment);
-  const model = withSampling(whole, request.sampleAbove);
+  const model = withSampling(whole, request.sampleAbove ?? defaultSampleAbove);
   return walkBlocks(asSearchable(createMachine(model)), walkable(layOut(model, { slots })), options, from);
 }
 

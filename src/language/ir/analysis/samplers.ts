@@ -10,7 +10,9 @@ import type { Type } from "../model/types.ts";
 import { BoundaryFinder, endsOf } from "./boundaries.ts";
 
 /** The evaluators enumerate at most this many values. */
-export const maxEnumeratedRange = 2 ** 20;
+const maxEnumeratedRange = 2 ** 20;
+/** The default of `--sample-above`. A walk would take minutes to enumerate a larger range in every state. */
+export const defaultSampleAbove = 1024;
 
 const statementsIn = (block: readonly Stmt[]): readonly Stmt[] =>
   block.flatMap((statement) => [statement, ...statementsIn(blocksOf(statement).flat())]);

@@ -6,7 +6,7 @@ import { simulateModel } from "../../../../src/checker/driver/simulate.ts";
 import { assembleProbe, layOut, openProbe } from "../../../../src/checker/engine/index.ts";
 import { createMachine, type State, type Step } from "../../../../src/checker/interpreter/index.ts";
 import { randomsOf } from "../../../../src/checker/search/walks/randoms.ts";
-import { maxEnumeratedRange, withSampling } from "../../../../src/language/ir/index.ts";
+import { defaultSampleAbove, withSampling } from "../../../../src/language/ir/index.ts";
 import { createFakeHost } from "../../../unit/apps/cli/fake-host.ts";
 import { usualRequest } from "../../../unit/checker/search/liveness/check.ts";
 import { modelOf } from "../../../unit/language/ir/program.ts";
@@ -86,7 +86,7 @@ describe.each(actions)("%s", (action, isDecisive) => {
 });
 
 async function walk(text: string, options: object = {}) {
-  const request = { ...usualRequest, deadlock: true, walks: 256, sampleAbove: maxEnumeratedRange, ...options };
+  const request = { ...usualRequest, deadlock: true, walks: 256, sampleAbove: defaultSampleAbove, ...options };
   const model = modelOf(text);
   const result = await simulateModel(createMachine(model), request, createFakeHost(new Map()));
   return { ...result, model, finding: result.verdict.findings[0] };
