@@ -77,6 +77,7 @@ async function buildForNode() {
       "job-runner": "src/apps/cli/job-runner.ts",
       "service-host": "src/host/service-host.ts",
       "database-thread": "src/conformance/databases/database-thread.ts",
+      "record-decoder": "src/conformance/records/record-decoder.ts",
       map: "src/conformance/protocol/runtime/persistent-map.ts",
       ...Object.fromEntries(protocols.map((name) => [name, `src/${name}.ts`])),
     },

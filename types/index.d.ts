@@ -1066,8 +1066,11 @@ export interface CommandClient extends Client {
   detach(): void;
   /** Reads a UTF-8 file. If that fails, the command ends with a usage error. */
   readFile(path: string): string;
-  /** Like `readFile`, for a binary file. Lockstep always provides it; a client that a test builds may omit it. */
-  readBytes?(path: string): Uint8Array;
+  /**
+   * Reads all records of a JSON, CSV, Avro or Parquet file. If the file is unreadable or malformed, the command ends
+   * with a usage error. Lockstep always provides this method; a client that a test builds may omit it.
+   */
+  readRecords?(path: string, options: RecordOptions): readonly FileRecord[];
   /** Creates or replaces a file. If that fails, the command ends with a usage error. */
   writeFile(path: string, text: string): void;
   /** Ends the command with a usage error. */
@@ -1120,6 +1123,15 @@ export interface Extensions {
  * };
  */
 export declare function effectsOf({ steps }: Pick<Call, "steps">): Effects;
+/** A record of a file. */
+export interface FileRecord {
+  /** Its position, with which to begin an error message: `events.csv:3` or `events.avro: record 2`. */
+  readonly place: string;
+  /** The wanted fields that it has. A cell of CSV is a string, and a 64-bit integer of Avro or Parquet is a `bigint`. */
+  readonly fields: {
+    readonly [name: string]: unknown;
+  };
+}
 /** The end of a finished run, as passed to the checks in a definition's `output`. */
 export interface FinishedRun {
   /** The final states of the running, non-Byzantine nodes, by name. */
@@ -1494,6 +1506,14 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
     encode(value: unknown): Uint8Array;
     decode(bytes: Uint8Array): unknown;
   };
+}
+/** The format of a file of records, and the top-level fields to read. All other fields are ignored. */
+export interface RecordOptions {
+  readonly format: "json" | "csv" | "avro" | "parquet";
+  /** The fields that each record must have. A null or an empty cell counts as missing. */
+  readonly required: readonly string[];
+  /** The fields that a record may have (default: none). */
+  readonly optional?: readonly string[];
 }
 /** Statistics of a lock-step search in which the code conformed to the model. */
 export interface Report {

@@ -177,6 +177,7 @@ async function runSession(
     traceOf: (client) => records?.traceOf(client),
     isNew: nodes !== undefined && request.data === undefined,
     checkOutput: (path) => context.host.inputs?.refusalOf(path),
+    recordDecoder: join(context.host.packageFolder, "dist", "record-decoder.js"),
     played: records?.old ?? [],
     printLine: context.printLine,
     answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,

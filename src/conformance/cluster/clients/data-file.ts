@@ -3,7 +3,9 @@ import { constants } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { decodeText, InputError, megabytes, readLines } from "../../input/index.ts";
-import { codeOf, type Failure, failureOf } from "../outside/failure.ts";
+import type { FileRecord, RecordOptions } from "../../protocol/definition/index.ts";
+import { decodeInChild, isBinaryFormat, isRecordFormat, recordFormats } from "../../records/index.ts";
+import { codeOf, type Failure, failureOf, isFailure } from "../outside/failure.ts";
 
 const maxBytes = constants.MAX_STRING_LENGTH;
 
@@ -30,8 +32,6 @@ function readWith<Data>(path: string, decode: (bytes: Buffer) => Data): Data | F
   }
 }
 
-export const readDataBytes = (path: string): Uint8Array | Failure => readWith(path, (bytes) => bytes);
-
 /** Returns the text with its own line ends, and without a byte order mark. */
 export const readDataFile = (path: string): string | Failure =>
   readWith(path, (bytes) => {
@@ -47,3 +47,18 @@ export const readDataFile = (path: string): string | Failure =>
       .join("")
       .replace(/^\ufeff/, "");
   });
+
+/** `decoder` is the script that decodes the formats. */
+export function readDataRecords(
+  path: string,
+  options: RecordOptions,
+  decoder: string,
+): readonly FileRecord[] | Failure {
+  const { format, required = [], optional = [] } = options;
+  if (!isRecordFormat(format))
+    return refusal(path, `\`${format}\` is not a format`, `the formats are ${recordFormats.join(", ")}`);
+  const content = isBinaryFormat(format) ? readWith(path, (bytes) => bytes) : readDataFile(path);
+  if (isFailure(content)) return content;
+  const decoded = decodeInChild(decoder, { path, content, format, required, optional });
+  return "records" in decoded ? decoded.records : { about: "usage", failure: decoded.problem, hint: decoded.hint };
+}

@@ -6,7 +6,7 @@ import { canonicalText, ImplementationError, type WorkloadContext } from "../../
 import type { System } from "../node/system.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
 import { RefusedError } from "./attempts.ts";
-import { readDataBytes, readDataFile } from "./data-file.ts";
+import { readDataFile, readDataRecords } from "./data-file.ts";
 import type { FailedRequest, Feedback } from "./shell.ts";
 import type { Worker } from "./worker.ts";
 
@@ -51,13 +51,15 @@ export type OutputCheck = (path: string) => { readonly message: string; readonly
 
 export class ProtocolCommands {
   readonly #checkOutput: OutputCheck | undefined;
+  readonly #recordDecoder: string;
   readonly #system: System;
   readonly #printLine: (line: string) => void;
   readonly #detached = new Set<Worker>();
   /** The commands that failed after they had detached. */
   readonly failures: FailedRequest[] = [];
 
-  constructor(system: System, printLine: (line: string) => void, checkOutput?: OutputCheck) {
+  constructor(system: System, printLine: (line: string) => void, recordDecoder: string, checkOutput?: OutputCheck) {
+    this.#recordDecoder = recordDecoder;
     this.#checkOutput = checkOutput;
     this.#system = system;
     this.#printLine = printLine;
@@ -144,9 +146,9 @@ export class ProtocolCommands {
         read.add(path);
         return orReject(readDataFile(path));
       },
-      readBytes(path) {
+      readRecords: (path, options) => {
         read.add(path);
-        return orReject(readDataBytes(path));
+        return orReject(readDataRecords(path, options, this.#recordDecoder));
       },
       writeFile: (path, text) => {
         const refusal = read.has(path) ? undefined : this.#checkOutput?.(path);

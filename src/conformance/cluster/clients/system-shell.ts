@@ -35,6 +35,8 @@ export interface SystemShellSettings extends ShellSettings {
   /** Whether the nodes were started for this shell, without earlier data. */
   readonly isNew?: boolean;
   readonly checkOutput?: OutputCheck;
+  /** The script that decodes files for `readRecords`. */
+  readonly recordDecoder: string;
 }
 
 const defaultClients = 10;
@@ -90,7 +92,8 @@ class SystemShell implements Shell {
       this.#names.anonymous,
       Math.max(answerTimeout, minControlTimeout),
     );
-    this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line), settings.checkOutput);
+    const { recordDecoder, checkOutput } = settings;
+    this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line), recordDecoder, checkOutput);
     const { workload, commands = {}, membership } = protocol;
     const { object } = system;
     this.changeMembership =
