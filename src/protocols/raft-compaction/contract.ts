@@ -4,6 +4,7 @@ import { isSame } from "lockstep";
 import { discarded } from "../raft/log.ts";
 import type { Obligations, ServerCall } from "../raft/obligations.ts";
 import { onStateChange } from "../raft/properties.ts";
+import { limitsOf } from "../raft/replication.ts";
 import type { Store } from "../raft/store.ts";
 import type { ServerInput } from "../raft/types.ts";
 import type { Compaction } from "./snapshots.ts";
@@ -20,10 +21,14 @@ export const withSnapshotObligations = (raft: Obligations): Obligations => ({
       .map((expected) => (lags ? { ...expected, type: "InstallSnapshot", snapshot: after.snapshot } : expected));
   },
   timers(call: Call) {
-    const { before, input, after } = call;
+    const { me, before, input, after } = call;
     const expected = [...raft.timers(call)];
     if (input?.type === "InstallSnapshotResponse" && before!.role === "Leader" && input.term === before!.currentTerm)
-      if (input.matchIndex > before!.matchIndex[input.from]!)
+      if (
+        input.matchIndex > before!.matchIndex[input.from]! ||
+        // As after a full batch. A repeated response gets here if a late rejection has made the leader back up.
+        input.matchIndex >= before!.nextIndex[input.from]! - 1 + limitsOf(me).BatchSize
+      )
         expected.push({ type: "appendEntries", follower: input.from, after: 0 });
     if (input?.type === "InstallSnapshot" && input.term === after.currentTerm)
       expected.push({ type: "timeout", after: "election" });
