@@ -345,7 +345,13 @@ class Simulation implements NodeEnvironment {
     const { what, sent, number } = event;
     if (what.kind !== "step" || this.#isByzantine(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
-    const action = this.#config.actionKeys.get(node.name)?.get(what.call.input.type);
+    const keys = this.#config.actionKeys.get(node.name);
+    for (const step of what.call.steps as readonly Step[])
+      for (const name of typeof step.action === "string" ? [step.action] : (step.action ?? [])) {
+        const named = keys?.get(name);
+        if (named !== undefined) this.#taken.add(named);
+      }
+    const action = keys?.get(what.call.input.type);
     const isNew = action !== undefined && !this.#taken.has(action);
     if ((isNew || !this.#isActive) && (sent.length > 0 || hasEffect(what.call))) {
       this.#isActive = true;

@@ -30,6 +30,14 @@ it("counts a step of an unvalidated run only if it has an effect, and its input 
   expect(simulatorOf(door(["unlock", "ring"])).run(1).taken).toEqual(["Bell.ring 0"]);
 });
 
+it("counts the actions that a step of an unvalidated run names", () => {
+  const protocol = door(["push"]);
+  const step = (state, { type }) =>
+    type === "push" ? { state: { ...state, locked: true }, action: "lock" } : undefined;
+  const processes = { ...protocol.processes, Door: { ...protocol.processes.Door, step } };
+  expect(simulatorOf({ ...protocol, processes }).run(1).taken).toEqual(["Door.lock 0"]);
+});
+
 it("covers runs in which the model takes part", async () => {
   const { Voter } = ballot().processes;
   expect(simulatorOf(ballot({ properties: undefined })).isModelDriven).toBe(true);
