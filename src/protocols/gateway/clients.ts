@@ -1,5 +1,5 @@
-/** The clients of the gateway: the workload, which insists on a real result, and the commands of callers and operators. */
-import type { Ask, Client, Command, CommandClient, Protocol } from "lockstep";
+/** The clients of the gateway: a call that insists on a real result, and the commands of callers and operators. */
+import type { Ask, Command, CommandClient, Protocol } from "lockstep";
 import { type Answer, isValid, type Key, type Operation, type Refusal, type Report } from "./state.ts";
 
 const maxTries = 100;
@@ -7,23 +7,28 @@ const within = 1000;
 const longestPause = 300;
 
 // biome-ignore lint/suspicious/noExplicitAny: each request has its own kind of answer
-type Exchange<Result> = Generator<Ask, Result | undefined, any>;
+export type Exchange<Result> = Generator<Ask, Result | undefined, any>;
 
-/** Returns the gateway's answer, or undefined if none arrives in time. */
-function* ask<Reply extends Pick<Key, "sequence">>(
+/** Returns the gateway's answer, or undefined if none arrives in time. Only an operator's order gets a report. */
+export function* ask<Reply extends Answer | Refusal | Report>(
   request: { readonly type: string; readonly sequence: number },
   patience = 10 * within,
 ): Exchange<Reply> {
+  const other = request.type === "request" ? "report" : "answer";
   let answer = yield { to: "gateway", request, within: patience };
-  while (answer && answer.sequence !== request.sequence) answer = yield { within: patience };
+  while (answer && (answer.sequence !== request.sequence || answer.type === other)) answer = yield { within: patience };
   return answer;
 }
 
 /** The result of an operation, or why it has none. */
-type Outcome = { readonly result: Answer["result"] } | { readonly failure: string };
+type Outcome = { readonly result: Answer["result"] } | { readonly failure: string; readonly isForbidden?: true };
 
 /** Repeats the same key after a fallback or a timeout, so that the operation takes effect once. */
-function* insist(caller: Key, operation: Operation, random: () => number): Exchange<Outcome> {
+export function* insist(
+  caller: Key & { readonly user?: string },
+  operation: Operation,
+  random: () => number,
+): Exchange<Outcome> {
   const request = { type: "request", ...caller, operation };
   let answer: Answer | Refusal | undefined;
   for (let tries = 0; tries < maxTries; tries++) {
@@ -31,7 +36,7 @@ function* insist(caller: Key, operation: Operation, random: () => number): Excha
     if (answer?.type === "refused") {
       // The policy may have changed since an attempt that ended in a timeout or a fallback.
       const doubt = tries > 0 && operation.kind === "add" ? "; an earlier attempt may have taken effect" : "";
-      return { failure: `refused: ${answer.reason}${doubt}` };
+      return { failure: `refused: ${answer.reason}${doubt}`, isForbidden: true };
     }
     if (answer?.result === false) return { failure: "refused: the counter would overflow" };
     if (answer && !answer.isFallback) return { result: answer.result };
@@ -39,13 +44,6 @@ function* insist(caller: Key, operation: Operation, random: () => number): Excha
   }
   const doubt = operation.kind === "add" ? "; the operation may or may not have taken effect" : "";
   return answer && { failure: `unavailable: the gateway is full, or no backend can serve the request${doubt}` };
-}
-
-export function* workload(operation: Operation, client: Client): Exchange<Answer["result"]> {
-  const { name: session, operation: sequence, random } = client;
-  if (!isValid(operation)) return client.fail?.("expected `read` or `add NUMBER`");
-  const outcome = yield* insist({ session, sequence }, operation, random);
-  return outcome && "failure" in outcome ? client.fail?.(outcome.failure) : outcome?.result;
 }
 
 const callerOf = ({ session, operation: sequence, user }: CommandClient) => ({

@@ -4,29 +4,31 @@
  */
 import type { NodeContext, Protocol } from "lockstep";
 import { backend } from "./backend.ts";
-import { commands, workload } from "./clients.ts";
+import { commands } from "./clients.ts";
 import { contract } from "./contract.ts";
 import { gateway } from "./gateway.ts";
 import { Gateway } from "./model.ts";
 import type { State } from "./state.ts";
 import { store } from "./store.ts";
+import { lastCaller, workload } from "./workload.ts";
 
 /** The requests in lock-step. The first operation of the first session is a read, and all others add different amounts. */
-function inputs({ parameters: { Sessions, MaxSequence, Resizable, Restrictable } }: NodeContext) {
+function inputs({ parameters: { Sessions, MaxSequence, Users, Backends, Resizable, Restrictable } }: NodeContext) {
+  const users = Array.from({ length: Users }, (_, at) => `user${at + 1}`);
   const requests = Array.from({ length: Sessions * MaxSequence }, (_, at) => ({
     type: "request",
     session: `u${(at % Sessions) + 1}`,
     sequence: Math.floor(at / Sessions) + 1,
     operation: at === 0 ? { kind: "read" } : { kind: "add", value: at + 1 },
-    ...(at === 0 && { user: "user1" }),
+    ...(at < Users && { user: users[at] }),
   }));
-  const access = [null, "user1"].flatMap((user) =>
+  const access = [null, ...users].flatMap((user) =>
     [true, false].map((isAllowed) => ({ type: "setAccess", user, isAllowed })),
   );
   const malformed = { ...requests[0]!, operation: { kind: "add", value: "x" } };
   return [
     ...requests,
-    ...(Resizable ? [{ type: "resize", size: 1 }] : []),
+    ...(Resizable ? Array.from({ length: Backends }, (_, at) => ({ type: "resize", size: at + 1 })) : []),
     ...(Restrictable ? [...access, malformed, { type: "inspect" }] : []),
   ].map((input) => ({ from: "client", sequence: 1, ...input }));
 }
@@ -75,6 +77,14 @@ const withoutFailures: Protocol["within"] = (states) =>
     ({ missed, counters, instance }) => missed + counters.failed === 0 && instance <= 1,
   );
 
+const oneInstance: Protocol["within"] = (states, parameters) =>
+  withoutLoad!(states, parameters) && (states.get("gateway")?.wanted ?? 0) <= 1;
+
+/** Excludes requests and ejections. */
+const healthyInstances: Protocol["within"] = (states, parameters) =>
+  withoutLoad!(states, parameters) &&
+  (states.get("gateway") as State).upstreams.every(({ status }) => status !== "Ejected");
+
 const balancing = (Policy: string, set: object) => ({
   set: { ...unmanaged, Policy, Backends: 2, Threshold: 3, ...set },
 });
@@ -98,9 +108,13 @@ const protocol: Protocol = {
     // A backend whose breaker opens is replaced, and the retry waits for the replacement.
     replacement: { config: "replacement", set: { MaxId: 4 }, within: brokenBackend },
     // The operator's instance is kept running across an ejection and a crash.
-    instances: { config: "instances", set: { "crash.total": 1 }, within: withoutLoad },
+    instances: { config: "instances", set: { "crash.total": 1 }, within: oneInstance },
+    // The operator asks for two instances, or for one, in any order.
+    "two-instances": { config: "instances", within: healthyInstances },
     // The policy changes while two callers compete for one place, and the gateway crashes.
     access: { set: { ...unmanaged, Restrictable: true, Sessions: 2, Capacity: 1, MaxId: 1, "crash.total": 1 } },
+    // Two users get and lose their entries in the policy, in any order.
+    "two-users": { set: { ...unmanaged, Restrictable: true, Users: 2, Sessions: 2, Capacity: 1, MaxId: 1 } },
     // Two requests wait for the same cold start, and are forwarded in one step.
     "shared-start": { set: { Sessions: 2, MaxId: 3, Attempts: 1, InFlight: 2, IdBlock: 3 }, within: withoutFailures },
     // Two requests back off at the same time, and share the retry budget.
@@ -142,7 +156,13 @@ const protocol: Protocol = {
   waits: { timeout: [600, 600], interval: [350, 400], cooldown: [800, 1000], window: [1500, 1500] },
   contract,
   goal: {
-    requests: [{ type: "request", to: "gateway", ...{ session: "last", sequence: 1, operation: { kind: "read" } } }],
+    requests: [
+      {
+        type: "request",
+        to: "gateway",
+        ...{ session: "last", sequence: 1, user: lastCaller, operation: { kind: "read" } },
+      },
+    ],
     isAnswer: ({ isFallback }) => !isFallback,
     missing,
   },

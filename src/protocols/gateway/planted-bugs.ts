@@ -95,6 +95,19 @@ export const plantedBugs = {
     shows: "the policy does not admit",
     search: "access",
   },
+  "revoking one user revokes every name": {
+    rule: "only allowed users may call",
+    edits: [["gateway.ts", "(entry) => entry !== user)", "(entry) => (user ? entry === null : entry !== null))"]],
+    shows: "the code takes a step that the model does not allow",
+    search: "two-users",
+  },
+  "at most one instance is kept running": {
+    rule: "the desired number of instances keeps running",
+    edits: [["scaler.ts", "state.wanted, ", "Math.min(state.wanted, 1), "]],
+    shows: "backends are too few",
+    search: "two-instances",
+    by: "both",
+  },
   "a full gateway gives its fallback to any caller": {
     rule: "only allowed users may call",
     edits: [

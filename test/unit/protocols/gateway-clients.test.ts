@@ -1,7 +1,7 @@
 /** Tests what a client of the gateway reports after several tries. */
 import { expect, it } from "vitest";
 import { WorkloadClient } from "../../../src/conformance/protocol/runtime/index.ts";
-import { workload } from "../../../src/protocols/gateway/clients.ts";
+import { workload } from "../../../src/protocols/gateway/workload.ts";
 
 const fallback = { type: "answer", sequence: 1, isFallback: true, result: null };
 const refusal = { type: "refused", sequence: 1, reason: "nobody may call" };
