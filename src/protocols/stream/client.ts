@@ -1,8 +1,7 @@
-/** The requests of clients, which retry until they are answered, and the random workload. */
-import { type Client, isSame } from "lockstep";
+/** The requests of clients, which retry until they are answered. */
 import type { StreamEvent } from "./windows.ts";
 
-const timeout = 300;
+export const timeout = 300;
 
 // biome-ignore lint/suspicious/noExplicitAny: each request has its own kind of answer
 type Answer = any;
@@ -32,21 +31,3 @@ export const append = (
   events: readonly StreamEvent[],
 ): Exchange<Answer> =>
   ask(to, { type: "append", producer, sequence, events }, (answer) => answer.sequence === sequence);
-
-/** Emits a few events whose times roughly increase, so that some are late. Some clients also merge a single source for a moment. */
-export function* workload(_operation: unknown, { name, operation, nodes, random, memory }: Client) {
-  const below = (limit: number) => Math.floor(random() * limit);
-  const sources = nodes.Source!;
-  const to = sources[below(sources.length)]!;
-  memory.changesMerge ??= random() < 0.15;
-  if (memory.changesMerge && random() < 0.2) {
-    const merge = (selected: readonly string[]) =>
-      ask("coordinator", { type: "merge", selected }, (answer) => isSame(answer.sources, selected));
-    yield* merge([to]);
-    yield { within: timeout };
-    return (yield* merge(sources))?.type;
-  }
-  const first = { time: operation * 3 + below(25), key: `${name}-${operation}` };
-  const rest = Array.from({ length: below(3) }, () => ({ time: operation * 3 + below(25), key: "abc"[below(3)]! }));
-  return (yield* append(to, name, operation, [first, ...rest]))?.type;
-}

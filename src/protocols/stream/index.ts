@@ -4,7 +4,6 @@
  */
 import type { NodeContext, Protocol } from "lockstep";
 import { capacity } from "./capacity.ts";
-import { workload } from "./client.ts";
 import { commands } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { coordinator } from "./coordinator.ts";
@@ -14,6 +13,7 @@ import { output, unfinished } from "./output.ts";
 import { abstractReport } from "./reducer.ts";
 import { type SourceState, source } from "./source.ts";
 import { abstractCheckpoint } from "./windows.ts";
+import { maxValue, workload } from "./workload.ts";
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, at) => at);
 
@@ -98,17 +98,28 @@ const stream: Protocol = {
     },
     // Two sources that feed one reducer.
     "shared-reducer": { set: { Parallel: true, Sources: 2 }, within: whileOpen(["s1", "s2"]) },
+    // Filter, map and reduce over two keys, in a reducer.
+    "parallel-stages": {
+      set: { Parallel: true, Events: 2, MaxValue: 2, MinValue: 2, Sums: true, Scale: 3 },
+      within: whileOpen(["s1"]),
+    },
     // A reducer that loses its sums in a restart, or holds those of an earlier attempt.
     "parallel-restart": { set: { Parallel: true, Restarts: 1 }, within: whileOpen(["s1"]) },
+    // A restart of any node in a job with two reducers.
+    "two-reducers-restart": {
+      set: { Parallel: true, Sources: 2, Restarts: 1 },
+      within: whileOpen(["s1", "s2"], ["s2"]),
+    },
     // A checkpoint that times out, and an idle source that feeds a reducer.
     "parallel-timeout": { set: { Parallel: true, Timeouts: 1, DetectsIdle: true }, within: whileOpen(["s1"]) },
   },
   tunable: ["DetectsIdle", "Parallel"],
   runs: { Sources: 2, Buffer: 64, DetectsIdle: true, Restarts: 1, Resets: 1, Merges: 10_000, Timeouts: 10_000 },
   sizes: [
-    { Sources: 3, Buffer: 2, DetectsIdle: false },
-    { Sources: 1, Buffer: 3, Delay: 1, DetectsIdle: false },
+    { Sources: 3, Buffer: 2, DetectsIdle: false, MaxValue: maxValue, MinValue: 2, Scale: 3 },
+    { Sources: 1, Buffer: 3, Delay: 1, DetectsIdle: false, MaxValue: maxValue, Predicates: true },
     { Sources: 3, Buffer: 2, Parallel: true },
+    { Parallel: true, MaxValue: maxValue, MinValue: 2, Sums: true },
   ],
   processes: {
     Coordinator: { ...coordinator, inputs: coordinatorInputs },

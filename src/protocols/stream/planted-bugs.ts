@@ -111,6 +111,11 @@ export const plantedBugs = {
     shows: "does not own it",
     search: "parallel",
   },
+  "a reducer skips the filter and the map": {
+    edits: [["source.ts", "weightOf(record.value, parameters)", "1"]],
+    shows: "s1.partial",
+    search: "parallel-stages",
+  },
   "a reducer keeps the sums of an earlier attempt": {
     edits: [["reducer.ts", "partial?.attempt === attempt", "partial"]],
     shows: "s1.partial",
