@@ -103,6 +103,46 @@ export const plantedBugs = {
     shows: "s1.policy",
     search: "roles",
   },
+  "a second role or right replaces the first": {
+    rule: "access control",
+    edits: [["machine.ts", "[...others, item].sort()", "[item]"]],
+    shows: "s1.policy",
+    search: "two-roles",
+    by: "both",
+  },
+  "revoking one role or right revokes all": {
+    rule: "access control",
+    edits: [["machine.ts", ".sort() : others", ".sort() : []"]],
+    shows: "s1.policy",
+    search: "two-roles",
+    by: "both",
+  },
+  "only a user's first role counts": {
+    rule: "access control",
+    edits: [["machine.ts", ".some((role) =>", ".slice(0, 1).some((role) =>"]],
+    shows: "the code takes a step that the model does not allow",
+    search: "two-roles",
+    by: "both",
+  },
+  "only a user's last role counts": {
+    rule: "access control",
+    edits: [["machine.ts", ".some((role) =>", ".slice(-1).some((role) =>"]],
+    shows: "the code takes a step that the model does not allow",
+    search: "two-roles",
+    by: "both",
+  },
+  "one echo ends the probes of all links": {
+    rule: "alarms",
+    edits: [
+      [
+        "links.ts",
+        "{ ...state.links, [peer]: status }",
+        "Object.fromEntries(Object.entries(state.links).map(([other, was]) => [other, other === peer || (isProbing(was) && status === 'Healthy') ? status : was]))",
+      ],
+    ],
+    shows: "s1.links",
+    search: "two-links",
+  },
   "the echo of an earlier probe hides a broken link": {
     rule: "alarms",
     edits: [["links.ts", " && round === rounds[from]", ""]],

@@ -4,7 +4,7 @@ import { missing as raftMissing } from "../raft/goal.ts";
 import { properties as raftProperties } from "../raft/properties.ts";
 import { properties as snapshotProperties } from "../raft-compaction/contract.ts";
 import type { AgentState } from "./agent.ts";
-import { type Members, memberOf, membersOf, revisionOf } from "./machine.ts";
+import { type AuditEvent, eventsAfter, type Members, memberOf, membersOf, revisionOf } from "./machine.ts";
 import type { ServerState } from "./types.ts";
 import type { View } from "./watcher.ts";
 
@@ -13,6 +13,34 @@ type States = ReadonlyMap<string, object>;
 const having = <State>(field: keyof State & string, states: States) =>
   new Map([...states].filter(([, state]) => field in state)) as Map<string, State>;
 
+/**
+ * Follows the audit log with its own record of the rights, which shares no code with the state machine. The function
+ * takes each event once, and describes a request that is judged wrongly.
+ */
+function accessAuditor(): (event: AuditEvent) => string | undefined {
+  const facts = new Map<string, boolean>();
+  const roles = new Set<string>();
+  const hasRight = (user: string, right: string) =>
+    [...roles].some((role) => facts.get(`${user} is ${role}`) && facts.get(`${role} may ${right}`));
+  return ({ revision, change, outcome }) => {
+    if (change.type === "update") return undefined;
+    const { user, type } = change;
+    const isAllowed =
+      user === null ||
+      (type === "put" || type === "cas"
+        ? facts.get(`${user} writes`) || hasRight(user, "Write")
+        : type === "permit" && hasRight(user, "Grant"));
+    if (isAllowed === (outcome === "Denied"))
+      return `the ${type} of ${user} at revision ${revision} is wrongly ${isAllowed ? "denied" : "allowed"}`;
+    if (!isAllowed) return undefined;
+    if ("roleName" in change) roles.add(change.roleName);
+    if (type === "permit") facts.set(`${change.subject} writes`, change.allowed);
+    if (type === "assign") facts.set(`${change.subject} is ${change.roleName}`, change.allowed);
+    if (type === "entitle") facts.set(`${change.roleName} may ${change.right}`, change.allowed);
+    return undefined;
+  };
+}
+
 export const properties: Protocol["properties"] = ({ Agents }) => {
   const agents = Array.from({ length: Agents }, (_, at) => `a${at + 1}`);
   const ofRaft = Object.entries({ ...raftProperties(), ...snapshotProperties() });
@@ -20,6 +48,8 @@ export const properties: Protocol["properties"] = ({ Agents }) => {
   const memberships = new Map<number, Members>();
   const checked = new WeakSet<Members>();
   let known: readonly object[] = [];
+  const audit = accessAuditor();
+  let audited = 0;
   return {
     /** All of Raft's properties in one, which skips the many steps that change no server. */
     Raft(states) {
@@ -31,6 +61,18 @@ export const properties: Protocol["properties"] = ({ Agents }) => {
         const why = property(servers as never);
         if (why) return `${name}: ${why}`;
       }
+      return undefined;
+    },
+
+    /** The first server to reach a revision has just recorded its event, so it still has it. */
+    JudgedAtApply(states) {
+      for (const { store } of states.values())
+        if (store && revisionOf(store) > audited)
+          for (const event of eventsAfter(store, audited)) {
+            audited++;
+            const why = audit(event);
+            if (why) return why;
+          }
       return undefined;
     },
 

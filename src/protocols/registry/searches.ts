@@ -12,7 +12,7 @@ import {
   neverVotes,
   onlyStores,
 } from "../raft/scenarios.ts";
-import type { Entry } from "./types.ts";
+import type { Entry, ServerState } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({
   from: "client",
@@ -46,8 +46,8 @@ const requests = [
   ],
 ];
 
-const assign = (allowed: boolean) => ({ type: "assign", subject: "u1", roleName: "r1", allowed });
-const entitle = (right: string) => ({ type: "entitle", roleName: "r1", right, allowed: true });
+const assign = (allowed: boolean, roleName = "r1") => ({ type: "assign", subject: "u1", roleName, allowed });
+const entitle = (right: string, roleName = "r1", allowed = true) => ({ type: "entitle", roleName, right, allowed });
 
 const roleRequests = [
   request(1, null, assign(true)),
@@ -57,10 +57,18 @@ const roleRequests = [
   request(3, "u2", put),
 ];
 
+const twoRoleRequests = [
+  request(1, null, assign(true)),
+  ...[assign(true, "r2"), entitle("Grant")].map((operation) => request(2, null, operation)),
+  ...["r1", "r2"].map((roleName) => request(3, null, entitle("Write", roleName))),
+  ...[assign(false), entitle("Grant", "r1", false)].map((operation) => request(4, null, operation)),
+  ...[put, permit(true)].map((operation) => request(4, "u1", operation)),
+];
+
 export const serverInputs = ({
   name,
   peers,
-  parameters: { Policies, MaxProbes, Leases, Snapshots, MaxRequests },
+  parameters: { Policies, Roles, MaxProbes, Leases, Snapshots, MaxRequests },
 }: NodeContext) => [
   ...["timeout", "apply", ...(Leases ? ["sweep"] : []), ...(Snapshots ? ["takeSnapshot"] : [])].map((type) => ({
     type,
@@ -70,7 +78,7 @@ export const serverInputs = ({
     { type: "requestVote", from: "client", peer },
     { type: "appendEntries", from: "client", follower: peer },
   ]),
-  ...(Policies ? roleRequests : (requests[MaxRequests] ?? [])),
+  ...(Policies ? (Roles > 1 ? twoRoleRequests : roleRequests) : (requests[MaxRequests] ?? [])),
   ...(MaxProbes > 0 && name === "s1"
     ? peers.flatMap((peer) => ["probe", "probeTimeout"].map((type) => ({ type, from: "client", peer })))
     : []),
@@ -109,6 +117,19 @@ function limits(scripts: readonly string[], ...roles: readonly Constraint[]): Pr
 
 /** A follower that learns of commits, so that the leader can commit again, but applies nothing. */
 const lags = allOf(isFollower, appliesNothing);
+
+/** Also requires that request n is the n-th entry of each log. Other steps are not compared. */
+const withoutRetries =
+  (within: Protocol["within"]): Protocol["within"] =>
+  (states, parameters) => {
+    const isInPlace = ({ command }: Entry, at: number) => command?.type !== "update" && command?.sequence === at + 1;
+    return [...states.values()].every(({ log = [] }) => log.every(isInPlace)) && within!(states, parameters);
+  };
+
+const probesFirst: Constraint = (state) => {
+  const { s2, s3 } = (state as unknown as ServerState).links;
+  return state.currentTerm === 0 || (s2 === "Healthy" && s3 === "Healthy");
+};
 
 export const searches: Protocol["searches"] = {
   /** An agent registers and fails. */
@@ -151,10 +172,29 @@ export const searches: Protocol["searches"] = {
       allOf(onlyStores, hasLog("1 1 1")),
     ),
   },
+  /** A user has two roles, or a role with two rights, and uses either or loses one. */
+  "two-roles": {
+    set: { Roles: 2, MaxRules: 3, Leases: false, Policies: true, MaxRequests: 4, MaxSequence: 4, MaxLog: 4 },
+    within: withoutRetries(
+      limits(
+        [
+          ...["put", "assign"].map((last) => `assign assign entitle ${last}`),
+          ...["put", "grant", "entitle"].map((last) => `assign entitle entitle ${last}`),
+        ],
+        anything,
+        allOf(onlyStores, hasLog("1 1 1 1")),
+      ),
+    ),
+  },
   /** A link is healthy, slow or broken, and an echo arrives during the next probe. */
   links: {
     set: { Leases: false, MaxElections: 0, MaxProbes: 2, HeartbeatsInFlight: 2 },
     within: limits([""], anything, anything),
+  },
+  /** A server probes two links at the same time. If both are healthy, it goes on to commit a write. */
+  "two-links": {
+    set: { Servers: 3, Leases: false, MaxProbes: 1, HeartbeatsInFlight: 2, MaxRequests: 1, MaxLog: 1 },
+    within: limits(["cas"], probesFirst, onlyStores, (s3) => s3.currentTerm === 0),
   },
   /** A watcher falls behind a compaction, and gets a notification twice. */
   watches: { set: { Watches: true, "duplication.total": 1 }, within: limits(["join fail"], anything, lags) },
