@@ -346,7 +346,7 @@ class Simulation implements NodeEnvironment {
     if (what.kind !== "step" || this.#isByzantine(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
     const keys = this.#config.actionKeys.get(node.name);
-    for (const step of what.call.steps as readonly Step[])
+    for (const step of what.call.steps as readonly { readonly action?: string | readonly string[] }[])
       for (const name of typeof step.action === "string" ? [step.action] : (step.action ?? [])) {
         const named = keys?.get(name);
         if (named !== undefined) this.#taken.add(named);
