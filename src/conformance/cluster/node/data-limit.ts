@@ -23,6 +23,11 @@ const largestMessage = 480 * mebibyte;
 const shares = { warning: 0.5, allClear: 0.4, reserve: 1.5, backlog: 0.25 };
 /** What a timeout gains for each MiB of data after the first. */
 const millisecondsPerMebibyte = 250;
+/**
+ * The size does not determine how long a transfer takes: many small entries are slow, and so is a busy machine. So that gain
+ * doubles each time the timer expires, until the timer has not expired for `resetAfter` milliseconds.
+ */
+const backoff = { maxFactor: 8, resetAfter: 120_000 };
 
 /** The size limit of a message between nodes. Nodes that cannot reach each other may each accept data up to the limit. */
 export const maxMessageSize = (maxData: number, acceptingNodes: number): number =>
@@ -59,6 +64,8 @@ export interface DataLimitSettings {
   readonly maxData: number;
   /** Whether the node has run before, so that its peers may hold data. */
   readonly hasRestarted: boolean;
+  /** The time in milliseconds, on a monotonic clock. */
+  now(): number;
   printLine(line: string): void;
 }
 
@@ -69,6 +76,10 @@ export class DataLimit {
   #current: Measurement = { state: undefined, parts: new Map(), backlog: nothing };
   /** The size that each peer last reported. */
   readonly #reported = new Map<string, number>();
+  /** By the timer's key: when it last expired, and the factor that has applied since. */
+  readonly #expiries = new Map<string, { readonly at: number; readonly factor: number }>();
+  /** The keys of the running timers that `extended` has lengthened. */
+  readonly #lengthened = new Set<string>();
 
   constructor(settings: DataLimitSettings) {
     this.#settings = settings;
@@ -100,11 +111,26 @@ export class DataLimit {
   }
 
   /** Lengthens one of the definition's `timeouts` by the time that it may take to transfer the largest known data. */
-  extended(name: unknown, wait: Wait): Wait {
+  extended(key: string, name: unknown, wait: Wait): Wait {
+    this.#lengthened.delete(key);
     if (!this.#settings.capacity.timeouts?.includes(name as string)) return wait;
     const size = Math.max(this.size, this.#largestReport()[1]);
-    const extra = Math.max(0, Math.round(millisecondsPerMebibyte * (size / mebibyte - 1)));
+    if (size <= mebibyte) return wait;
+    this.#lengthened.add(key);
+    const extra = Math.round(this.#factorOf(key) * millisecondsPerMebibyte * (size / mebibyte - 1));
     return [wait[0] + extra, wait[1] + extra];
+  }
+
+  /** The node calls this when any of its timers expires, before the protocol starts that timer again. */
+  noteExpiry(key: string): void {
+    if (!this.#lengthened.delete(key)) return;
+    const factor = Math.min(backoff.maxFactor, 2 * this.#factorOf(key));
+    this.#expiries.set(key, { at: this.#settings.now(), factor });
+  }
+
+  #factorOf(key: string): number {
+    const last = this.#expiries.get(key);
+    return last && this.#settings.now() - last.at < backoff.resetAfter ? last.factor : 1;
   }
 
   #refusalOf({ parts, backlog }: Measurement, limit: number): Refusal | undefined {

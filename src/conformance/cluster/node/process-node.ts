@@ -85,7 +85,8 @@ export class ProcessNode implements NodeBackend {
     this.#data = new DurableData(log, system.codec, system.dataVersion);
     const capacity = own.names.parts.length > 0 ? system.capacity : undefined;
     const hasRestarted = log.starts.length > 0;
-    this.#limit = capacity && new DataLimit({ capacity, me: own.me, maxData, hasRestarted, printLine });
+    const now = () => performance.now();
+    this.#limit = capacity && new DataLimit({ capacity, me: own.me, maxData, hasRestarted, now, printLine });
     this.#links = new PeerLinks(resources, {
       reached: (peer, size) => this.#limit?.notePeer(peer, size),
       lost: (peer) => this.#reportFailure(peer),
@@ -106,6 +107,7 @@ export class ProcessNode implements NodeBackend {
     this.#timers = new Timers((key) => {
       const input = this.#timerInputs.get(key);
       this.#timerInputs.delete(key);
+      this.#limit?.noteExpiry(key);
       if (input) this.#requests.runTimer(key, () => this.#take({ input }, false));
     });
     const handlers: ConnectionHandlers = {
@@ -400,7 +402,7 @@ export class ProcessNode implements NodeBackend {
     }
     this.#timerInputs.set(key, input);
     const declared = waitOf(after, this.#resources.waits);
-    const wait = this.#limit?.extended(after, declared) ?? declared;
+    const wait = this.#limit?.extended(key, after, declared) ?? declared;
     this.#timers.start(key, wait);
     this.#requests.noteTimer(key, wait[1]);
   }

@@ -48,6 +48,7 @@ describe("a node's limit", () => {
   const mebibyte = 2 ** 20;
   function nodeWith(capacity: Partial<Capacity>, hasRestarted = false, maxData = 1024) {
     const lines: string[] = [];
+    const clock = { now: 0 };
     const limit = new DataLimit({
       capacity: {
         data: ({ text }) => ({ "the text": text }),
@@ -57,11 +58,12 @@ describe("a node's limit", () => {
       me: { name: "s1" } as never,
       maxData,
       hasRestarted,
+      now: () => clock.now,
       printLine: (line) => lines.push(line),
     });
     const call = (size: number, type = "write") =>
       ({ input: { type }, after: { text: "x".repeat(size - 3) } }) as never;
-    return { limit, lines, call, ask: (size: number, type?: string) => limit.admit(call(size, type)) };
+    return { limit, lines, clock, call, ask: (size: number, type?: string) => limit.admit(call(size, type)) };
   }
 
   it("warns once at half, refuses growth beyond it, and keeps a reserve", () => {
@@ -93,10 +95,25 @@ describe("a node's limit", () => {
   it("extends the named timeouts by the largest known size", () => {
     const { limit, call } = nodeWith({ timeouts: ["election"] }, false, 16 * mebibyte);
     limit.follow(call(mebibyte));
-    expect(limit.extended("election", [100, 200])).toEqual([100, 200]);
+    expect(limit.extended("a", "election", [100, 200])).toEqual([100, 200]);
     limit.notePeer("s2", 5 * mebibyte);
-    expect(limit.extended("election", [100, 200])).toEqual([1100, 1200]);
-    expect(limit.extended("heartbeat", [50, 50])).toEqual([50, 50]);
+    expect(limit.extended("a", "election", [100, 200])).toEqual([1100, 1200]);
+    expect(limit.extended("a", "heartbeat", [50, 50])).toEqual([50, 50]);
+  });
+
+  it("backs off while an extended timeout keeps expiring", () => {
+    const { limit, call, clock } = nodeWith({ timeouts: ["election"] }, false, 16 * mebibyte);
+    const expire = () => {
+      const [wait] = limit.extended("a", "election", [0, 0]);
+      limit.noteExpiry("a");
+      return wait;
+    };
+    expect([expire(), expire()]).toEqual([0, 0]);
+    limit.follow(call(5 * mebibyte));
+    expect([1, 2, 3, 4, 5].map(expire)).toEqual([1000, 2000, 4000, 8000, 8000]);
+    expect(limit.extended("b", "election", [0, 0])).toEqual([1000, 1000]);
+    clock.now = 120_000;
+    expect(expire()).toBe(1000);
   });
 
   it.each([
