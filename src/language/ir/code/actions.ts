@@ -208,11 +208,15 @@ function lowerHandler(
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
 }
 
-/** For each caller and each reply that it handles, the handler that drops it if its request preceded a crash. */
+/**
+ * For each caller and each reply that it handles, the handler that drops it if its request preceded a crash. A `network set`
+ * needs none, since it keeps every message: such a step would stay enabled forever, and hide a deadlock.
+ */
 function dropHandlers(context: Context, names: Names, written: readonly ActionDraft[]): readonly ActionDraft[] {
   return [...names.hidden.incarnations].flatMap(([kind, { span }]) => {
     const handled = written.flatMap(({ process, receives }) => (process === kind && receives?.message) || []);
-    return [...new Set(handled)].filter(isTrackedReply).map((message) => {
+    const consumed = [...new Set(handled)].filter(({ network }) => names.networks[network]?.discipline !== "set");
+    return consumed.filter(isTrackedReply).map((message) => {
       const [sender, content] = [context.local("sender", message.from), context.local("msg", receivedType(message))];
       const receives = { message, sender, content };
       const conditions = [

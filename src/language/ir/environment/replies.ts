@@ -64,6 +64,17 @@ export function listedReplies(
       context.report("drops-replies", node.span, "no handler uses `reply` to answer a process that can crash", {
         hint: "answer each request with `reply` in its handler, or remove `dropsReplies`",
       });
+    const followUps = code.flatMap(({ node }) =>
+      node.kind === "handler" && node.event.kind === "message" && replied.includes(node.event.message.text)
+        ? sentBy(node.body, "reply")
+        : [],
+    );
+    // As in Paxos, where `on Promise { reply Accept }` is a new request, which a restarted acceptor does receive.
+    const unclear = isOn ? replies.find(({ name }) => followUps.includes(name)) : undefined;
+    if (unclear)
+      context.report("drops-replies", node.span, `${unclear.name} answers a reply, so it may be a new request`, {
+        hint: "list the messages that are replies to calls, as in `dropsReplies: {M}`",
+      });
     return isOn ? replies.map(({ name }) => name) : [];
   }
   const listed = nameList(node).flatMap((name) => named(context, names.messages, name, "message"));

@@ -100,6 +100,32 @@ it("drops only replies, and still lets the request take effect", async () => {
   expect(summary(await check(calls("", crashes.replace("DROPS", ""))))).toContain("OnlyMine: violated");
 });
 
+it.each(["network unordered", "network set"])(
+  "finds the caller that waits for a dropped reply, on a %s",
+  async (network) => {
+    const text = `model Waits
+    message Ask from Client to Server
+    message Answer from Server to Client
+    ${network}
+    process Server as server {
+      durable done: Bool = False
+      on Ask when not done { done := True; reply Answer }
+    }
+    process Client as client {
+      durable asked: Bool = False
+      durable answered: Bool = False
+      action ask when not asked { asked := True; send Ask to server }
+      on Answer when not answered { answered := True }
+    }
+    fault restart { of: Client, total: 1, dropsReplies: True }
+    terminal when client.answered`;
+    const kindsIn = async (model: string) =>
+      (await check(model, { deadlock: true })).verdict.findings.map(({ kind }) => kind);
+    expect(await kindsIn(text)).toEqual(["deadlock"]);
+    expect(await kindsIn(text.replace("Replies: True", "Replies: False"))).toEqual([]);
+  },
+);
+
 it("is finite with unlimited crashes", async () => {
   const checked = await check(calls("network unordered capacity 2 overflow block", "fault crash { of: Client DROPS }"));
   expect([summary(checked), checked.verdict.limit]).toEqual([allHold, undefined]);
@@ -189,6 +215,10 @@ it.each([
   [calls("", "fault crash { of: Client, dropsReplies: {Dnoe} }"), "not the name of a message"],
   [calls("", "fault loss { total: 1 DROPS }"), "has no setting `dropsReplies`"],
   [calls("", `${restart} fault crash { dropsReplies: {Note} }`), "must drop the same replies"],
+  [
+    calls("", "fault crash { total: 1 DROPS }").replace("into got }", "into got; reply Ask { n: 1 } }"),
+    "answers a reply, so it may be a new request",
+  ],
   [calls("", restart).replace("Ask { n: 1..2", "Ask { incarnation: Bool, n: 1..2"), "adds a field `incarnation`"],
   [calls("", restart).replace("n: asked", "n: asked, incarnation: 0"), "has no field `incarnation`"],
 ])("rejects what it cannot model (%#)", (text, message) => {
