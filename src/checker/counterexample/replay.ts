@@ -5,7 +5,14 @@
  */
 
 import type { Json } from "../../base/log/index.ts";
-import { integer, type Model, type Variable, withSampling } from "../../language/ir/index.ts";
+import {
+  canEnumerate,
+  defaultSampleAbove,
+  integer,
+  type Model,
+  type Variable,
+  withSampling,
+} from "../../language/ir/index.ts";
 import type { Expansion, Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { asTemporal, conditionsOf, validateFairnessViolation } from "./abstract-fairness.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
@@ -47,7 +54,7 @@ export function modelToReplay(model: Model, document: ItfDocument): Model {
       value: decodeValue(integer(-Infinity, Infinity), (some as { readonly value?: Json } | null)?.value),
     })),
   );
-  const sampled = withSampling(model, undefined, known);
+  const sampled = canEnumerate(model) ? model : withSampling(model, defaultSampleAbove, known);
   const names = [...(sampled.sampling?.samplers.values() ?? [])].map(({ local }) => local.name);
   // Otherwise the saved error may be that the range cannot be enumerated.
   return meta?.kind !== "error" || known.flat().some(({ name }) => names.includes(name)) ? sampled : model;

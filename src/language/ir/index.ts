@@ -28,7 +28,7 @@ export {
   proofOfRound,
 } from "./analysis/loop-order.ts";
 export { renamableParts } from "./analysis/renamable.ts";
-export { defaultSampleAbove, withSampling } from "./analysis/samplers.ts";
+export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/samplers.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";

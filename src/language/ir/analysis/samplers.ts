@@ -20,6 +20,12 @@ const statementsIn = (block: readonly Stmt[]): readonly Stmt[] =>
 const exceeds = ({ local, domain }: Binder, size: number): boolean =>
   endsOf(domain) !== undefined && cardinality(local.type) > size;
 
+/** The parameters and picks of an action. */
+const bindersOf = (action: Action): readonly Binder[] => [
+  ...action.parameters,
+  ...allCodeIn(action).flatMap((code) => (code.kind === "pick" ? code.binders : [])),
+];
+
 /**
  * Whether `enabled`, a tick or a refinement asks if an action has a step, and that action cannot be enumerated. Neither a
  * sample nor the failed enumeration would give the right answer.
@@ -32,14 +38,20 @@ function needsAllValues(model: Model): boolean {
   );
   const abstract = properties.flatMap(({ abstraction }) => abstraction?.model.actions ?? []);
   const received = queried.flatMap((action) => handshakeReceiversOf(model, action).flatMap(({ handlers }) => handlers));
-  return [...queried, ...received, ...abstract].some((action) => {
-    const picked = allCodeIn(action).flatMap((code) => (code.kind === "pick" ? code.binders : []));
-    return [...action.parameters, ...picked].some((binder) => exceeds(binder, maxEnumeratedRange));
-  });
+  return [...queried, ...received, ...abstract]
+    .flatMap(bindersOf)
+    .some((binder) => exceeds(binder, maxEnumeratedRange));
 }
 
+/** Whether the integer ranges of each action have few enough combinations to be enumerated. */
+export const canEnumerate = ({ actions }: Model): boolean =>
+  actions.every((action) => {
+    const ranges = bindersOf(action).filter(({ domain }) => endsOf(domain) !== undefined);
+    return ranges.reduce((product, { local }) => product * cardinality(local.type), 1) <= maxEnumeratedRange;
+  });
+
 /** Returns the model with its sampling. It is unchanged if no range can have more than `above` values, or one must be enumerated. */
-export function withSampling(model: Model, above = maxEnumeratedRange, known: Sampling["known"] = []): Model {
+export function withSampling(model: Model, above: number, known: Sampling["known"] = []): Model {
   const maxEnumerated = Math.min(above, maxEnumeratedRange);
   const samplers = new Map<number, Sampler>();
   let lastLocal = 0;

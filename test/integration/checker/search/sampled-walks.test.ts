@@ -105,6 +105,11 @@ describe.each([false, true])("with guided = %s", (guided) => {
     ["a guard that one value satisfies", padded(paying("total > 5000 and total mod 7 = 3 and cents = total")), 2],
     ["a pick", padded("action pay { pick cents in Cents where cents = total and cents mod 5 = 3; isPaid := True }"), 2],
     ["64-bit amounts", padded(paying("total > 10000000000 and total mod 7 = 3 and cents = total"), 2 ** 45), 2],
+    [
+      "two ranges that are too large only together",
+      padded("action pay(x in 1..100000, y in 1..100000) when x = 777 and y = 99 { isPaid := True }", 100_000),
+      1,
+    ],
     ["an assertion", padded('action pay(cents in Cents) { assert cents != total + 17 or total mod 7 != 3, "no" }'), 1],
   ])("finds, shrinks and replays a violation behind %s", async (_name, text, steps) => {
     const { finding, model } = await walk(text, { guided });
