@@ -35,7 +35,7 @@ function explainIfUnhandled(socket: Socket, error?: Error): void {
     } catch (thrown) {
       if (error ? thrown === error : isUnhandledEvent(thrown))
         (thrown as Error).message +=
-          '. The client emits it as an event, which ends the process unless there is a listener: `client.on("error", …)`';
+          '. The client emits it as an event, which ends the process unless there is a listener: `client.on("error", …)`, and for a pool also `pool.on("error", …)`';
       throw thrown;
     }
   };
