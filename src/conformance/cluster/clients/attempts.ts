@@ -30,13 +30,7 @@ export class RefusedError extends Error {
 export class Attempts {
   /** The requests of the current operation that have taken effect or still may, by number. */
   readonly #open = new Map<number, TypedData>();
-  #count = 0;
   #refused: { readonly request: TypedData; readonly reason: string } | undefined;
-
-  /** The number for the next request. */
-  get next(): number {
-    return this.#count + 1;
-  }
 
   /** The refusal of the latest request, if there was one. */
   get error(): RefusedError | undefined {
@@ -48,8 +42,9 @@ export class Attempts {
     this.#refused = undefined;
   }
 
-  noteSent(request: TypedData): void {
-    this.#open.set(++this.#count, request);
+  /** `attempt` must be unique in the whole shell, because concurrent commands can have the same client name. */
+  noteSent(attempt: number, request: TypedData): void {
+    this.#open.set(attempt, request);
     if (this.#refused && !isSame(this.#refused.request, request)) this.#refused = undefined;
   }
 

@@ -61,6 +61,7 @@ export class ClientTransport {
   /** The answers that were too large to send, by message type. */
   readonly oversized = new Map<string, { readonly command: string; readonly reason: string }>();
   readonly #settings: ClientTransportSettings;
+  #attemptCount = 0;
   readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */
   readonly #waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
@@ -83,6 +84,11 @@ export class ClientTransport {
     const read = system.codec.read(packed);
     const { kinds = [] } = system.nodeCalled(to) ?? {};
     return isRecord(read) ? system.outside.validateRequest(kinds, { ...read, type: message.type }) : undefined;
+  }
+
+  /** Returns a new number for `send`. */
+  nextAttempt(): number {
+    return ++this.#attemptCount;
   }
 
   /**

@@ -82,8 +82,9 @@ class SystemShell implements Shell {
     this.#verifier = protocol.output && new OutputVerifier(protocol, system, settings.isNew ?? false);
     const sent = (outgoing: Outgoing) => this.#verifier?.record("requests", outgoing);
     const noEffect = (client: string, node: string, notice: NoEffectNotice) => {
-      const worker = this.#commandWorkers.find(({ name, isRetired }) => name === client && !isRetired);
-      (worker ?? this.#workers.find(client))?.hearNoEffect(node, notice);
+      // Each worker ignores the attempts of the others.
+      const commands = this.#commandWorkers.filter(({ name, isRetired }) => name === client && !isRetired);
+      for (const worker of new Set([...commands, this.#workers.find(client)])) worker?.hearNoEffect(node, notice);
     };
     this.#transport = new ClientTransport({ system, reach, traceOf, hear, sent, noEffect, answerTimeout });
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });

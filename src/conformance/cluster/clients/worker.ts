@@ -134,8 +134,9 @@ export class Worker {
    * started is still being connected.
    */
   #deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
-    const isSent = this.#transport.send(ask, { attempt: this.#attempts.next });
-    if (isSent) this.#attempts.noteSent(ask.message);
+    const attempt = this.#transport.nextAttempt();
+    const isSent = this.#transport.send(ask, { attempt });
+    if (isSent) this.#attempts.noteSent(attempt, ask.message);
     const isComing = !isSent && tries < maxTries && this.#transport.seek(ask.to);
     if (!isComing) this.#wait(within);
     if (!isSent) this.#retryTimer = setTimeout(() => this.#deliver(ask, within, tries + 1), retryInterval);

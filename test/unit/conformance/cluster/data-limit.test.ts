@@ -129,7 +129,7 @@ describe("a refusal", () => {
   const refusal = { reason: "it is full", isTemporary: false };
   function afterSending(...types: readonly string[]): Attempts {
     const attempts = new Attempts();
-    for (const type of types) attempts.noteSent({ type });
+    for (const [at, type] of types.entries()) attempts.noteSent(at + 1, { type });
     return attempts;
   }
 
