@@ -24,7 +24,13 @@ function answersOf(call: Call) {
   const { me, before, input, after } = call;
   const answers: { type: string; to: string; [field: string]: unknown }[] = [];
   if (!before) return answers;
-  if (input.type === "ping") answers.push({ type: "pong", to: input.from, links: after.links });
+  if (input.type === "ping")
+    answers.push({
+      type: "pong",
+      to: input.from,
+      links: after.links,
+      leadsIn: after.role === "Leader" ? after.currentTerm : null,
+    });
   if (input.type === "Probe") answers.push({ type: "Echo", to: input.from });
   if (input.type === "probe") answers.push({ type: "probing", to: input.from });
   if (startsProbe(call)) answers.push({ type: "Probe", to: input.peer });

@@ -9,6 +9,8 @@ import type { LinkStatus, ServerState } from "./types.ts";
 
 type Link = { readonly server: string; readonly peer: string; status: LinkStatus };
 
+const maxLeaderChanges = 20;
+
 function* reachableServers(client: CommandClient): Call<readonly string[]> {
   const reachable: string[] = [];
   for (const server of client.nodes.Server!)
@@ -34,12 +36,28 @@ function* probeLinks(client: CommandClient, servers: readonly string[]): Call<re
   return links;
 }
 
+/** The highest term in which one of these servers leads, or 0. */
+function* leadingTerm(client: CommandClient, servers: readonly string[]): Call<number> {
+  let term = 0;
+  for (const server of servers) {
+    const pong = yield* ask<{ readonly leadsIn?: number | null }>(client, server, { type: "ping" }, "pong", lease);
+    term = Math.max(term, pong?.leadsIn ?? 0);
+  }
+  return term;
+}
+
 /** Reads the members once the current leases have ended. Fails with `noMajority` if there is no leader. */
-function* settledMembers(client: CommandClient, noMajority: string): Call<Members> {
-  // The first read waits for a leader. That leader then needs two sweeps to notice an agent that has just died.
-  if (!(yield* readMembers(client))) return client.fail(noMajority);
-  yield* pause(client, 2.2 * lease);
-  return yield* readMembers(client);
+function* settledMembers(client: CommandClient, servers: readonly string[], noMajority: string): Call<Members> {
+  for (let round = 0; round < maxLeaderChanges; round++) {
+    // The first read waits for a leader. That leader then needs two sweeps to notice an agent that has just died.
+    if (!(yield* readMembers(client))) return client.fail(noMajority);
+    const term = yield* leadingTerm(client, servers);
+    yield* pause(client, 2.2 * lease);
+    const members = yield* readMembers(client);
+    // A new leader starts every lease again, and so takes a dead agent for a live one.
+    if (term === (yield* leadingTerm(client, servers))) return members;
+  }
+  return client.fail("the members are unknown: the leader keeps changing");
 }
 
 export const alarms: Command = {
@@ -52,7 +70,7 @@ export const alarms: Command = {
     const links = (yield* probeLinks(client, reachable))!.filter(({ status }) => status !== "Healthy");
     for (const { server, peer, status } of links)
       client.print(`alarm: the link between ${server} and ${peer} is ${status.toLowerCase()}`);
-    const members = yield* settledMembers(client, "alarm: no majority of the servers answers");
+    const members = yield* settledMembers(client, reachable, "alarm: no majority of the servers answers");
     if (!members) return undefined;
     const lines = alarmsOf(members).map((alarm) => `alarm: ${alarm}`);
     return lines.length + unreachable.length + links.length > 0 ? lines : "no alarms";
@@ -70,7 +88,11 @@ export const metrics: Command = {
     const links = (yield* probeLinks(client, reachable))!;
     const connected = links.filter(({ status }) => status === "Healthy" || status === "Slow");
     client.print(`connections: ${connected.length} of ${(servers * (servers - 1)) / 2} up`);
-    const members = yield* settledMembers(client, "the members are unknown: no majority of the servers answers");
+    const members = yield* settledMembers(
+      client,
+      reachable,
+      "the members are unknown: no majority of the servers answers",
+    );
     if (!members) return undefined;
     const registered = Object.values(members).filter(({ service }) => service !== null);
     const live = registered.filter(isLive).length;

@@ -16,7 +16,8 @@ const { clientRequest: _, ...consensus } = baseServer.rules;
 
 const agentsOf = ({ nodes }: { readonly nodes: NodeContext["nodes"] }) => nodes.Agent!;
 
-const ping = ({ state, send }: Turn, { from }: Input<"ping">) => send({ type: "pong", to: from, links: state.links });
+const ping = ({ state, send }: Turn, { from }: Input<"ping">) =>
+  send({ type: "pong", to: from, links: state.links, leadsIn: state.role === "Leader" ? state.currentTerm : null });
 
 const parts = withSnapshots({
   recover: (disk, me) => ({ ...baseServer.recover(disk, me), store: initialMachine(agentsOf(me)) as never }),
