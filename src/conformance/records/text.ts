@@ -26,7 +26,8 @@ function csvRecords(text: string) {
   const records: { readonly place: string; readonly cells: readonly string[] }[] = [];
   let line = 1;
   const add = (cells: string[]): null => {
-    if (cells.length > 1 || cells[0]!.trim()) records.push({ place: `:${line}`, cells });
+    // A spreadsheet writes an empty row as commas.
+    if (cells.some((cell) => cell.trim())) records.push({ place: `:${line}`, cells });
     line += cells.join().split("\n").length;
     return null;
   };

@@ -59,7 +59,7 @@ describe("every format gives the same events", () => {
     ["lines.JSONL.gz", linesOf((record) => JSON.stringify({ value: null, other: [1], ...record }))],
     [
       "events.csv",
-      `key, source,note,time,value\n${linesOf(({ source, time, key, value = "" }) => `"${key}",${source},"x,\n""",${time},${value}`)}\n\n`,
+      `key, source,note,time,value\n${linesOf(({ source, time, key, value = "" }) => `"${key}",${source},"x,\n""",${time},${value}`)}\n,,,,\n\n`,
     ],
   ])("%s", async (name, text) => expect(await read(name, text)).toEqual(events));
 
