@@ -190,7 +190,7 @@ export class MembershipChanger {
     return {
       ...context,
       ...{ isSimulated: true, user: undefined, session: context.name, now: () => this.#connection.eventQueue.now },
-      ...{ print() {}, detach() {}, writeFile() {}, readFile: end, reject: end, fail: end },
+      ...{ print() {}, detach() {}, writeFile() {}, readFile: end, readRecords: end, reject: end, fail: end },
     };
   }
 }
