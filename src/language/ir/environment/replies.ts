@@ -38,13 +38,25 @@ export interface DroppingFault {
   readonly span: Span;
 }
 
-/** The names of the messages that the statements of these kinds in `code` send. */
-const sentBy = (code: unknown, ...kinds: Statement["kind"][]): readonly string[] =>
-  (nodesIn(code) as readonly unknown[] as readonly Statement[]).flatMap((node) =>
-    kinds.includes(node.kind) && "message" in node ? node.message.name.text : [],
-  );
+/** For each handler of a message, the names of the messages that it sends, and of those that go back to the sender. */
+function handlersIn(
+  code: Declared["code"],
+): readonly { readonly received: string; readonly sent: readonly string[]; readonly answers: readonly string[] }[] {
+  return code.flatMap(({ node }) => {
+    if (node.kind !== "handler" || node.event.kind !== "message") return [];
+    const { message, from } = node.event;
+    const sends = (nodesIn(node.body) as readonly unknown[] as readonly Statement[]).filter(
+      (one) => one.kind === "reply" || one.kind === "send" || one.kind === "broadcast",
+    );
+    const answers = sends.filter(
+      (one) => one.kind === "reply" || (one.to?.kind === "name" && one.to.name === from?.text),
+    );
+    const namesOf = (list: typeof sends) => list.map((one) => one.message.name.text);
+    return { received: message.text, sent: namesOf(sends), answers: namesOf(answers) };
+  });
+}
 
-/** Evaluates `dropsReplies`, which is a list of messages, or True for all that `reply` sends to the callers. */
+/** Evaluates `dropsReplies`, which is a list of messages, or True for all that handlers send back to the callers. */
 export function listedReplies(
   context: Context,
   { names, code }: Declared,
@@ -55,20 +67,14 @@ export function listedReplies(
   const isList = node.kind === "set" || nameList(node).some(({ text }) => names.messages.has(text));
   const isOn = isList ? undefined : evaluateConstant(node, names);
   if (typeof isOn === "boolean") {
-    const replied = sentBy(
-      code.map((part) => part.node),
-      "reply",
-    );
+    const handlers = handlersIn(code);
+    const replied = handlers.flatMap(({ answers }) => answers);
     const replies = [...names.messages.values()].filter((one) => replied.includes(one.name) && isToCaller(one));
     if (isOn && replies.length === 0)
       context.report("drops-replies", node.span, "no handler uses `reply` to answer a process that can crash", {
         hint: "answer each request with `reply` in its handler, or remove `dropsReplies`",
       });
-    const followUps = code.flatMap(({ node }) =>
-      node.kind === "handler" && node.event.kind === "message" && replied.includes(node.event.message.text)
-        ? sentBy(node.body, "reply")
-        : [],
-    );
+    const followUps = handlers.flatMap(({ received, answers }) => (replied.includes(received) ? answers : []));
     // As in Paxos, where `on Promise { reply Accept }` is a new request, which a restarted acceptor does receive.
     const unclear = isOn ? replies.find(({ name }) => followUps.includes(name)) : undefined;
     if (unclear)
@@ -102,12 +108,8 @@ export function declareIncarnations(
     context.report("drops-replies", second.span, "`fault crash` and `fault restart` must drop the same replies", {
       expected: `{${replies.join(", ")}}`,
     });
-  const requests = code.flatMap(({ node }) =>
-    node.kind === "handler" &&
-    node.event.kind === "message" &&
-    sentBy(node.body, "reply", "send").some((name) => replies.includes(name))
-      ? node.event.message.text
-      : [],
+  const requests = handlersIn(code).flatMap(({ received, sent }) =>
+    sent.some((name) => replies.includes(name)) ? received : [],
   );
   const all = [...names.messages.values()];
   const tracked = all.filter(({ name }) => requests.includes(name) || replies.includes(name));

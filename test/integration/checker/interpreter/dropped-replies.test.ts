@@ -126,6 +126,13 @@ it.each(["network unordered", "network set"])(
   },
 );
 
+it.each(["send", "broadcast"])("takes a `%s` to the sender for a reply", async (verb) => {
+  const text = calls("", crashes)
+    .replace("on Ask {", "on Ask from caller {")
+    .replace(/reply (Done {.*?})/, `${verb} $1 to caller`);
+  expect(summary(await check(text))).toBe(allHold);
+});
+
 it("is finite with unlimited crashes", async () => {
   const checked = await check(calls("network unordered capacity 2 overflow block", "fault crash { of: Client DROPS }"));
   expect([summary(checked), checked.verdict.limit]).toEqual([allHold, undefined]);
