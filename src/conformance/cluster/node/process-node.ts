@@ -245,13 +245,15 @@ export class ProcessNode implements NodeBackend {
     return refusal;
   }
 
-  /** Whether the only effects of a call are messages to clients, as in a redirect. */
-  #onlyAnswers({ before, after, steps }: StepCall): boolean {
+  /** Whether the only effects of a call are messages to the client that asked, as in a redirect. */
+  #onlyAnswers({ input, before, after, steps }: StepCall): boolean {
     if (after !== before) return false;
-    const isNode = (name: unknown) => this.#resources.system.nodeCalled(String(name)) !== undefined;
     return steps
       .flatMap((step) => partsOfStep(step, this.#name))
-      .every((part) => part.kind === "state" || (part.kind === "send" && ![part.message.to].flat().some(isNode)));
+      .every(
+        (part) =>
+          part.kind === "state" || (part.kind === "send" && [part.message.to].flat().every((to) => to === input.from)),
+      );
   }
 
   #onControl(client: string, { control, peers, offset = 0 }: ControlRequest, answer: Answer): void {
