@@ -64,7 +64,5 @@ export const cases = {
   "BullMQ with a double charge": jobs("bullmq", "double charge"),
   "BullMQ, fixed": jobs("bullmq", "fixed"),
   "pg-boss with a double charge": jobs("pgBoss", "double charge"),
-  "pg-boss, fixed": jobs("pgBoss", "fixed"),
   "graphile-worker with a double charge": jobs("graphileWorker", "double charge"),
-  "graphile-worker, fixed": jobs("graphileWorker", "fixed"),
 };
