@@ -98,7 +98,7 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
-        "set(false), ...clearPaused(paused, kind, span),",
+        "set(false),\n      ...clearPaused(paused, kind, span),",
         "set(false),",
       ],
     ],
