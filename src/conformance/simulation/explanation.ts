@@ -9,8 +9,8 @@ import {
 } from "../protocol/runtime/index.ts";
 import type { EventLog, RunEvent } from "./event-log.ts";
 import type { RuleViolation } from "./invariant-checker.ts";
-import type { SimulatedRun, SimulationConfig } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
+import type { SimulatedRun, SimulationConfig } from "./run-types.ts";
 
 export interface RunRow {
   /** The virtual time in milliseconds. */

@@ -4,115 +4,35 @@
  * violation.
  */
 
-import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
+import { createTraceLog, type OperationLine, type TraceLog } from "../../base/log/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
 import { processesOf, withByzantineImplementation } from "../compare/index.ts";
-import type { Specification } from "../histories/index.ts";
-import {
-  clientMessageOf,
-  clientObjectOf,
-  type Membership,
-  type NodeContext,
-  outputViolationOf,
-  type Protocol,
-} from "../protocol/definition/index.ts";
-import {
-  ImplementationError,
-  isSame,
-  type Outgoing,
-  type StepCall,
-  type TypedData,
-  viewOf,
-  waitOf,
-} from "../protocol/runtime/index.ts";
+import { clientMessageOf, clientObjectOf, type Membership, outputViolationOf } from "../protocol/definition/index.ts";
+import { ImplementationError, type Outgoing, viewOf, waitOf } from "../protocol/runtime/index.ts";
 import { type Pausable, runToEnd } from "../search/index.ts";
+import { ClientNetwork } from "./client-network.ts";
 import { ClientTracer } from "./client-tracer.ts";
 import { Clients, type Connection } from "./clients.ts";
-import type { EnabledFaults } from "./enabled-faults.ts";
 import { EventLog, type RunEvent } from "./event-log.ts";
 import { EventQueue } from "./event-queue.ts";
 import { detectFailures } from "./failure-detectors.ts";
 import { createFaultInjector } from "./fault-injector.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
-import { checkOperations, type HistoryViolation, type TimedOperation } from "./history.ts";
-import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
+import { checkOperations, type TimedOperation } from "./history.ts";
+import { InvariantChecker } from "./invariant-checker.ts";
 import { MembershipChanger } from "./membership-changer.ts";
 import { scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
 import { paceOf, type RunPlan } from "./run-plan.ts";
+import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
 import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
-import { type NodeEnvironment, type NodePlan, SimulatedNode } from "./simulated-node.ts";
-
-/** The configuration that all runs share. */
-export interface SimulationConfig {
-  readonly protocol: Protocol;
-  /** Set if the protocol declares an `object`. */
-  readonly specification?: Specification;
-  readonly parameters: NodeContext["parameters"];
-  readonly nodes: readonly NodePlan[];
-  readonly enabledFaults: EnabledFaults;
-  /** The sets of nodes that may be Byzantine together, if the model has that fault. */
-  readonly byzantineSets?: readonly (readonly string[])[] | undefined;
-  /** The protocol's time scale, relative to an election timeout of 300 ms. */
-  readonly scale: number;
-  /** Maps each message type whose order the model preserves to the name of its network. */
-  readonly queues: ReadonlyMap<string, string>;
-  /** The inputs that a node may receive at any time. Used if the protocol has no workload. */
-  readonly inputs: (node: string) => readonly TypedData[];
-  /** For each node, the keys of the actions that its input types stand for. */
-  readonly actionKeys: ReadonlyMap<string, ReadonlyMap<string, string>>;
-  readonly header: HeaderLine;
-  /** Whether clients are processes in the model, and therefore appear in traces. */
-  readonly tracesClients: boolean;
-  /** The pilot run, if a program stopped answering in it. That program is not asked again, so no other run is possible. */
-  readonly silentPilot?: { readonly seed: number; readonly run: SimulatedRun };
-}
-
-export interface RunSettings {
-  readonly seed: number;
-  readonly plan: RunPlan;
-  /** Receives each line of the trace, with the number of the latest event in the event log. */
-  readonly write?: ((line: string, event: number) => void) | undefined;
-  /** Ends the run after about this many events, without checking its goal or its history. */
-  readonly maxEvents?: number;
-}
-
-export interface SimulatedRun {
-  readonly violation?: RuleViolation;
-  /** Set if the history is not linearizable. */
-  readonly history?: HistoryViolation;
-  readonly isUndecided?: boolean;
-  /** Whether the run was abandoned at `maxRunSteps`. */
-  readonly isCutShort: boolean;
-  /** For such a run: whether most of its steps were at its last instant. */
-  readonly isStalled: boolean;
-  /** Whether the `output` checks were skipped because a client was still waiting, or a node had not restarted. */
-  readonly isUnfinished: boolean;
-  /** Whether an honest node has changed its state, written or sent anything. */
-  readonly isActive: boolean;
-  /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
-  readonly expectsAnswer: boolean;
-  readonly isAnswered: boolean;
-  /** The keys of the actions that honest nodes evidently took. */
-  readonly taken: readonly string[];
-  readonly eventLog: EventLog;
-  /** The number of calls into the implementation. */
-  readonly steps: number;
-  readonly operations: number;
-  /** The number of times that `join` or `leave` succeeded. */
-  readonly changes: number;
-  /** The virtual time in milliseconds. */
-  readonly time: number;
-  /** The longest duration of any timer that was started. */
-  readonly longestWait: number;
-}
+import { type NodeEnvironment, SimulatedNode } from "./simulated-node.ts";
+import { Activity } from "./taken-actions.ts";
 
 /** The time, in milliseconds at a scale of 1, that a run has after the fault phase to finish all outstanding work. */
 const faultFreePhaseLength = 7000;
 export const maxRunSteps = 200_000;
 const inputInterval = [1, 400] as const;
-/** The range of latencies between a client and a node. */
-const clientLatency = [1, 12] as const;
 
 /** Starts a run that yields after each event. */
 export const startRun = (config: SimulationConfig, settings: RunSettings): Pausable<SimulatedRun> =>
@@ -120,10 +40,6 @@ export const startRun = (config: SimulationConfig, settings: RunSettings): Pausa
 
 export const runOnce = (config: SimulationConfig, settings: RunSettings): SimulatedRun =>
   runToEnd(startRun(config, settings));
-
-const hasEffect = ({ before, after, steps }: StepCall): boolean =>
-  !isSame(before, after) ||
-  steps.some((step) => ["store", "append"].some((part) => (step as TypedData)[part] !== undefined));
 
 class Simulation implements NodeEnvironment {
   log: TraceLog | undefined;
@@ -138,6 +54,7 @@ class Simulation implements NodeEnvironment {
   /** Nodes by process name. A node may implement several processes. */
   readonly #nodesByName: ReadonlyMap<string, SimulatedNode>;
   readonly #network: SimulatedNetwork;
+  readonly #clientNetwork: ClientNetwork;
   readonly #clients: Clients;
   readonly #connection: Connection;
   #changer: MembershipChanger | undefined;
@@ -152,12 +69,11 @@ class Simulation implements NodeEnvironment {
   /** The number of the event that sent the reply being delivered to a client. */
   #replyCause: number | undefined;
   readonly #downFor = new Map<string, number>();
-  readonly #taken = new Set<string>();
+  readonly #activity = new Activity();
   #steps = 0;
   /** The time of the latest step, and the number of steps before that time. */
   #atOnce = { time: -1, steps: 0 };
   #longestWait = 0;
-  #isActive = false;
 
   constructor(config: SimulationConfig, { seed, plan, write, maxEvents }: RunSettings) {
     const { protocol, enabledFaults, scale, queues } = config;
@@ -201,6 +117,16 @@ class Simulation implements NodeEnvironment {
       eventLog: this.#eventLog,
       duplicated: (message) =>
         this.log?.fault({ fault: "duplication", msg: viewOf(message, this.#config.protocol.messages) }),
+    });
+    this.#clientNetwork = new ClientNetwork({
+      eventQueue: this.#eventQueue,
+      eventLog: this.#eventLog,
+      random: this.#random,
+      plan,
+      enabledFaults,
+      isFaultPhase: () => this.#isFaultPhase,
+      nodeOf: (name) => this.#node(name),
+      tracer: () => this.#clientTracer,
     });
     const connection = {
       eventQueue: this.#eventQueue,
@@ -282,10 +208,10 @@ class Simulation implements NodeEnvironment {
       isCutShort,
       isStalled: isCutShort && this.#atOnce.steps < maxRunSteps / 2,
       isUnfinished,
-      isActive: this.#isActive,
+      isActive: this.#activity.isActive,
       expectsAnswer: this.#clients.expectsAnswer,
       isAnswered: this.#clients.isAnswered,
-      taken: [...this.#taken],
+      taken: [...this.#activity.taken],
       eventLog: this.#eventLog,
       steps: this.#steps,
       operations: this.#operations.filter(({ line }) => line.operation === "invoke").length,
@@ -345,18 +271,7 @@ class Simulation implements NodeEnvironment {
     const { what, sent, number } = event;
     if (what.kind !== "step" || this.#isByzantine(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
-    const keys = this.#config.actionKeys.get(node.name);
-    for (const step of what.call.steps as readonly { readonly action?: string | readonly string[] }[])
-      for (const name of typeof step.action === "string" ? [step.action] : (step.action ?? [])) {
-        const named = keys?.get(name);
-        if (named !== undefined) this.#taken.add(named);
-      }
-    const action = keys?.get(what.call.input.type);
-    const isNew = action !== undefined && !this.#taken.has(action);
-    if ((isNew || !this.#isActive) && (sent.length > 0 || hasEffect(what.call))) {
-      this.#isActive = true;
-      if (isNew) this.#taken.add(action);
-    }
+    this.#activity.record(what.call, sent.length > 0, this.#config.actionKeys.get(node.name));
     this.#checker.stepped(what.call, number);
   }
 
@@ -375,9 +290,7 @@ class Simulation implements NodeEnvironment {
       this.#network.send({ clock: this.log?.clockOf(who), cause, to: outgoing.to, message: outgoing.message });
       return;
     }
-    const clock = this.log?.clockOf(who) ?? {};
-    this.#connect(outgoing, () => {
-      this.#clientTracer?.traceReceive(outgoing, clock, this.#eventQueue.now);
+    this.#clientNetwork.sendReply(outgoing, this.log?.clockOf(who) ?? {}, () => {
       this.#replyCause = cause;
       if (this.#changer?.hasName(outgoing.to)) this.#changer.receive(outgoing);
       else {
@@ -443,48 +356,14 @@ class Simulation implements NodeEnvironment {
   #createChanger(membership: Membership): MembershipChanger {
     return new MembershipChanger(membership, this.#plan, this.#random.fork(), {
       ...this.#connection,
-      ask: (outgoing) => this.#sendRequest(outgoing),
+      ask: (outgoing) => this.#clientNetwork.sendRequest(outgoing),
       record: (line) => this.#recordClientEvent(line),
     });
   }
 
   #ask(outgoing: Outgoing): void {
     this.#clientMessages?.requests.push(clientMessageOf(outgoing));
-    this.#sendRequest(outgoing);
-  }
-
-  #sendRequest(outgoing: Outgoing): void {
-    const cause = this.#eventLog.lastOf(outgoing.message.from);
-    const clock = this.#clientTracer?.traceSend(outgoing, this.#eventQueue.now);
-    const flight = clock && { ...outgoing, clock, cause: cause ?? 0 };
-    const arrive = () => {
-      const node = this.#node(outgoing.to);
-      const isLost =
-        node.condition === "down" &&
-        this.#config.enabledFaults.loses(outgoing.message.type) &&
-        this.#random.chance(0.5);
-      if (node.condition === "up") node.take(outgoing.message, flight, cause);
-      else if (!isLost) this.#eventQueue.after(20, arrive);
-      else this.#clientTracer?.traceFault("loss", outgoing);
-    };
-    this.#connect(outgoing, arrive);
-  }
-
-  /** Sends a message between a client and a node, subject to all message faults except partitions. */
-  #connect(outgoing: Outgoing, arrive: () => void): void {
-    const { type } = outgoing.message;
-    const { enabledFaults } = this.#config;
-    const { loss, duplication, lateness } = this.#plan;
-    const [from, to] = clientLatency;
-    if (this.#isFaultPhase && this.#random.chance(loss) && enabledFaults.loses(type)) {
-      this.#clientTracer?.traceFault("loss", outgoing);
-      return;
-    }
-    this.#eventQueue.after(this.#random.between(from, to), arrive);
-    if (this.#isFaultPhase && this.#random.chance(duplication) && enabledFaults.duplicates(type)) {
-      this.#clientTracer?.traceFault("duplication", outgoing);
-      this.#eventQueue.after(this.#random.between(from, Math.max(to, lateness)), arrive);
-    }
+    this.#clientNetwork.sendRequest(outgoing);
   }
 
   #recordClientEvent(line: OperationLine): RunEvent {

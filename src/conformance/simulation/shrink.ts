@@ -4,8 +4,8 @@
  */
 
 import type { Pausable } from "../search/index.ts";
-import type { SimulatedRun } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
+import type { SimulatedRun } from "./run-types.ts";
 import type { WalkOutcome } from "./walk.ts";
 
 /** The maximum number of runs to try, and of steps across all of them. */

@@ -27,8 +27,9 @@ import {
 } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
-import { type RunSettings, type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
+import { startRun } from "./run.ts";
 import { type RunPlan, withoutFaults } from "./run-plan.ts";
+import type { RunSettings, SimulatedRun, SimulationConfig } from "./run-types.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { stepKindsOf } from "./step-kinds.ts";
 import { neverTakenIn } from "./taken-actions.ts";

@@ -6,6 +6,7 @@
 import type { Action, Model } from "../../language/ir/index.ts";
 import { actionName, untakenActionNames } from "../logs/index.ts";
 import type { NodeContext } from "../protocol/definition/index.ts";
+import { isSame, type StepCall, type TypedData } from "../protocol/runtime/index.ts";
 
 /** Identifies an action at every cluster size. Handlers that share a name are numbered. */
 export function actionKey({ actions }: Model, action: Action): string {
@@ -21,6 +22,33 @@ export function actionKeysByInput(model: Model, { names }: NodeContext): Readonl
   const inputOf = ({ name, receives }: Action) => receives?.message.name ?? name;
   const unique = own.filter((action) => own.every((one) => one === action || inputOf(one) !== inputOf(action)));
   return new Map(unique.map((action) => [inputOf(action), actionKey(model, action)]));
+}
+
+const hasEffect = ({ before, after, steps }: StepCall): boolean =>
+  !isSame(before, after) ||
+  steps.some((step) => ["store", "append"].some((part) => (step as TypedData)[part] !== undefined));
+
+/** What the honest nodes of one run have evidently done. */
+export class Activity {
+  /** The keys of the actions taken. */
+  readonly taken = new Set<string>();
+  /** Whether a node has changed its state, written or sent anything. */
+  isActive = false;
+
+  /** Records a step. `keys` is the result of `actionKeysByInput` for its node. */
+  record(call: StepCall, hasSent: boolean, keys: ReadonlyMap<string, string> | undefined): void {
+    for (const step of call.steps as readonly { readonly action?: string | readonly string[] }[])
+      for (const name of typeof step.action === "string" ? [step.action] : (step.action ?? [])) {
+        const named = keys?.get(name);
+        if (named !== undefined) this.taken.add(named);
+      }
+    const action = keys?.get(call.input.type);
+    const isNew = action !== undefined && !this.taken.has(action);
+    if ((isNew || !this.isActive) && (hasSent || hasEffect(call))) {
+      this.isActive = true;
+      if (isNew) this.taken.add(action);
+    }
+  }
 }
 
 /** Names the actions whose keys are not in `taken`, except those of the process types in `unseen`, and clock ticks. */

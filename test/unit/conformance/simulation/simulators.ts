@@ -6,7 +6,7 @@ import { files } from "../../../../src/api/model-file.ts";
 import { pollingRunner } from "../../../../src/conformance/search/index.ts";
 import { createSimulationConfig } from "../../../../src/conformance/simulation/config.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
-import type { SimulationConfig } from "../../../../src/conformance/simulation/run.ts";
+import type { SimulationConfig } from "../../../../src/conformance/simulation/run-types.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { pathOfModel } from "../../../../src/host/model-path.ts";
 import type { Protocol } from "../../../../src/index.ts";
