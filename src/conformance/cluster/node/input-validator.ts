@@ -14,7 +14,7 @@ export interface ReceivedInput {
   readonly confirm?: boolean | undefined;
   /** With an id, the client also gets the request's later progress. */
   readonly id?: number | undefined;
-  /** With this number, the client is told if the request had no effect. */
+  /** Identifies this copy of the request. If it has no effect, the node sends a `NoEffectNotice` with this number. */
   readonly attempt?: number | undefined;
   /** From a peer: the size of its data, if the protocol has a `capacity`. */
   readonly size?: number | undefined;

@@ -1,4 +1,4 @@
-/** Tests that a node's refusal reaches the command that it concerns, if several commands have the same client name. */
+/** Tests which command gets a node's refusal, and what the command then says about its earlier requests. */
 import { expect, it } from "vitest";
 import { project } from "../../e2e/editors/project.ts";
 import { runProgram } from "../../unit/conformance/cluster/run-program.ts";
@@ -14,7 +14,8 @@ const definition = `export default {
   processes: {
     Server: {
       recover: (disk) => ({ n: 0, notes: disk.notes ?? [] }),
-      step(state, { type, text, from }) {
+      step(state, { type, text, from, listener }) {
+        if (type === "greet") return { send: { type: "ok", to: listener ? [from, listener] : from } };
         if (type !== "note") return undefined;
         const notes = [...state.notes, text];
         return { state: { ...state, notes }, store: { notes }, send: { type: "ok", to: from, count: notes.length } };
@@ -23,6 +24,14 @@ const definition = `export default {
   },
   capacity: { data: ({ notes }) => ({ "the notes": notes }) },
   commands: {
+    greet: {
+      usage: "greet [LISTENER]",
+      help: "ask for a greeting, and then store a note that is too large",
+      *run([listener = ""]) {
+        yield { to: "server", request: { type: "greet", listener }, within: 60000 };
+        yield { to: "server", request: { type: "note", text: "x".repeat(20000) }, within: 60000 };
+      },
+    },
     note: {
       usage: "note SIZE WAIT",
       help: "store a note",
@@ -40,4 +49,13 @@ it("does not give a late refusal to the next command of the same user", async ()
   const { output } = await runProgram(["cluster", ".", "--max-data", "16KiB", "--do", script], { cwd });
   expect(output).toContain("2 stored");
   expect(output).not.toContain("nothing was changed");
+});
+
+it("counts a message to another client as an effect, but not an answer", async () => {
+  const cwd = project({ "notes.spec": model, "index.mjs": definition });
+  const { output } = await runProgram(["cluster", ".", "--max-data", "16KiB"], { cwd, input: "greet\ngreet bob\n" });
+  expect(output.match(/^(nothing was|its earlier).*/gm)).toEqual([
+    "nothing was changed",
+    "its earlier requests may have taken effect",
+  ]);
 });
