@@ -1,6 +1,6 @@
 /**
- * The extended tests of every protocol: its slow searches, many simulated runs, comparisons with the plain search, and
- * mutants. Each protocol calls them from its own test file, so that they run in parallel.
+ * The extended tests of every protocol: its other searches and planted bugs, many simulated runs, comparisons with the
+ * plain search, and mutants. Each protocol calls them from its own test file, so that they run in parallel.
  */
 
 import { readFileSync } from "node:fs";
@@ -39,10 +39,16 @@ export async function extendedProtocolTests(name: string): Promise<void> {
       expect(sampled?.length === 0 ? sampled : await unexplained("all")).toEqual([]);
     });
 
-    for (const search of searches.filter(({ isSlow }) => isSlow))
+    for (const search of searches.filter((one) => !checks.isStandardSearch(one)))
       it(`conforms to its model in lock-step: ${search.title}`, async () => {
         expect((await checks.reportOf(search)).pairs).toBe(search.pairs);
       });
+
+    it("takes every action in lock-step", async () => {
+      const lists = [];
+      for (const search of searches.filter(({ isSlow }) => !isSlow)) lists.push((await checks.reportOf(search)).never);
+      expect(lists.reduce((all, some) => all.filter((one) => some.includes(one)))).toEqual([]);
+    });
 
     for (const search of searches.slice(1).filter(({ pairs }) => pairs <= maxPlainStates))
       it(`gives the same results in lock-step with the plain search: ${search.title}`, () =>
@@ -53,7 +59,7 @@ export async function extendedProtocolTests(name: string): Promise<void> {
         it(`has its planted bug reported identically by the plain search: ${what}`, async () => {
           expect(await checks.findInLockstep(bug, { engine: "interpreter" })).toBe(await checks.findInLockstep(bug));
         });
-      if (bug.by === "both" || (bug.by === "simulation" && checks.needsSlowSearch(bug)))
+      if (bug.by === "both" || (bug.by === "simulation" && !checks.isStandardBug(what)))
         it(`has its planted bug detected in simulation: ${what}`, () => checks.findInSimulation(bug));
       if (bug.lacks !== undefined)
         it(`has its planted bug detected without the contract: ${what}`, () => checks.findWithoutContract(bug));

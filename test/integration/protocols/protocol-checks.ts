@@ -5,6 +5,7 @@ import { lockstep, type Options, type Protocol, type Report, simulate } from "lo
 import { expect } from "vitest";
 import { withoutTime } from "../../fuzz/compare/outcome.ts";
 import { loadEdited } from "../../fuzz/mutation/load.ts";
+import { standardSample } from "../../sample.ts";
 import { simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
 import { type TestSearch, testSearchesOf } from "../../unit/protocols/searches.ts";
 import type { PlantedBug, Settings } from "../../unit/protocols/subject.ts";
@@ -66,8 +67,13 @@ export async function protocolChecks(name: string) {
     return searches.filter(({ title }) => title === search);
   }
 
-  /** Whether only a search of the extended tier finds the bug. */
-  const needsSlowSearch = (bug: PlantedBug) => searchesFor(bug).every(({ isSlow }) => isSlow);
+  /** The integration tier runs the first search, and a third of the others that are not slow. */
+  const isStandardSearch = (search: TestSearch) =>
+    search === searches[0] || (!search.isSlow && standardSample.has(`${name} ${search.title}`, 3));
+
+  /** The integration tier looks for a third of the bugs that need no slow search. */
+  const isStandardBug = (what: string) =>
+    searchesFor(subject.bugs[what]!).some(({ isSlow }) => !isSlow) && standardSample.has(`${name} ${what}`, 3);
 
   async function plant({ edits, processes }: PlantedBug): Promise<Protocol> {
     const edited = edits ? await loadEdited(root, name, edits) : protocol;
@@ -107,7 +113,9 @@ export async function protocolChecks(name: string) {
     reportOf,
     expectSameWithPlainSearch,
     expectRunsToPass,
-    needsSlowSearch,
+    isStandardSearch,
+    isStandardBug,
+    plant,
     findInLockstep,
     findInSimulation,
     findWithoutContract,
