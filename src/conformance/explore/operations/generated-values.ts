@@ -34,6 +34,8 @@ export class GeneratedValues {
   readonly #templates = new Map<string, Map<string, Template>>();
   /** The values that a template matches although they are not generated: any text, and the ids of each sequence. */
   readonly #constants = new Set<string>();
+  /** The template of each variation, by its place and its value in the first run. */
+  readonly #variations = new Map<string, Template>();
   readonly #initialIds = new Map<Sequence, Set<string>>();
 
   constructor(schemas: Schemas, initial: readonly Entry[]) {
@@ -59,7 +61,10 @@ export class GeneratedValues {
   }
 
   addVariations(variations: readonly Variation[]): void {
-    for (const { place, template } of variations) this.#add(place, template);
+    for (const { place, value, template } of variations) {
+      this.#add(place, template);
+      this.#variations.set(`${place} ${value}`, template);
+    }
   }
 
   /** A text that two runs with different random values have in common is not random. */
@@ -79,7 +84,9 @@ export class GeneratedValues {
       });
     const maskKey = (key: string, parent: string): { readonly key: string; readonly place: string } => {
       const template = this.#templateFor(keysPlace(parent), key);
-      const place = `${parent}.${template?.text ?? key}`;
+      // A key that `prepare` has generated is compared exactly, but what varies below it is known by the template's place.
+      const form = template ?? this.#variations.get(`${keysPlace(parent)} ${key}`);
+      const place = `${parent}.${form?.text ?? key}`;
       return { key: template ? maskText(key, template, place) : key, place };
     };
     const maskTree = (tree: Tree, place: string): Tree => {
