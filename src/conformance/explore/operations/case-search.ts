@@ -138,7 +138,8 @@ export class CaseSearch {
       });
     const [nearest] = comparisons.sort((one, other) => one.differences.length - other.differences.length);
     const { serial, refused, differences, ignored } = nearest!;
-    if (differences.length > 0) this.#requireRuns(orders);
+    // Only the repeated runs show whether an absent entry holds a random value.
+    if (differences.length > 0 || ignored.some(({ reason }) => reason === "absent")) this.#requireRuns(orders);
     const named = (path: string) => path.replace(/^[^.]+/, (owner) => reader.nameOf(owner));
     this.#ignored.push(...ignored.map(({ path, reason }) => ({ path: named(path), reason })));
     if (differences.length === 0) {

@@ -4,6 +4,7 @@
  */
 import { cached } from "../../../base/source/index.ts";
 import { accessorOf } from "../value-changes.ts";
+import { hasOwnToken } from "./cache-entries.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
 import { groupBy, pairsOf, without } from "./lists.ts";
 import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
@@ -40,6 +41,11 @@ class Side {
 
   keyOf({ tree }: MaskedEntry): string {
     return namedKey(tree, this.names);
+  }
+
+  randomValuesOf({ tree }: MaskedEntry): readonly string[] {
+    const labels = Array.from(keyOf(tree).matchAll(markers), ([, index]) => this.labels[Number(index)]!);
+    return labels.flatMap((label) => ("kind" in label && label.kind === "random" && label.identity) || []);
   }
 
   /** The entries that `other` lacks. */
@@ -99,9 +105,11 @@ export function compare(
     if (length > 1) ignored.push({ path, reason: "order" });
 
   const extra = own.surplus(other);
+  const originals = serial.entries.filter(({ kind }) => kind !== "cached" && kind !== "expiry").map(entryKey);
   const absent = other
     .surplus(own)
-    .filter(({ entry, place }) => entry.kind === "cached" && !extra.some((one) => one.place === place));
+    .filter(({ entry, place }) => entry.kind === "cached" && !extra.some((one) => one.place === place))
+    .filter((one) => !hasOwnToken(other.randomValuesOf(one), originals));
   ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
   const absentKeys = new Set(absent.map(({ entry }) => `${entry.owner}.${entry.keys}`));
   const isAbsentExpiry = ({ kind, owner, keys }: Entry) => kind === "expiry" && absentKeys.has(`${owner}.${keys[0]}`);

@@ -2,6 +2,7 @@
 import { cached } from "../../../base/source/index.ts";
 import { type ServerKind, serverOf } from "../../databases/index.ts";
 import type { RunEnd } from "../staging.ts";
+import { mayBeCached } from "./cache-entries.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";
@@ -129,11 +130,13 @@ export class OutcomeReader {
     // The fields of an object store are often maps.
     const depth = kind || Object.prototype.toString.call(value) === "[object Map]" ? 1 : 2;
     const expiring = end.expiriesOf(store);
+    const hasOriginals = this.#kinds.size > 1 || (isFields(tree) && [...tree.keys()].some((key) => !expiring.has(key)));
     const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {
       if (part instanceof List && (kind === "postgres" || !part.isOrdered))
         return part.items.map((item) => entryOf(store, keys, item, kind === "postgres" ? "row" : "item"));
       if (isFields(part) && keys.length < depth) return [...part].flatMap(([key, one]) => split(one, [...keys, key]));
-      const isCached = expiring.has(keys[0]!) || /cache/i.test(`${store} ${keys[0]}`);
+      const [key = ""] = keys;
+      const isCached = mayBeCached({ store, key, hasExpiry: expiring.has(key), hasOriginals });
       return [entryOf(store, keys, part, isCached ? "cached" : "value")];
     };
     return tree === undefined ? [] : split(tree, []);

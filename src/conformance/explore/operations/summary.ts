@@ -8,6 +8,12 @@ export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} 
 
 const preparationAssumption = "before the first operation, steps happen in one order and without faults";
 
+function cacheAssumptions(ignored: readonly IgnoredData[]): readonly string[] {
+  const paths = ignored.flatMap(({ path, reason }) => (reason === "absent" ? path : []));
+  const text = `${paths.join(", ")} can be lost in a race, which is harmless only in a cache; check other data with \`finalRead\` or \`atEnd\``;
+  return paths.length > 0 ? [text] : [];
+}
+
 /** These warnings are about a search that has not reached something, which another case may have. */
 const unreached =
   /^`faults\.\w+` had no effect|^the stand-in for .* was not used|^every request (?:was rejected|failed)/;
@@ -118,7 +124,11 @@ export function summaryOf(
     nodes: [...new Set(outcomes.flatMap(({ nodes }) => nodes))],
     ...(statuses.length > 0 && { statuses }),
     ...(unused.length > 0 && { unusedServers: unused }),
-    assumptions: [...new Set(assumptions), ...(isPrepared ? [preparationAssumption] : [])],
+    assumptions: [
+      ...new Set(assumptions),
+      ...cacheAssumptions(ignored),
+      ...(isPrepared ? [preparationAssumption] : []),
+    ],
     ...(omissions.length > 0 && { omissions: firstOmissions }),
     warnings: warningsOf(given, cases),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),

@@ -179,6 +179,41 @@ describe("generated values", () => {
   });
 });
 
+describe("an entry that a race removes", () => {
+  /** `release` can delete the value that `replace` has just stored, which no serial order does. */
+  const outcomeWith = (key: string, newValue: (handles) => unknown) =>
+    outcomeOf({
+      stores: { cache: new Map([[key, "old"]]), db: new Set() },
+      operations: {
+        release: async ({ cache }) => void ((await cache.get(key)) === "old" && (await cache.delete(key))),
+        replace: async (handles) => void (await handles.cache.set(key, await newValue(handles))),
+      },
+      case: ["release", "replace"],
+    });
+
+  it.each(["price:1", "block:1", "list?limit=10"])(
+    "may be absent from a cache, under an assumption: %s",
+    async (key) => {
+      const { verdict, assumptions } = await outcomeWith(key, () => "new");
+      expect([verdict, assumptions]).toEqual(["holds", [expect.stringContaining(`cache.${key} can be lost`)]]);
+    },
+  );
+
+  it.each(["lock", "jobLock:1", "sess:1", "rate-limit:ann"])("is a race if its name is %s", async (key) => {
+    expect((await outcomeWith(key, () => "new")).verdict).toBe("violated");
+  });
+
+  it("is a race if it holds a random value that is stored nowhere else", async () => {
+    expect((await outcomeWith("owner", () => randomUUID())).verdict).toBe("violated");
+    const copied = async ({ db }) => {
+      const id = randomUUID();
+      await db.add(id);
+      return id;
+    };
+    expect((await outcomeWith("owner", copied)).verdict).toBe("holds");
+  });
+});
+
 describe("a conflict", () => {
   const db = {
     doc: { text: "", version: 1 },

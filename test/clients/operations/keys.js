@@ -1,0 +1,20 @@
+/** Operations on Redis keys that have a time to live. */
+import { randomUUID } from "node:crypto";
+import { Redis } from "ioredis";
+
+const redis = new Redis(process.env.REDIS_URL, { enableReadyCheck: false });
+
+export async function release() {
+  if ((await redis.get("owner")) === "a") await redis.del("owner");
+}
+
+export const takeOver = async () => void (await redis.set("owner", "b", "EX", 100));
+
+export async function create() {
+  const key = randomUUID();
+  await redis.set(key, "a", "EX", 100);
+  return key;
+}
+
+export const touch = async (key) => void (await redis.expire(key, 100));
+export const extend = async (key) => void (await redis.expire(key, (await redis.ttl(key)) + 100));

@@ -1,0 +1,30 @@
+/** How `operations` compares Redis keys that have a time to live. */
+import { expect, it } from "vitest";
+import { outcomeOf } from "../../../unit/conformance/explore/outcomes.ts";
+import { clientFile, startRedis } from "./servers.ts";
+
+const file = clientFile("operations/keys.js");
+const call =
+  (name: string) =>
+  ({ load, prepared = undefined }) =>
+    load(file)[name](prepared);
+
+let server: ReturnType<typeof startRedis> | undefined;
+
+async function verdictOf(names: readonly string[], { stores = {}, ...options } = {}) {
+  server ??= startRedis("set owner a EX 100");
+  const kv = await server;
+  const operations = Object.fromEntries(names.map((name) => [name, call(name)]));
+  const system = { stores: { kv, ...stores }, env: { REDIS_URL: kv.url }, operations, case: names, ...options };
+  return (await outcomeOf(system)).verdict;
+}
+
+it("takes such a key for a cache entry only if there is data of which it can be a copy", async () => {
+  expect(await verdictOf(["release", "takeOver"])).toBe("violated");
+  expect(await verdictOf(["release", "takeOver"], { stores: { db: new Map() } })).toBe("holds");
+});
+
+it("tolerates the expiry of a key whose name `prepare` has generated, but not a lost extension", async () => {
+  expect(await verdictOf(["touch", "touch"], { prepare: call("create") })).toBe("holds");
+  expect(await verdictOf(["extend", "extend"], { prepare: call("create") })).toBe("violated");
+});
