@@ -47,7 +47,12 @@ export interface Explored {
 
 export function exploreAsyncCode(input: ExplorationInput): Promise<Explored> {
   // A turn includes the time that servers take.
-  const options = [...input.settings.stores.values()].some(serverOf) ? { turnTimeout: 1500 * maxStepSeconds } : {};
+  const { stores, stalls } = input.settings;
+  const options = {
+    ...([...stores.values()].some(serverOf) && { turnTimeout: 1500 * maxStepSeconds }),
+    // Loggers and drivers read the clock repeatedly too, so only a search of the clock's jumps reports that.
+    watchesClockReads: stalls.length > 0,
+  };
   return withRuntime((runtime) => new Exploration(input, runtime).run(), options);
 }
 

@@ -10,7 +10,7 @@ import type { ServerSearch } from "./servers/index.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | "signal" | "longOutage" | "downtime";
+  readonly kind: ServerOmission | "signal" | "clockInStep" | "longOutage" | "downtime";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -24,6 +24,8 @@ type Wording = (owner: string, subject: string, settings: Settings) => string | 
 const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
   signal: (owner, subject) =>
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
+  clockInStep: (_, subject) =>
+    `the clock never jumps within a step, although ${subject} reads it twice in one; if something can expire between the readings, read it only once`,
   severalRows: (owner, subject) =>
     `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
   oldSnapshot: (owner, subject) =>

@@ -22,3 +22,21 @@ test("other listeners are not named", async () => {
   const { omissions, assumptions } = await listeningFor("warning");
   expect([omissions, assumptions]).toEqual([undefined, []]);
 });
+
+test("with `stalls`, a step that reads the clock twice is named", async () => {
+  const omissionsOf = async (readings: number, stalls: number[]) => {
+    async function app({ db }) {
+      await db.set(
+        "times",
+        Array.from({ length: readings }, () => Date.now()),
+      );
+      await db.set("end", Date.now());
+    }
+    return (await explore({ stores: { db: new Map() }, nodes: { app }, faults: { late: 1 }, stalls })).omissions;
+  };
+  expect(await omissionsOf(2, [5])).toMatchObject([
+    { kind: "clockInStep", subject: "app", source: { file: expect.stringContaining("omissions.test.ts") } },
+  ]);
+  expect(await omissionsOf(1, [5])).toBeUndefined();
+  expect(await omissionsOf(2, [])).toBeUndefined();
+});
