@@ -67,7 +67,7 @@ export {
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { droppedRepliesError } from "./model/replies.ts";
-export { maxSampleSize, randomCount, randomsPerSampler, type Sampler, type Sampling } from "./model/sampling.ts";
+export { maxSampleSize, randomCount, randomsPerSampler, type Sampler } from "./model/sampling.ts";
 export {
   allCodeIn,
   type Code,
