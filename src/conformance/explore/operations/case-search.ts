@@ -131,6 +131,8 @@ export class CaseSearch {
     const orders = this.#ordersFor(actual);
     const comparisons = this.#serial.outcomes
       .filter(({ order }) => orders.some((one) => String(one) === String(order)))
+      // A serial run with a fault can lose an update too, as when a key expires between the operations.
+      .filter(({ hasFaults }) => actual.hasFaults || !hasFaults)
       .map((serial) => {
         const refused = this.#nodes.filter((node) => !serial.order.includes(node));
         const entries = actual.entries.filter(({ owner }) => !refused.includes(owner));

@@ -26,7 +26,8 @@ class FirstOutcome {
 
 const isRandom = ({ template }: Variation): boolean => template.holes.some(({ reason }) => reason === "random");
 
-const dataKeyOf = ({ entries }: RunOutcome): string => String(entries.map(({ key }) => key).sort());
+const dataKeyOf = ({ entries, hasFaults }: RunOutcome): string =>
+  `${hasFaults} ${entries.map(({ key }) => key).sort()}`;
 
 export class SerialRuns {
   readonly outcomes: RunOutcome[] = [];
