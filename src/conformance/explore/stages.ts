@@ -32,6 +32,8 @@ export class Stages extends EnabledMoves {
   /** For each node that does not start at once, the nodes that may start with it. */
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
+  /** For each server, the expiry times that its keys had when the operations of a run without faults had returned. */
+  readonly #leftExpiries = new Map<number, Set<number>>();
   /** The last row before the first operation. */
   #prepared: Row;
 
@@ -57,6 +59,7 @@ export class Stages extends EnabledMoves {
   }
 
   override list(row: Row): Progress {
+    this.#noteLeftExpiries(row);
     const started = this.startedIn(row);
     const progress = super.list(row, started);
     const regular = this.moves.slice(0, this.regularCount);
@@ -96,9 +99,10 @@ export class Stages extends EnabledMoves {
       return !node || node === this.#last || this.#operations.includes(node) ? system.viewIdOf(row, index) : [];
     });
     const indexOf = (name: string) => system.names.indexOf(name);
+    const idOf = (store: string) => row[columns.actors + indexOf(store)]!;
     const expiriesOf = (store: string) => {
       const server = system.servers[indexOf(store)];
-      const entries = server?.search.entries(server.stateOf(row[columns.actors + indexOf(store)]!), time) ?? [];
+      const entries = server?.search.entries(server.stateOf(idOf(store)), 0) ?? [];
       return new Map(entries.flatMap(({ name, expiresAt }) => (expiresAt === undefined ? [] : [[name, expiresAt]])));
     };
     const judge = () =>
@@ -106,11 +110,30 @@ export class Stages extends EnabledMoves {
         runtime: this.#runtime,
         time,
         hasFaults: hasFaults(row),
-        valueOf: (name) => system.viewOf(row, indexOf(name)),
+        serversWithExpiredKeys: hasFaults(row) ? [] : this.#serversWithExpiredKeys(row),
+        valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
         initialValueOf: (store) => system.viewOf(this.#prepared, indexOf(store)),
         expiriesOf,
       }) ?? null;
     return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;
+  }
+
+  #expiriesIn(row: Row, index: number): readonly number[] {
+    return this.#system.servers[index]?.stateOf(row[columns.actors + index]!).expiries ?? [];
+  }
+
+  #noteLeftExpiries(row: Row): void {
+    if (hasFaults(row) || !this.#operations.every((node) => this.#hasReturned(row, node))) return;
+    for (const index of this.#system.servers.keys())
+      for (const time of this.#expiriesIn(row, index)) cached(this.#leftExpiries, index, () => new Set()).add(time);
+  }
+
+  #serversWithExpiredKeys(row: Row): readonly string[] {
+    return [...this.#leftExpiries].flatMap(([index, times]) => {
+      const { name, search } = this.#system.servers[index]!;
+      const [now, kept] = [search.startTime + this.#system.timeOf(row), this.#expiriesIn(row, index)];
+      return [...times].some((time) => time <= now && !kept.includes(time)) ? name : [];
+    });
   }
 
   #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {

@@ -8,7 +8,12 @@ export interface RunEnd {
   /** The virtual milliseconds since the start. */
   readonly time: number;
   readonly hasFaults: boolean;
-  /** A store, or what a node has returned. */
+  /** The servers in which a key that the operations left has expired, and a later command has removed it. */
+  readonly serversWithExpiredKeys: readonly string[];
+  /**
+   * A store, or what a node has returned. A server has the data that its last command left, with the keys that have
+   * expired since. Otherwise a leftover timeout of 5 s would hide a lost update of a key that lives for 1 s.
+   */
   valueOf(name: string): unknown;
   /** A store just before the first operation. All searches of a case have that state, with the same random values. */
   initialValueOf(store: string): unknown;

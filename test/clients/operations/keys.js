@@ -18,3 +18,12 @@ export async function create() {
 
 export const touch = async (key) => void (await redis.expire(key, 100));
 export const extend = async (key) => void (await redis.expire(key, (await redis.ttl(key)) + 100));
+
+export async function hit() {
+  await redis.set("hits", Number(await redis.get("hits")) + 1, "EX", 1);
+}
+
+/** The timer outlives the key. */
+export const hitWithTimeout = () => Promise.race([hit(), new Promise((done) => setTimeout(done, 5000))]);
+
+export const poll = () => void setInterval(() => redis.get("jobs"), 2000);

@@ -3,27 +3,36 @@
  * because the next request fills it again. Locks and sessions have a time to live too, but losing one is a race.
  */
 
+/** `named` if the entry's own keys call it a cache, and `likely` if only its store or its time to live suggest that. */
+export type CacheHint = "named" | "likely" | undefined;
+
 /** Where an entry is kept. */
 interface EntryPlace {
   readonly store: string;
-  readonly key: string;
+  readonly keys: readonly string[];
   readonly hasExpiry: boolean;
   /** Whether the system has data of which the entry could be a copy: another store, or a key that never expires. */
   readonly hasOriginals: boolean;
 }
 
-/** Matches `lock:7`, `jobLock` and `rate-limit`, but not `block` or `limit=10`. */
+/** Matches `lock:7`, `jobLock` and `rate-limiter`, but not `block` or `limit=10`. */
 const primaryData =
-  /(?<![a-z])(?:(?:red)?lock|mutex|lease|semaphore|sess|session|rate.?limit|throttle|idempotency)s?(?![a-z])/;
+  /(?<![a-z])(?:(?:(?:red)?lock|mutex|lease|semaphore|sess|session)s?(?![a-z])|rate.?limit|limiter|rlflx|throttl|idempoten)/;
 
-/** The first test, by the name and the expiry. The comparison then applies `hasOwnToken`. */
-export function mayBeCached({ store, key, hasExpiry, hasOriginals }: EntryPlace): boolean {
-  const words = `${store} ${key}`.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
-  return !primaryData.test(words) && (words.includes("cache") || (hasExpiry && hasOriginals));
+const wordsOf = (...names: readonly string[]): string =>
+  names
+    .join(" ")
+    .replace(/([a-z])([A-Z])/g, "$1 $2")
+    .toLowerCase();
+
+export function cacheHintOf({ store, keys, hasExpiry, hasOriginals }: EntryPlace): CacheHint {
+  if (primaryData.test(wordsOf(store, ...keys))) return undefined;
+  if (wordsOf(...keys).includes("cache")) return "named";
+  return wordsOf(store).includes("cache") || (hasExpiry && hasOriginals) ? "likely" : undefined;
 }
 
 /**
- * Whether one of an entry's random values occurs in none of the `originals`, which are the texts of the other entries.
+ * Whether one of an entry's random values occurs in none of the `originals`, which are the texts of the other stored data.
  * Nothing could then restore it, as with the token of a lock. The id of a cached row also occurs in that row.
  */
 export const hasOwnToken = (randomValues: readonly string[], originals: readonly string[]): boolean =>

@@ -5,7 +5,7 @@
 import type { Explored } from "../exploration.ts";
 import type { ExploreOutcome, SavedFailure, Violation } from "../outcome.ts";
 import type { RunEnd } from "../staging.ts";
-import { compare } from "./comparison.ts";
+import { type Comparison, compare } from "./comparison.ts";
 import type { DerivedSystems } from "./derived-systems.ts";
 import { GeneratedValues, type Schemas } from "./generated-values.ts";
 import { distinct } from "./lists.ts";
@@ -42,6 +42,8 @@ class MissingRuns {
 }
 
 const conflictStatus = 409;
+
+const absencesIn = ({ ignored }: Comparison): number => ignored.filter(({ reason }) => reason === "absent").length;
 
 export class CaseSearch {
   readonly #input: CaseInput;
@@ -127,6 +129,7 @@ export class CaseSearch {
   readonly #judge = (end: RunEnd): Violation | undefined => {
     const { subject, reader, isAccepted } = this.#input;
     if (isAccepted) return undefined;
+    this.#ignored.push(...end.serversWithExpiredKeys.map((path): IgnoredData => ({ path, reason: "expired" })));
     const actual = reader.read(end, this.#nodes, !this.#isRetry);
     const orders = this.#ordersFor(actual);
     const comparisons = this.#serial.outcomes
@@ -138,10 +141,12 @@ export class CaseSearch {
         const entries = actual.entries.filter(({ owner }) => !refused.includes(owner));
         return { serial, refused, ...compare({ ...actual, entries }, serial, reader.initial, this.#generated!) };
       });
-    const [nearest] = comparisons.sort((one, other) => one.differences.length - other.differences.length);
+    const [nearest] = comparisons.sort(
+      (one, other) => one.differences.length - other.differences.length || absencesIn(one) - absencesIn(other),
+    );
     const { serial, refused, differences, ignored } = nearest!;
     // Only the repeated runs show whether an absent entry holds a random value.
-    if (differences.length > 0 || ignored.some(({ reason }) => reason === "absent")) this.#requireRuns(orders);
+    if (differences.length > 0 || absencesIn(nearest!) > 0) this.#requireRuns(orders);
     const named = (path: string) => path.replace(/^[^.]+/, (owner) => reader.nameOf(owner));
     this.#ignored.push(...ignored.map(({ path, reason }) => ({ path: named(path), reason })));
     if (differences.length === 0) {

@@ -86,6 +86,21 @@ function nameLabels(sides: readonly Side[], tolerance: number): void {
     side.names = side.labels.map((label) => ("time" in label ? `time ${groups.get(label.time)}` : label.kind));
 }
 
+/** The entries of the serial side `other` that are copies in a cache, and that `own` merely lacks. */
+function absentCacheEntries(own: Side, other: Side, actual: RunOutcome, serial: RunOutcome): readonly MaskedEntry[] {
+  const extra = own.surplus(other);
+  const originals = serial.entries
+    .filter(({ owner, kind, cacheHint }) => !cacheHint && kind !== "expiry" && !serial.results.has(owner))
+    .map(entryKey);
+  return other.surplus(own).filter((masked) => {
+    const { owner, keys, kind, cacheHint } = masked.entry;
+    if (!cacheHint || extra.some(({ place }) => place === masked.place)) return false;
+    // A list may be absent only as a whole.
+    if (actual.entries.some((one) => one.owner === owner && String(one.keys) === String(keys))) return false;
+    return cacheHint === "named" || (kind === "value" && !hasOwnToken(other.randomValuesOf(masked), originals));
+  });
+}
+
 /** `initial` is the data before the operations of both runs. */
 export function compare(
   actual: RunOutcome,
@@ -104,12 +119,7 @@ export function compare(
   for (const [path, { length }] of groupBy(items, ({ place }) => place))
     if (length > 1) ignored.push({ path, reason: "order" });
 
-  const extra = own.surplus(other);
-  const originals = serial.entries.filter(({ kind }) => kind !== "cached" && kind !== "expiry").map(entryKey);
-  const absent = other
-    .surplus(own)
-    .filter(({ entry, place }) => entry.kind === "cached" && !extra.some((one) => one.place === place))
-    .filter((one) => !hasOwnToken(other.randomValuesOf(one), originals));
+  const absent = absentCacheEntries(own, other, actual, serial);
   ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
   const absentKeys = new Set(absent.map(({ entry }) => `${entry.owner}.${entry.keys}`));
   const isAbsentExpiry = ({ kind, owner, keys }: Entry) => kind === "expiry" && absentKeys.has(`${owner}.${keys[0]}`);

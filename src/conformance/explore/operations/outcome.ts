@@ -17,9 +17,10 @@ export interface IgnoredData {
   readonly path: string;
   /**
    * `id`, `random` and `time` are generated values. `order` is the order of a list, `absent` a missing cache entry,
-   * `conflict` a status of 409 without an effect, and `unreadable` a part of a store that cannot be inspected.
+   * `expired` a server that dropped expired keys after the operations had ended, `conflict` a status of 409
+   * without an effect, and `unreadable` a part of a store that cannot be inspected.
    */
-  readonly reason: "id" | "random" | "time" | "order" | "absent" | "conflict" | "unreadable";
+  readonly reason: "id" | "random" | "time" | "order" | "absent" | "expired" | "conflict" | "unreadable";
 }
 
 /** A part of an outcome that differs from a serial one. Values are text, and absent if that outcome lacks the part. */

@@ -2,7 +2,7 @@
 import { cached } from "../../../base/source/index.ts";
 import { type ServerKind, serverOf } from "../../databases/index.ts";
 import type { RunEnd } from "../staging.ts";
-import { mayBeCached } from "./cache-entries.ts";
+import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";
@@ -14,8 +14,10 @@ export interface Entry {
   /** The table, or the keys that lead to the value. */
   readonly keys: readonly string[];
   readonly value: Tree;
-  /** `row` and `item` are one of several under the same keys. A `cached` entry may be absent, and its `expiry` with it. */
-  readonly kind: "row" | "item" | "cached" | "expiry" | "value" | "status";
+  /** `row` and `item` are one of several under the same keys. */
+  readonly kind: "row" | "item" | "expiry" | "value" | "status";
+  /** Set if the entry may be a copy in a cache. It may then be absent, and its `expiry` with it. */
+  readonly cacheHint?: CacheHint;
   /** Equal for entries with the same data. */
   readonly key: string;
 }
@@ -132,12 +134,13 @@ export class OutcomeReader {
     const expiring = end.expiriesOf(store);
     const hasOriginals = this.#kinds.size > 1 || (isFields(tree) && [...tree.keys()].some((key) => !expiring.has(key)));
     const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {
-      if (part instanceof List && (kind === "postgres" || !part.isOrdered))
-        return part.items.map((item) => entryOf(store, keys, item, kind === "postgres" ? "row" : "item"));
+      if (part instanceof List && kind === "postgres")
+        return part.items.map((item) => entryOf(store, keys, item, "row"));
       if (isFields(part) && keys.length < depth) return [...part].flatMap(([key, one]) => split(one, [...keys, key]));
-      const [key = ""] = keys;
-      const isCached = mayBeCached({ store, key, hasExpiry: expiring.has(key), hasOriginals });
-      return [entryOf(store, keys, part, isCached ? "cached" : "value")];
+      const cacheHint = cacheHintOf({ store, keys, hasExpiry: expiring.has(keys[0]!), hasOriginals });
+      if (part instanceof List && !part.isOrdered)
+        return part.items.map((item) => ({ ...entryOf(store, keys, item, "item"), cacheHint }));
+      return [{ ...entryOf(store, keys, part, "value"), cacheHint }];
     };
     return tree === undefined ? [] : split(tree, []);
   }

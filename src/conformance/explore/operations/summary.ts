@@ -8,11 +8,19 @@ export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} 
 
 const preparationAssumption = "before the first operation, steps happen in one order and without faults";
 
-function cacheAssumptions(ignored: readonly IgnoredData[]): readonly string[] {
-  const paths = ignored.flatMap(({ path, reason }) => (reason === "absent" ? path : []));
-  const text = `${paths.join(", ")} can be lost in a race, which is harmless only in a cache; check other data with \`finalRead\` or \`atEnd\``;
-  return paths.length > 0 ? [text] : [];
-}
+/** The kinds of ignored data that can hide a harmful race, and that a pass therefore states as assumptions. */
+const riskWordings = {
+  absent: (paths: string) =>
+    `${paths} can be lost in a race, which is harmless only in a cache; check other data with \`finalRead\` or \`atEnd\``,
+  expired: (paths: string) =>
+    `keys that the operations left in ${paths} expired before the run ended, and were not compared; set \`until\` below their time to live`,
+} as const;
+
+const riskAssumptions = (ignored: readonly IgnoredData[]): readonly string[] =>
+  Object.entries(riskWordings).flatMap(([reason, wording]) => {
+    const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
+    return paths.length > 0 ? wording(paths.join(", ")) : [];
+  });
 
 /** These warnings are about a search that has not reached something, which another case may have. */
 const unreached =
@@ -124,11 +132,7 @@ export function summaryOf(
     nodes: [...new Set(outcomes.flatMap(({ nodes }) => nodes))],
     ...(statuses.length > 0 && { statuses }),
     ...(unused.length > 0 && { unusedServers: unused }),
-    assumptions: [
-      ...new Set(assumptions),
-      ...cacheAssumptions(ignored),
-      ...(isPrepared ? [preparationAssumption] : []),
-    ],
+    assumptions: [...new Set(assumptions), ...riskAssumptions(ignored), ...(isPrepared ? [preparationAssumption] : [])],
     ...(omissions.length > 0 && { omissions: firstOmissions }),
     warnings: warningsOf(given, cases),
     statistics: totalOf(outcomes.map(({ statistics }) => statistics)),

@@ -181,14 +181,19 @@ describe("generated values", () => {
 
 describe("an entry that a race removes", () => {
   /** `release` can delete the value that `replace` has just stored, which no serial order does. */
-  const outcomeWith = (key: string, newValue: (handles) => unknown) =>
+  const outcomeWith = (key: string, newValue: (handles) => unknown, options = {}) =>
     outcomeOf({
       stores: { cache: new Map([[key, "old"]]), db: new Set() },
       operations: {
         release: async ({ cache }) => void ((await cache.get(key)) === "old" && (await cache.delete(key))),
-        replace: async (handles) => void (await handles.cache.set(key, await newValue(handles))),
+        async replace(handles) {
+          const value = await newValue(handles);
+          await handles.cache.set(key, value);
+          return value;
+        },
       },
       case: ["release", "replace"],
+      ...options,
     });
 
   it.each(["price:1", "block:1", "list?limit=10"])(
@@ -199,18 +204,25 @@ describe("an entry that a race removes", () => {
     },
   );
 
-  it.each(["lock", "jobLock:1", "sess:1", "rate-limit:ann"])("is a race if its name is %s", async (key) => {
+  it.each(["lock", "jobLock:1", "sess:1", "rate-limiter:ann"])("is a race if its name is %s", async (key) => {
     expect((await outcomeWith(key, () => "new")).verdict).toBe("violated");
   });
 
   it("is a race if it holds a random value that is stored nowhere else", async () => {
     expect((await outcomeWith("owner", () => randomUUID())).verdict).toBe("violated");
+    expect((await outcomeWith("owner", () => randomUUID(), { bodies: true })).verdict).toBe("violated");
+    expect((await outcomeWith("cache:page", () => randomUUID())).verdict).toBe("holds");
     const copied = async ({ db }) => {
       const id = randomUUID();
       await db.add(id);
       return id;
     };
     expect((await outcomeWith("owner", copied)).verdict).toBe("holds");
+  });
+
+  it("may be a whole list only if its own name says that it is a cache", async () => {
+    expect((await outcomeWith("cache:prices", () => [1, 2])).verdict).toBe("holds");
+    expect((await outcomeWith("votes", () => [1, 2])).verdict).toBe("violated");
   });
 });
 

@@ -13,6 +13,7 @@ const ignoredLabels: Readonly<Record<IgnoredData["reason"], string>> = {
   time: "times",
   order: "the order of items",
   absent: "absent cache entries",
+  expired: "keys that expired after the operations",
   conflict: "a 409 without an effect",
   unreadable: "what cannot be inspected",
 };
