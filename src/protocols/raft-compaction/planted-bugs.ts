@@ -35,7 +35,7 @@ export const plantedBugs = {
   },
   "the log grows forever": {
     rule: "§5.1.2",
-    edits: [["snapshots.ts", "expansionFactor * sizeOf(state.snapshot)", "Infinity"]],
+    edits: [["snapshots.ts", "expansionFactor * (state.snapshotSize ?? 0)", "Infinity"]],
     shows: "does not start the timer `takeSnapshot`",
   },
   "a snapshot from a deposed leader is installed": {

@@ -28,7 +28,9 @@ export const withSnapshots = (raft: ServerParts): ServerParts => ({
   recover(disk, me) {
     const { snapshot } = disk;
     const state = raft.recover(disk, me);
-    return snapshot ? { ...state, snapshot, commitIndex: snapshot.lastIndex, ...machineOf(snapshot) } : state;
+    if (!snapshot) return state;
+    const snapshotSize = sizeOf(snapshot);
+    return { ...state, snapshot, snapshotSize, commitIndex: snapshot.lastIndex, ...machineOf(snapshot) };
   },
   rules: { ...raft.rules, ...compaction(raft.rules) },
 });
@@ -37,7 +39,7 @@ const compaction = (raft: ServerParts["rules"]): Rules<Compaction> => ({
   apply(turn, input) {
     raft.apply!(turn, input);
     const { state } = turn;
-    if (state.lastApplied - discarded(state) > expansionFactor * sizeOf(state.snapshot))
+    if (state.lastApplied - discarded(state) > expansionFactor * (state.snapshotSize ?? 0))
       turn.later({ type: "takeSnapshot", after: 0 });
   },
 
@@ -47,8 +49,11 @@ const compaction = (raft: ServerParts["rules"]): Rules<Compaction> => ({
    */
   takeSnapshot(turn) {
     const { state } = turn;
-    if (state.lastApplied > discarded(state))
-      turn.keep({ snapshot: snapshotOf(state), log: entriesAfter(state, state.lastApplied) });
+    if (state.lastApplied > discarded(state)) {
+      const snapshot = snapshotOf(state);
+      turn.keep({ snapshot, log: entriesAfter(state, state.lastApplied) });
+      turn.update({ snapshotSize: sizeOf(snapshot) });
+    }
   },
 
   /** A leader that has discarded the next entry that a follower needs sends its snapshot instead. */
@@ -71,7 +76,7 @@ const compaction = (raft: ServerParts["rules"]): Rules<Compaction> => ({
     if (lastIndex <= discarded(state)) return answer(lastIndex); // rule 5
     const log = hasEntry(state, lastIndex, lastTerm) ? entriesAfter(state, lastIndex) : []; // rules 6 and 7
     turn.keep({ snapshot, log });
-    turn.update({ commitIndex: Math.max(state.commitIndex, lastIndex) });
+    turn.update({ snapshotSize: sizeOf(snapshot), commitIndex: Math.max(state.commitIndex, lastIndex) });
     if (state.lastApplied < lastIndex) turn.update(machineOf(snapshot)); // rule 8
     answer(lastIndex);
   },
@@ -107,5 +112,4 @@ const machineOf = ({ lastIndex, values, sessions }: Snapshot) => ({
 });
 
 /** The number of items in the snapshot, each about the size of a log entry. */
-const sizeOf = (snapshot: Snapshot | undefined): number =>
-  snapshot ? Object.keys(snapshot.values).length + Object.keys(snapshot.sessions).length : 0;
+const sizeOf = ({ values, sessions }: Snapshot): number => Object.keys(values).length + Object.keys(sessions).length;

@@ -41,6 +41,8 @@ export interface PersistentState extends Required<Omit<Server["disk"], "log">> {
 export interface ServerState extends PersistentState, Omit<Server["state"], keyof PersistentState> {
   /** The result of applying the log up to `lastApplied`. */
   readonly store: Store;
+  /** The number of items in the snapshot, if there is one. Counting them for each applied entry would be too slow. */
+  readonly snapshotSize?: number;
   /** §8: the leader of the current term, if this server follows it. */
   readonly leader: ServerName | null;
   /** §6: the latest configuration in the log. If there is none, all servers are members. */
