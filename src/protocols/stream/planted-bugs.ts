@@ -30,6 +30,7 @@ export const plantedBugs = {
     shows: "operator.published",
     search: "reset",
     by: "both",
+    seed: 396,
   },
   "a restore keeps the transactions of an incomplete checkpoint": {
     rule: "§4.3: they are aborted",
