@@ -33,4 +33,8 @@ export const registry: Subject = {
       /^denied: ann may not write.*^4$.*^alarm: s3 does not answer$.*^alarm: a1 \(web\) has failed$.*^servers: 2 of 3 up$.*^connections: 1 of 3 up$.* ann: set limit 5 \(denied\)$/ms,
   },
   bugs: plantedBugs,
+  explained: {
+    "server.ts server: drop field 3": { kind: "missed", why: "only the shell of a cluster calls `status`" },
+    "server.ts server: drop field 10": { kind: "missed", why: "only the shell of a cluster calls `status`" },
+  },
 };
