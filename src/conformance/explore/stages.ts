@@ -1,6 +1,7 @@
 /** Lets the nodes of a system start in the stages of a `Staging`, confines its faults, and has its ends judged. */
 import { cached } from "../../base/source/index.ts";
 import { EnabledMoves, type Progress, type SystemParts } from "./enabled-moves.ts";
+import { LeftExpiries } from "./left-expiries.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import type { Violation } from "./outcome.ts";
@@ -32,8 +33,7 @@ export class Stages extends EnabledMoves {
   /** For each node that does not start at once, the nodes that may start with it. */
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
-  /** For each server, the expiry times that its keys had when the operations of a run without faults had returned. */
-  readonly #leftExpiries = new Map<number, Set<number>>();
+  readonly #leftExpiries: LeftExpiries;
   /** The last row before the first operation. */
   #prepared: Row;
 
@@ -44,6 +44,7 @@ export class Stages extends EnabledMoves {
     this.#staging = staging;
     this.#runtime = runtime;
     this.#prepared = system.newRow();
+    this.#leftExpiries = new LeftExpiries(system.servers);
     this.#last = system.nodes.find(({ name }) => name === staging.last);
     this.#stages = [...staging.stages.map(nodesOf), ...(this.#last ? [[this.#last]] : [])];
     this.#operations = nodesOf(staging.operations);
@@ -59,7 +60,8 @@ export class Stages extends EnabledMoves {
   }
 
   override list(row: Row): Progress {
-    this.#noteLeftExpiries(row);
+    if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
+      this.#leftExpiries.record(row);
     const started = this.startedIn(row);
     const progress = super.list(row, started);
     const regular = this.moves.slice(0, this.regularCount);
@@ -110,30 +112,12 @@ export class Stages extends EnabledMoves {
         runtime: this.#runtime,
         time,
         hasFaults: hasFaults(row),
-        serversWithExpiredKeys: hasFaults(row) ? [] : this.#serversWithExpiredKeys(row),
+        serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
         valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
         initialValueOf: (store) => system.viewOf(this.#prepared, indexOf(store)),
         expiriesOf,
       }) ?? null;
     return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;
-  }
-
-  #expiriesIn(row: Row, index: number): readonly number[] {
-    return this.#system.servers[index]?.stateOf(row[columns.actors + index]!).expiries ?? [];
-  }
-
-  #noteLeftExpiries(row: Row): void {
-    if (hasFaults(row) || !this.#operations.every((node) => this.#hasReturned(row, node))) return;
-    for (const index of this.#system.servers.keys())
-      for (const time of this.#expiriesIn(row, index)) cached(this.#leftExpiries, index, () => new Set()).add(time);
-  }
-
-  #serversWithExpiredKeys(row: Row): readonly string[] {
-    return [...this.#leftExpiries].flatMap(([index, times]) => {
-      const { name, search } = this.#system.servers[index]!;
-      const [now, kept] = [search.startTime + this.#system.timeOf(row), this.#expiriesIn(row, index)];
-      return [...times].some((time) => time <= now && !kept.includes(time)) ? name : [];
-    });
   }
 
   #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {
