@@ -48,9 +48,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/matching",
     "conformance/logs",
   ],
-  "conformance/protocol": ["base", "language/ir", "conformance/histories", "immutable"],
+  "conformance/protocol": ["base", "language/ir", "conformance/histories", "conformance/interception", "immutable"],
   "conformance/javascript": ["base/source", "@babel"],
-  "conformance/interception": ["base/source", "conformance/javascript", "conformance/protocol", "node:"],
+  "conformance/interception": ["base/source", "conformance/javascript", "node:"],
   "conformance/compare": [
     "conformance/javascript",
     "conformance/search",
@@ -64,6 +64,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/protocol",
   ],
   "conformance/simulation": [
+    "conformance/interception",
     "conformance/search",
     "base",
     "language/ir",
@@ -80,6 +81,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "conformance/javascript",
     "conformance/databases",
     "conformance/interception",
+    "conformance/protocol",
     "node:",
   ],
   "conformance/explore/adapter": [

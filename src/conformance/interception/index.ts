@@ -8,6 +8,7 @@ export { Inspector, type Internals } from "./inspector.ts";
 export {
   type AnyFunction,
   asProgramCall,
+  type CodeWarning,
   isProbing,
   isProgramCall,
   loadingWithHooks,

@@ -6,8 +6,6 @@
  */
 
 import { cached } from "../../base/source/index.ts";
-import type { CodeWarning } from "../protocol/definition/index.ts";
-import { isLateUse } from "../protocol/definition/index.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
 import { type IoFunction, ioFunctions, isSourceRead, isStandardOutput } from "./io-functions.ts";
@@ -15,6 +13,16 @@ import { PropertyPatches } from "./property-patches.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
+
+/** A side effect of the code under test that a pure function would not have. */
+export interface CodeWarning {
+  /** A whole sentence, which includes the location. */
+  readonly message: string;
+  /** The function that was called, such as `Math.random`, or the variable that was changed. */
+  readonly call: string;
+  readonly file?: string;
+  readonly line?: number;
+}
 
 /** The interception settings and findings for one definition. */
 export class Observer {
@@ -26,6 +34,9 @@ export class Observer {
   readonly captured: Source[] = [];
   /** The error with which a promise from the code was rejected for using a turn after its rule had returned. */
   lateUse: Error | undefined;
+
+  /** `isLateUse` recognizes that error. */
+  constructor(readonly isLateUse: (problem: unknown) => problem is Error) {}
 }
 
 /** The observer of the user code that is currently running. */
@@ -64,7 +75,7 @@ export function observed<Result>(observer: Observer, call: () => Result): Result
 /** Handles a rejection so that it does not end the process. A warning about the promise has already been recorded. */
 function watchRejection(promise: Promise<unknown>, observer: Observer): void {
   promise.catch((problem: unknown) => {
-    if (isLateUse(problem)) observer.lateUse ??= problem;
+    if (observer.isLateUse(problem)) observer.lateUse ??= problem;
   });
 }
 

@@ -6,8 +6,6 @@
 
 import { cached } from "../../base/source/index.ts";
 import { factsOf, globalObjectNames, isNative, mentions, sourceOf } from "../javascript/index.ts";
-import { effectsOf, ruleHelpers } from "../protocol/definition/index.ts";
-import { isSame, pageOf, persistentMap } from "../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
 import { packageOf } from "./call-site.ts";
 import { addedProcessKeys, type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
@@ -86,6 +84,8 @@ export interface Reference {
 }
 
 export interface TraversalLimits {
+  /** Functions of Lockstep that the code may call. They are not visited. */
+  readonly ownFunctions?: readonly object[];
   /** Replaces the inspector's `internalsOf`, for a caller that has a cache. */
   readonly internalsOf?: (fn: AnyFunction) => Internals;
   /** The maximum number of functions to visit (default 500). */
@@ -122,7 +122,7 @@ export class Reachable {
    * Objects to skip. It starts with Lockstep's own functions and the runtime's objects, whose state must never be
    * reset.
    */
-  readonly #seen = new Set<unknown>([persistentMap, pageOf, isSame, effectsOf, ...ruleHelpers]);
+  readonly #seen: Set<unknown>;
   readonly #queue: (readonly [value: object, name: string])[] = [];
   /** For compiled modules: the properties that the code refers to. Only these are tracked. */
   readonly #sharedProperties = new Map<object, Set<string>>();
@@ -144,6 +144,7 @@ export class Reachable {
   /** `roots` maps names to the values from which to start. */
   constructor(inspector: Inspector, roots: object, limits: TraversalLimits = {}) {
     this.#limits = limits;
+    this.#seen = new Set(limits.ownFunctions);
     this.#inspector = inspector;
     this.#from = { holder: roots };
     this.#addRealm(globalThis);

@@ -5,7 +5,8 @@
  */
 
 import { sumOfMergedStates } from "../compare/index.ts";
-import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
+import type { CodeWarning } from "../interception/index.ts";
+import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";

@@ -11,8 +11,9 @@ import {
   processesOf,
   uncomparedNames,
 } from "../compare/index.ts";
+import type { CodeWarning } from "../interception/index.ts";
 import type { Conformance } from "../logs/index.ts";
-import type { CodeWarning, MergedStates, Protocol } from "../protocol/definition/index.ts";
+import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
 import { type Pausable, runToEnd } from "../search/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
 import {

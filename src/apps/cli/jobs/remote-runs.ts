@@ -1,5 +1,5 @@
 /** Simulators that return the runs that other processes have made, for `--queue` and for local workers. */
-import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
+import type { CodeWarning } from "../../../conformance/interception/index.ts";
 import type { Pausable } from "../../../conformance/search/index.ts";
 import type { Attempt, Campaign, Simulator } from "../../../conformance/simulation/index.ts";
 import { queueError } from "../../../host/queue/job-queue.ts";

@@ -4,6 +4,7 @@
  */
 
 import {
+  type CodeWarning,
   hookCaptured,
   hookPrivateFields,
   hookVariables,
@@ -14,7 +15,7 @@ import {
   Reachable,
   removeHooks,
 } from "../../interception/index.ts";
-import type { CodeWarning, Processes, Protocol } from "../../protocol/definition/index.ts";
+import { isLateUse, type Processes, type Protocol, protocolFunctions } from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
@@ -52,13 +53,13 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
   protocol: Definition,
   { inspects = false }: { readonly inspects?: boolean } = {},
 ): Guarded<Definition> {
-  const observer = new Observer();
+  const observer = new Observer(isLateUse);
   const inspector = Inspector.open();
   observer.hooksImports = true;
   let hiddenState: HiddenState | undefined;
   if (inspector) {
     const roots = { ...protocol.processes, messages: protocol.messages };
-    const reachable = new Reachable(inspector, roots, { hasAllGlobals: inspects });
+    const reachable = new Reachable(inspector, roots, { hasAllGlobals: inspects, ownFunctions: protocolFunctions });
     const variables = hookCaptured(reachable, observer, inspector);
     if (inspects) {
       hookVariables(variables, inspector);

@@ -17,6 +17,7 @@ import {
   variablesIn,
 } from "../../interception/index.ts";
 import { factsOf, sourceOf } from "../../javascript/index.ts";
+import { protocolFunctions } from "../../protocol/definition/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { type AnyFunction, hookOf, isHook, type Patches, type Substitute } from "./globals/patches.ts";
 import { unannouncedWork } from "./globals/unannounced-work.ts";
@@ -76,6 +77,7 @@ export class OuterScope {
     const internals = new Map<AnyFunction, Internals>();
     const limits = {
       hasAllGlobals,
+      ownFunctions: protocolFunctions,
       skips: (value: object) =>
         isPlatform(value) || heldValues.has(value) || handleNames.has(value) || isExcluded(value),
       internalsOf: (fn: AnyFunction) =>

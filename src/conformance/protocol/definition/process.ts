@@ -3,6 +3,7 @@
  * model supplies the network, faults, time, and every process type that has no code.
  */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { CodeWarning } from "../../interception/index.ts";
 import type { Readings } from "../runtime/index.ts";
 
 /**
@@ -202,16 +203,6 @@ export interface MergedStates {
   readonly merges: number;
   /** For how many of these the second history was continued, and its answers compared. */
   readonly tested: number;
-}
-
-/** A side effect of the code under test that a pure function would not have. */
-export interface CodeWarning {
-  /** A whole sentence, which includes the location. */
-  readonly message: string;
-  /** The function that was called, such as `Math.random`, or the variable that was changed. */
-  readonly call: string;
-  readonly file?: string;
-  readonly line?: number;
 }
 
 /**

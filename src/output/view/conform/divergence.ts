@@ -12,7 +12,7 @@ import {
   formatFaultFreeRun,
   type ProductEvent,
 } from "../../../conformance/compare/index.ts";
-import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
+import type { CodeWarning } from "../../../conformance/interception/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
 import {
   type ComparisonResult,
