@@ -9,12 +9,13 @@ import type { CheckedSystem } from "./checked-system.ts";
 import { DelaySearch } from "./delay-search.ts";
 import { effortOf } from "./effort.ts";
 import { ExhaustiveSearch } from "./exhaustive-search.ts";
-import { type Counts, type Finding, isRefusal, type Search, type Violated } from "./findings.ts";
+import type { Counts, Finding, Search, Violated } from "./findings.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound } from "./outcome.ts";
 import type { Run } from "./run.ts";
 import type { SearchPlan } from "./search-plan.ts";
 import { closePauses, findShortest, refusalBudget } from "./shortening.ts";
+import { isRefusal } from "./stores/index.ts";
 
 /** The bounded search that precedes an exhaustive one. It ends early if a run is this long, and probably endless. */
 const opening = { bound: 1, endlessDepth: 2000 };

@@ -4,7 +4,7 @@ import { maxStepSeconds, serverOf } from "../databases/index.ts";
 import type { FittedMachine } from "../logs/index.ts";
 import type { Runner } from "../search/index.ts";
 import { conditionWarnings, lateFaultWarnings } from "./conditions.ts";
-import { Counts, isUnexplorable } from "./findings.ts";
+import { Counts } from "./findings.ts";
 import { ModelFollower } from "./model/follower.ts";
 import { clientTimeWarnings } from "./omissions.ts";
 import type { Settings } from "./options.ts";
@@ -23,7 +23,7 @@ import { SearchAttempt, type Verdict } from "./search-attempt.ts";
 import { SearchPlan } from "./search-plan.ts";
 import { sharedWithCheck } from "./sharing/shared-state.ts";
 import { type StartTime, startTimesOf } from "./start-time.ts";
-import { keepsIterationFunction } from "./stores/index.ts";
+import { isUnexplorable, keepsIterationFunction } from "./stores/index.ts";
 import { type CodeSource, UserCode } from "./user-code.ts";
 import { sourceOf } from "./violations.ts";
 

@@ -4,8 +4,6 @@ import type { CheckedSystem } from "./checked-system.ts";
 import type { Settings } from "./options.ts";
 import type { CoveredBound, InconclusiveCause } from "./outcome.ts";
 import type { Run } from "./run.ts";
-import { NodeError, Restart } from "./runtime/index.ts";
-import { UnexplorableError } from "./stores/index.ts";
 import type { Failure } from "./violations.ts";
 
 export interface Violated {
@@ -55,14 +53,6 @@ export interface Search {
   /** The steps to the state that was being expanded, for an error in the user's code. */
   current(): Pausable<Run | undefined>;
 }
-
-/** Whether an error means that the code cannot be explored. */
-export const isUnexplorable = (problem: unknown): problem is NodeError | UnexplorableError =>
-  (problem instanceof NodeError && !(problem instanceof Restart)) || problem instanceof UnexplorableError;
-
-/** Whether an error says that one step cannot be explored. The tables are still valid after it. */
-export const isRefusal = (problem: unknown): boolean =>
-  problem instanceof UnexplorableError || (problem instanceof NodeError && problem.reason === "io");
 
 export const defaultMaxDepth = 10_000;
 

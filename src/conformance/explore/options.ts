@@ -13,9 +13,11 @@ import {
 } from "../../base/options/index.ts";
 import { factsOf } from "../javascript/index.ts";
 import type { ExploreBounds } from "./outcome.ts";
-import { faultNames } from "./rows.ts";
 import type { Staging } from "./staging.ts";
 import { isObject } from "./stores/index.ts";
+
+/** The faults. Each has a column of a row that counts it. */
+export const faultNames = ["crash", "fail", "late", "outage", "pause"] as const;
 
 export const conditionNames = ["always", "atEnd", "atUntil"] as const;
 export type ConditionName = (typeof conditionNames)[number];

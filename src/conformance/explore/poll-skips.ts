@@ -4,13 +4,13 @@
  * used only if they are idle too. So the poll that finds a job runs at the same time as without skips.
  */
 import type { CheckedSystem } from "./checked-system.ts";
-import { isRefusal } from "./findings.ts";
 import { type Stretch, stretchAfter } from "./idle-rounds.ts";
 import { skipMove } from "./moves.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
 import type { Settings } from "./options.ts";
 import { columns, type Row } from "./rows.ts";
 import { lastStepOf, type Step } from "./step-changes.ts";
+import { isRefusal } from "./stores/index.ts";
 import { isPackageTimer, timerKey } from "./timer-keys.ts";
 
 /**

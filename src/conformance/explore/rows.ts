@@ -4,6 +4,7 @@
  *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model |
  *       one column per store | one column per node ]
  */
+import { faultNames } from "./options.ts";
 
 export type Row = Int32Array;
 
@@ -19,8 +20,5 @@ export const columns = {
   model: 8,
   actors: 9,
 } as const;
-
-/** The faults, each of which has a column that counts it. */
-export const faultNames = ["crash", "fail", "late", "outage", "pause"] as const;
 
 export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);

@@ -3,8 +3,8 @@
  * request. After such a request, this follows the run further while it keeps leading to new ones. It only fills tables.
  */
 
-import { isRefusal } from "./findings.ts";
 import { columns, type Row } from "./rows.ts";
+import { isRefusal } from "./stores/index.ts";
 import type { System } from "./system.ts";
 
 const maxSteps = 40;

@@ -10,7 +10,6 @@ import {
   type Finding,
   formatCount,
   type Inconclusive,
-  isUnexplorable,
   type Search,
   smallerSearchAdvice,
   type Violated,
@@ -28,6 +27,7 @@ import type { SearchPlan } from "./search-plan.ts";
 import type { StartTime } from "./start-time.ts";
 import { settleStatementLines } from "./statement-trace.ts";
 import type { UnexplorableError } from "./stores/index.ts";
+import { isUnexplorable } from "./stores/index.ts";
 import { finalStateOf, traceOf } from "./trace.ts";
 import type { UserCode } from "./user-code.ts";
 import { sourceOf } from "./violations.ts";

@@ -3,9 +3,10 @@ import type { Pausable } from "../search/index.ts";
 import type { CheckedSystem } from "./checked-system.ts";
 import { effortOf } from "./effort.ts";
 import type { ExhaustiveSearch } from "./exhaustive-search.ts";
-import { isRefusal, type Violated } from "./findings.ts";
+import type { Violated } from "./findings.ts";
 import { Run } from "./run.ts";
 import { arrivalOf, isPause } from "./saved-failure.ts";
+import { isRefusal } from "./stores/index.ts";
 import type { Failure } from "./violations.ts";
 
 /**

@@ -2,7 +2,6 @@
 import { cached } from "../../base/source/index.ts";
 import type { StatementText } from "../databases/index.ts";
 import type { Pausable } from "../search/index.ts";
-import { isUnexplorable } from "./findings.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "./outcome.ts";
 import { changesCatalogue, isCatalogueQuery, isConnectionSetup } from "./routine-statements.ts";
 import { columns } from "./rows.ts";
@@ -10,6 +9,7 @@ import type { Run, RunStep } from "./run.ts";
 import { type PendingCall, partsOfConnection, type StatementSite } from "./runtime/index.ts";
 import { bytesOf, isClose, type ServerTableStep, statementOf } from "./servers/index.ts";
 import { userStatementsAmong } from "./statement-owners.ts";
+import { isUnexplorable } from "./stores/index.ts";
 import type { System } from "./system.ts";
 
 const maxChanges = 20;

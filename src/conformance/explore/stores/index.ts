@@ -6,4 +6,4 @@ export { isObject } from "./store-copies.ts";
 export { StoreScope } from "./store-scope.ts";
 export { type Answer, type Request, type StoreStep, StoreTable } from "./store-table.ts";
 export { isMoreThanTime, timesIn, timesNamedBy, withoutTimes } from "./stored-times.ts";
-export { UnexplorableError } from "./unexplorable.ts";
+export { isRefusal, isUnexplorable, UnexplorableError } from "./unexplorable.ts";

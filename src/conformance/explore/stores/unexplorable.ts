@@ -1,5 +1,5 @@
 /** The error for a store, a check or a model that cannot be explored. It is not a counterexample. */
-import type { CallSite } from "../runtime/index.ts";
+import { type CallSite, NodeError, Restart } from "../runtime/index.ts";
 
 export class UnexplorableError extends Error {
   readonly site: CallSite | undefined;
@@ -9,6 +9,14 @@ export class UnexplorableError extends Error {
     this.site = site;
   }
 }
+
+/** Whether an error means that the code cannot be explored. */
+export const isUnexplorable = (problem: unknown): problem is NodeError | UnexplorableError =>
+  (problem instanceof NodeError && !(problem instanceof Restart)) || problem instanceof UnexplorableError;
+
+/** Whether an error says that one step cannot be explored. The tables are still valid after it. */
+export const isRefusal = (problem: unknown): boolean =>
+  problem instanceof UnexplorableError || (problem instanceof NodeError && problem.reason === "io");
 
 /** A store has state that a copy of its fields would miss. `problem` continues a sentence about the store. */
 export function uncopyableStore(name: string, store: object, problem: string): UnexplorableError {
