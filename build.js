@@ -76,7 +76,7 @@ async function buildForNode() {
       child: "src/apps/cli/child.ts",
       "job-runner": "src/apps/cli/job-runner.ts",
       "service-host": "src/host/service-host.ts",
-      "database-thread": "src/conformance/databases/database-thread.ts",
+      "database-thread": "src/explore/databases/database-thread.ts",
       "record-decoder": "src/conformance/records/record-decoder.ts",
       map: "src/conformance/protocol/runtime/persistent-map.ts",
       ...Object.fromEntries(protocols.map((name) => [name, `src/${name}.ts`])),
@@ -137,7 +137,7 @@ async function buildPlainCheck() {
 
 /** Bundles what Node preloads into the programs that a store's `setup` starts. `--require` needs CommonJS. */
 async function buildSetupGuard() {
-  const entryPoints = ["src/conformance/databases/setup/preload.ts"];
+  const entryPoints = ["src/explore/databases/setup/preload.ts"];
   const outfile = `${outdir}/setup-guard.cjs`;
   addOutput(await build({ ...common, entryPoints, outfile, format: "cjs", platform: "node", target: "node20.19" }));
 }

@@ -32,10 +32,6 @@ export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
-export type { AsyncService, ServiceContext, ServiceDisk } from "./conformance/explore/adapter/index.ts";
-export type { ExploreOutcome, SavedFailure } from "./conformance/explore/index.ts";
-export type { OperationCase, OperationResult, OperationsOutcome } from "./conformance/explore/operations/index.ts";
-export type { LogEvent, Mapping, ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,
   type Call,
@@ -81,4 +77,8 @@ export {
   type ReadingDomain,
   type Readings,
 } from "./conformance/protocol/runtime/index.ts";
+export type { AsyncService, ServiceContext, ServiceDisk } from "./explore/async-process/index.ts";
+export type { ExploreOutcome, SavedFailure } from "./explore/index.ts";
+export type { OperationCase, OperationResult, OperationsOutcome } from "./explore/operations/index.ts";
 export type { CheckItem } from "./output/report/index.ts";
+export type { LogEvent, Mapping, ModelEvent } from "./traces/logs/index.ts";

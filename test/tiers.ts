@@ -9,9 +9,9 @@ export const tierFolders = {
 export const nodeVersionTests = [
   "test/smoke/*.test.ts",
   "test/unit/apps/cli/code-cache.test.ts",
-  "test/unit/conformance/explore/**/*.test.ts",
+  "test/unit/explore/**/*.test.ts",
   "test/unit/conformance/compare/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
-  "test/integration/conformance/explore/{http-failures,real-http,real-node}.test.ts",
+  "test/integration/explore/{http-failures,real-http,real-node}.test.ts",
   "test/e2e/installed/{runners,startup}.test.ts",
   "test/e2e/queue/inputs.test.ts",
 ];

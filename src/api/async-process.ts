@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serviceProcess } from "../conformance/explore/adapter/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import type { Reading } from "../conformance/protocol/runtime/index.ts";
+import { serviceProcess } from "../explore/async-process/index.ts";
 import { programOf } from "../host/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";

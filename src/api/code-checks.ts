@@ -1,7 +1,7 @@
 /** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
-import type { CodeWarning } from "../conformance/interception/index.ts";
-import type { Stop } from "../conformance/search/index.ts";
+import type { Stop } from "../base/row-search/index.ts";
+import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import { stoppedWhileLoading } from "../output/report/conformance/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";

@@ -3,8 +3,6 @@
 import { fileURLToPath } from "node:url";
 import { isRecord } from "../base/source/index.ts";
 import { parseSettings, Supervisor, settingTexts } from "../checker/driver/index.ts";
-import { type Mapping, readMapping } from "../conformance/logs/index.ts";
-import type { LogFile } from "../conformance/logs/keys/index.ts";
 import { type KeyFailures, type KeyTotals, type LogReport, logSummary } from "../output/report/conformance/index.ts";
 import {
   allHold,
@@ -14,6 +12,8 @@ import {
   diagnosticText,
   printableLines,
 } from "../output/report/index.ts";
+import { type Mapping, readMapping } from "../traces/logs/index.ts";
+import type { LogFile } from "../traces/logs/keys/index.ts";
 import { type Caller, callerOf } from "./caller.ts";
 import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";

@@ -9,8 +9,8 @@ import {
   ServerError,
   type ServerKind,
   servers,
-} from "../conformance/databases/index.ts";
-import { currentActivity, epoch, heldValues, realmOf } from "../conformance/explore/runtime/index.ts";
+} from "../explore/databases/index.ts";
+import { currentActivity, epoch, heldValues, realmOf } from "../explore/runtime/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
 

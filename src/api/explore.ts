@@ -1,7 +1,7 @@
 /** The `explore` function: runs unchanged async code in every order of calls, answers, timers, failures and crashes. */
 
-import type { ExploreOutcome, SavedFailure } from "../conformance/explore/index.ts";
-import type { OperationResult, OperationsOutcome } from "../conformance/explore/operations/index.ts";
+import type { ExploreOutcome, SavedFailure } from "../explore/index.ts";
+import type { OperationResult, OperationsOutcome } from "../explore/operations/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import type { WithChecks } from "./code-checks.ts";

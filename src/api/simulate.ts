@@ -1,9 +1,9 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
 
 import { againValues, valueText } from "../base/options/index.ts";
-import type { CodeWarning } from "../conformance/interception/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
+import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
   type Assumptions,
   assumptionFields,

@@ -8,8 +8,8 @@ import type { Json, MessageView, Variables } from "../base/log/index.ts";
 import type { Trace } from "../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/compare/index.ts";
-import { ConversionError } from "../conformance/logs/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
+import { ConversionError } from "../traces/logs/index.ts";
 
 /** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
 export interface ModelState {

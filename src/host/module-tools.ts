@@ -2,7 +2,7 @@
 import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
 import { cached } from "../base/source/index.ts";
-import type { ModuleTools } from "../conformance/explore/index.ts";
+import type { ModuleTools } from "../explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
 import { keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";
 

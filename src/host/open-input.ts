@@ -1,7 +1,7 @@
 /** Opens the log or history that a command names: a file, a pipe, or `-` for the standard input. */
 
 import type { Diagnostic } from "../base/source/index.ts";
-import { InputError, ReadingStopped, type StopCheck } from "../conformance/input/index.ts";
+import { InputError, ReadingStopped, type StopCheck } from "../traces/input/index.ts";
 import type { Host } from "./host.ts";
 import type { Snapshot } from "./spool.ts";
 

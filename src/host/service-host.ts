@@ -3,8 +3,8 @@
  * name of its export, and whether idle states are merged. It answers each line of its input with one line.
  */
 import { pathToFileURL } from "node:url";
-import { type AsyncService, ServiceServer, validateService } from "../conformance/explore/adapter/index.ts";
-import { NodeError, withRuntime } from "../conformance/explore/runtime/index.ts";
+import { type AsyncService, ServiceServer, validateService } from "../explore/async-process/index.ts";
+import { NodeError, withRuntime } from "../explore/runtime/index.ts";
 
 const [file = "", name = "default", mergesIdle] = process.argv.slice(2);
 const write = process.stdout.write.bind(process.stdout);

@@ -7,8 +7,8 @@ import { closeSync, constants, createReadStream, fstatSync, openSync } from "nod
 import { Socket } from "node:net";
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { InputError, inputLimits, megabytes, ReadingStopped } from "../conformance/input/limits.ts";
-import type { StopCheck } from "../conformance/input/source.ts";
+import { InputError, inputLimits, megabytes, ReadingStopped } from "../traces/input/limits.ts";
+import type { StopCheck } from "../traces/input/source.ts";
 import { maxBytesInMemory, readChunks, type Snapshot, Spool } from "./spool.ts";
 
 const pollMilliseconds = 50;

@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { InputError } from "../conformance/input/limits.ts";
-import type { ByteSource } from "../conformance/input/source.ts";
+import { InputError } from "../traces/input/limits.ts";
+import type { ByteSource } from "../traces/input/source.ts";
 
 /** The bytes of an input, the same in every pass. */
 export interface Snapshot {

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { afterAll, expect, it } from "vitest";
-import { systemOf as redisSystemOf } from "../integration/conformance/databases/redis-scripts.ts";
-import { systemOf } from "../integration/conformance/databases/scripts.ts";
-import { startPostgres, startRedis } from "../integration/conformance/databases/servers.ts";
-import { counterexampleOf } from "../unit/conformance/explore/outcomes.ts";
+import { systemOf as redisSystemOf } from "../integration/explore/databases/redis-scripts.ts";
+import { systemOf } from "../integration/explore/databases/scripts.ts";
+import { startPostgres, startRedis } from "../integration/explore/databases/servers.ts";
+import { counterexampleOf } from "../unit/explore/outcomes.ts";
 
 const db = await startPostgres("create table item (id int)");
 const cache = await startRedis();

@@ -1,6 +1,7 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { OptionSyntax } from "../../base/options/index.ts";
+import type { Stop } from "../../base/row-search/index.ts";
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job } from "../../checker/driver/index.ts";
 import { settingTexts } from "../../checker/driver/index.ts";
@@ -14,7 +15,6 @@ import {
 } from "../../conformance/compare/index.ts";
 import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
-import type { Stop } from "../../conformance/search/index.ts";
 import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";

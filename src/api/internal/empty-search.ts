@@ -1,7 +1,8 @@
 /** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
+
+import type { Runner } from "../../base/row-search/index.ts";
 import { type CheckerEnvironment, reachesAny } from "../../checker/driver/index.ts";
 import { type ComparisonOutcome, type RaisedSettings, settingsThatAllow } from "../../conformance/compare/index.ts";
-import type { Runner } from "../../conformance/search/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import type { EmptySearch } from "../../output/report/conformance/index.ts";
 

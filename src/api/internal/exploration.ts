@@ -11,16 +11,11 @@ import {
   type Settings,
   sequencesProblem,
   settingsOf,
-} from "../../conformance/explore/index.ts";
-import type {
-  CaseSubject,
-  FinishedCase,
-  OperationSuite,
-  SystemOutcome,
-} from "../../conformance/explore/operations/index.ts";
-import type { FittedMachine } from "../../conformance/logs/index.ts";
+} from "../../explore/index.ts";
+import type { CaseSubject, FinishedCase, OperationSuite, SystemOutcome } from "../../explore/operations/index.ts";
 import { type Files, readSource, withTexts } from "../../host/files.ts";
 import { pathOfModel } from "../../host/model-path.ts";
+import type { FittedMachine } from "../../traces/logs/index.ts";
 import { fittedMachineOf, jobsOf } from "./jobs.ts";
 import { LimitedRunner } from "./runner.ts";
 
@@ -83,7 +78,7 @@ export async function runExploration(options: unknown, host: ExplorationHost): P
     if (saved?.case) return { problem: "the saved failure is from a system with `operations`, and this one has none" };
     return exploreAsyncCode(input).finally(() => runner?.end());
   }
-  const suite = (await import("../../conformance/explore/operations/index.ts")).operationSuiteOf(input);
+  const suite = (await import("../../explore/operations/index.ts")).operationSuiteOf(input);
   return "problem" in suite ? suite : exploreCases(suite, createRunner(), host).finally(() => runner!.end());
 }
 

@@ -2,11 +2,11 @@
 
 import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, parseSettings, selectJobs, settingTexts } from "../../checker/driver/index.ts";
-import { boundingParameters, FittedMachine, fittedParameters } from "../../conformance/logs/index.ts";
-import type { OpenModel } from "../../conformance/matching/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
+import { boundingParameters, FittedMachine, fittedParameters } from "../../traces/logs/index.ts";
+import type { OpenModel } from "../../traces/matching/index.ts";
 
 /** Selects a model in a file, and its configuration. */
 export interface ModelOptions {

@@ -3,13 +3,13 @@
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
-import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../../conformance/logs/index.ts";
-import { conformKeys, defaultStepsPerKey, type LogFile } from "../../conformance/logs/keys/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { type InputHost, openInput } from "../../host/open-input.ts";
 import { link, lower } from "../../language/ir/index.ts";
 import type { Setting } from "../../language/syntax/index.ts";
 import type { LogReport } from "../../output/report/conformance/index.ts";
+import { type ConformanceRequest, conform, defaultLimits, type Stop } from "../../traces/logs/index.ts";
+import { conformKeys, defaultStepsPerKey, type LogFile } from "../../traces/logs/keys/index.ts";
 
 export type MappedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
 

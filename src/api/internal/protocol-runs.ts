@@ -10,7 +10,6 @@ import {
   validateComparison,
   validateMessages,
 } from "../../conformance/compare/index.ts";
-import { boundingParameters } from "../../conformance/logs/index.ts";
 import {
   type ClusterSize,
   hasRules,
@@ -22,6 +21,7 @@ import {
 import { createLibrary, type Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { link, type Model } from "../../language/ir/index.ts";
+import { boundingParameters } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";

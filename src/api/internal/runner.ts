@@ -1,8 +1,9 @@
 /** Runs user code under `--max-time`, `--max-memory` and Ctrl-C: the `Runner` of `lockstep`, `simulate` and `explore`, as commands and as functions. */
+
+import type { Pausable, Runner, RunResult, SliceHost } from "../../base/row-search/index.ts";
 import { type CheckerEnvironment, type ProgressDisplay, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
 import { restoreGlobals } from "../../conformance/compare/index.ts";
-import type { Pausable, Runner, RunResult, SliceHost } from "../../conformance/search/index.ts";
 import type { Host } from "../../host/host.ts";
 import { MemoryGuard } from "../../host/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";

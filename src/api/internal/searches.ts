@@ -1,7 +1,7 @@
 /** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
 
+import type { Stop } from "../../base/row-search/index.ts";
 import type { LegacyOptions } from "../../conformance/compare/index.ts";
-import type { Stop } from "../../conformance/search/index.ts";
 import type { SkippedSearch } from "../../output/report/conformance/index.ts";
 import {
   type ComparedFile,

@@ -4,11 +4,11 @@
 import { resolve } from "node:path";
 import { compareFile } from "../../api/internal/comparison.ts";
 import type { CodeResultEvent } from "../../api/internal/listener.ts";
+import { pollingRunner } from "../../base/row-search/index.ts";
 import { spanText, wordsOfText } from "../../base/source/index.ts";
 import type { DivergenceContext } from "../../conformance/compare/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
-import { pollingRunner } from "../../conformance/search/index.ts";
 import type { Host } from "../../host/host.ts";
 import { isOwn } from "../../host/own-modules.ts";
 import { createLoader } from "../../host/user-module.ts";

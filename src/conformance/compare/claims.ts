@@ -2,10 +2,11 @@
  * Finds out which of the model's `reachable` claims the code reaches. A search that bounds have cut short of every
  * claim says little about the code, however many states it has.
  */
+
+import type { Pausable } from "../../base/row-search/index.ts";
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
 import { type Action, eachStatement, type Model, type Property, type Variable } from "../../language/ir/index.ts";
-import { eachRead, variablesOf } from "../matching/index.ts";
-import type { Pausable } from "../search/index.ts";
+import { eachRead, variablesOf } from "../../traces/matching/index.ts";
 import { GhostReplay } from "./ghost-replay.ts";
 import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";
 import type { Actor } from "./model/adversary.ts";

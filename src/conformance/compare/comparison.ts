@@ -3,12 +3,12 @@
  * model and report the result.
  */
 
+import type { Stop } from "../../base/row-search/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../logs/index.ts";
+import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../../traces/logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { ReadingDomain } from "../protocol/runtime/index.ts";
-import type { Stop } from "../search/index.ts";
 import { uncomparedNames } from "./code/compared-fields.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { GeneratedIds } from "./code/generated-ids.ts";

@@ -4,8 +4,8 @@
  * that it is not.
  */
 
+import type { Pausable } from "../../base/row-search/index.ts";
 import { cached } from "../../base/source/index.ts";
-import type { Pausable } from "../search/index.ts";
 import type { GhostReplay, GhostState } from "./ghost-replay.ts";
 import type { ExploredStates } from "./product/explored-states.ts";
 import type { Successor } from "./product/outcome.ts";

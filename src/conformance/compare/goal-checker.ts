@@ -5,10 +5,10 @@
  * inconclusive. The `output` checks are evaluated wherever a run reaches the goal.
  */
 
+import { IntList } from "../../base/row-search/index.ts";
 import { TupleSet } from "../../base/tuples/index.ts";
 import type { Goal, Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
-import { IntList } from "../search/index.ts";
 import { FaultFreeCalls } from "./goal/fault-free-calls.ts";
 import { FaultFreeRun, type FaultFreeStart, type Livelock } from "./goal/fault-free-run.ts";
 import { TimedNodes } from "./goal/timed-nodes.ts";

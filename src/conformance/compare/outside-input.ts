@@ -5,7 +5,7 @@
 
 import { closest } from "../../base/source/index.ts";
 import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
-import { ConversionError, type NameResolver, readFields } from "../logs/index.ts";
+import { ConversionError, type NameResolver, readFields } from "../../traces/logs/index.ts";
 import { ImplementationError, type Projections, projectFields, type TypedData } from "../protocol/runtime/index.ts";
 
 /** The inputs that a node's code declares as always available. */

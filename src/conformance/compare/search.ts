@@ -3,10 +3,17 @@
  * that violates the contract, so the path to that step is a shortest one.
  */
 
+import {
+  Awaiting,
+  BreadthFirstSearch,
+  isPausePoint,
+  type Pausable,
+  type Runner,
+  type Stop,
+} from "../../base/row-search/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
-import { Awaiting, BreadthFirstSearch, isPausePoint, type Pausable, type Runner, type Stop } from "../search/index.ts";
 import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
 import { type ClaimResults, checkClaims } from "./claims.ts";
 import { Calls } from "./code/calls.ts";

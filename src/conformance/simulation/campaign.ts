@@ -4,10 +4,10 @@
  * sample of all runs. The budgets count steps rather than time, so the same arguments give the same campaign.
  */
 
+import type { Pausable, Runner, Stop } from "../../base/row-search/index.ts";
+import type { CodeWarning } from "../../instrumentation/interception/index.ts";
 import { sumOfMergedStates } from "../compare/index.ts";
-import type { CodeWarning } from "../interception/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
-import type { Pausable, Runner, Stop } from "../search/index.ts";
 import { evidenceOfFixedSize } from "./fixed-size.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
 import { emptyTotals, type RunTotals, SizeRuns, type ValidationMode } from "./size-runs.ts";

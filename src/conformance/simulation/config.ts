@@ -3,6 +3,15 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model, ProcessKind } from "../../language/ir/index.ts";
+import type { Specification } from "../../traces/histories/index.ts";
+import {
+  allowOmittingAddedKeys,
+  isSizedBy,
+  withoutBounds,
+  withoutGhosts,
+  withWidenedChoices,
+  withWidenedTypes,
+} from "../../traces/logs/index.ts";
 import {
   actionInputs,
   byzantineSetsOf,
@@ -19,15 +28,6 @@ import {
   traceHeaderOf,
   Values,
 } from "../compare/index.ts";
-import type { Specification } from "../histories/index.ts";
-import {
-  allowOmittingAddedKeys,
-  isSizedBy,
-  withoutBounds,
-  withoutGhosts,
-  withWidenedChoices,
-  withWidenedTypes,
-} from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { byzantineCodeOf } from "../protocol/definition/index.ts";
 import type { Code, TypedData } from "../protocol/runtime/index.ts";

@@ -3,8 +3,8 @@
  * derived from the model and that its author never asked for.
  */
 
+import type { Pausable } from "../../base/row-search/index.ts";
 import type { NodeContext, Processes, Protocol } from "../protocol/definition/index.ts";
-import type { Pausable } from "../search/index.ts";
 import type { RuleViolation } from "./invariant-checker.ts";
 import type { Simulator } from "./simulator.ts";
 

@@ -8,7 +8,7 @@ import {
   historyOfLines,
   type Operation,
   type Specification,
-} from "../histories/index.ts";
+} from "../../traces/histories/index.ts";
 
 /** An invocation or completion, with its time and its number in the event log. */
 export interface TimedOperation {

@@ -1,7 +1,7 @@
 /** The inputs and the result of a simulated run. */
 
 import type { HeaderLine } from "../../base/log/index.ts";
-import type { Specification } from "../histories/index.ts";
+import type { Specification } from "../../traces/histories/index.ts";
 import type { NodeContext, Protocol } from "../protocol/definition/index.ts";
 import type { TypedData } from "../protocol/runtime/index.ts";
 import type { EnabledFaults } from "./enabled-faults.ts";

@@ -5,11 +5,11 @@
  */
 
 import { createTraceLog, type OperationLine, type TraceLog } from "../../base/log/index.ts";
+import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
 import { noticeName } from "../../language/ir/index.ts";
 import { processesOf, withByzantineImplementation } from "../compare/index.ts";
 import { clientMessageOf, clientObjectOf, type Membership, outputViolationOf } from "../protocol/definition/index.ts";
 import { ImplementationError, type Outgoing, viewOf, waitOf } from "../protocol/runtime/index.ts";
-import { type Pausable, runToEnd } from "../search/index.ts";
 import { ClientNetwork } from "./client-network.ts";
 import { ClientTracer } from "./client-tracer.ts";
 import { Clients, type Connection } from "./clients.ts";

@@ -3,7 +3,7 @@
  * violated. The result is deterministic for a seed, because the budget counts runs and steps rather than time.
  */
 
-import type { Pausable } from "../search/index.ts";
+import type { Pausable } from "../../base/row-search/index.ts";
 import type { RunPlan } from "./run-plan.ts";
 import type { SimulatedRun } from "./run-types.ts";
 import type { WalkOutcome } from "./walk.ts";

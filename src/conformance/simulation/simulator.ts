@@ -1,4 +1,8 @@
 /** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
+
+import { type Pausable, runToEnd } from "../../base/row-search/index.ts";
+import type { CodeWarning } from "../../instrumentation/interception/index.ts";
+import type { Conformance } from "../../traces/logs/index.ts";
 import {
   abandonPrograms,
   type DivergenceExplanation,
@@ -11,10 +15,7 @@ import {
   processesOf,
   uncomparedNames,
 } from "../compare/index.ts";
-import type { CodeWarning } from "../interception/index.ts";
-import type { Conformance } from "../logs/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
-import { type Pausable, runToEnd } from "../search/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
 import {
   changesMembership,

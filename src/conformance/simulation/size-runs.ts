@@ -1,5 +1,5 @@
 /** The runs of a campaign at one cluster size: their totals, and the validation of a sample of them. */
-import type { Pausable } from "../search/index.ts";
+import type { Pausable } from "../../base/row-search/index.ts";
 import type { Attempt, Simulator, TraceWriter } from "./simulator.ts";
 import { type Candidate, type Choice, ValidationSample, validationOverhead } from "./validation-sample.ts";
 

@@ -4,7 +4,7 @@
  * action or handler of its input, unless there are several.
  */
 import type { Action, Model } from "../../language/ir/index.ts";
-import { actionName, untakenActionNames } from "../logs/index.ts";
+import { actionName, untakenActionNames } from "../../traces/logs/index.ts";
 import type { NodeContext } from "../protocol/definition/index.ts";
 import { isSame, type StepCall, type TypedData } from "../protocol/runtime/index.ts";
 

@@ -10,7 +10,7 @@ import {
   conform,
   defaultLimits,
   verdictOf,
-} from "../logs/index.ts";
+} from "../../traces/logs/index.ts";
 import { actionKey } from "./taken-actions.ts";
 
 /** The model's source, with the settings that a trace's header does not record. */

@@ -4,8 +4,10 @@
  * bounds are larger than those of a search, and faults are rare.
  */
 
+import type { Pausable } from "../../base/row-search/index.ts";
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Action } from "../../language/ir/index.ts";
+import { fixedLimitText, outgrownLimit, valuesIn } from "../../traces/logs/index.ts";
 import {
   type Bound,
   Calls,
@@ -21,10 +23,8 @@ import {
   type Successor,
   Successors,
 } from "../compare/index.ts";
-import { fixedLimitText, outgrownLimit, valuesIn } from "../logs/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
-import type { Pausable } from "../search/index.ts";
 import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./mean-delays.ts";
 import { createRandom, type Random } from "./random.ts";

@@ -15,7 +15,7 @@ import {
   packageOf,
   syncImports,
   usesFiles,
-} from "../../conformance/interception/index.ts";
+} from "../../instrumentation/interception/index.ts";
 import { isOwn } from "../own-modules.ts";
 import { createLoader } from "../user-module.ts";
 import { digestOf, type FileInput, keyOfInput, type RecordedFile, streamDigest } from "./file-inputs.ts";

@@ -6,8 +6,8 @@ import { createECDH, createHmac } from "node:crypto";
 import { existsSync } from "node:fs";
 import { basename, dirname, isAbsolute, relative, resolve, sep } from "node:path";
 import * as z from "zod/v4";
-import { shortPath } from "../../conformance/interception/index.ts";
-import { passwordVariables } from "../queue/address.ts";
+import { shortPath } from "../../instrumentation/interception/index.ts";
+import { passwordVariables } from "../../queue/address.ts";
 import { digestOf, type FileInput, fileInputKinds, keyOfInput, type RecordedFile } from "./file-inputs.ts";
 import type { InputRecorder } from "./input-recorder.ts";
 

@@ -1,7 +1,13 @@
 /** Finds the files that users' code imports or reads, by observing the layer below Node's file functions and loaders. */
 import fs, { constants } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { bindingOf, ioFunctions, methodsOf, PropertyPatches, usesFiles } from "../../conformance/interception/index.ts";
+import {
+  bindingOf,
+  ioFunctions,
+  methodsOf,
+  PropertyPatches,
+  usesFiles,
+} from "../../instrumentation/interception/index.ts";
 import { noteInput } from "../input-files.ts";
 import type { FileInput } from "./file-inputs.ts";
 

@@ -12,7 +12,7 @@ import {
   type FunctionSyntax,
   type Range,
   type SyntaxNode,
-} from "../../conformance/javascript/index.ts";
+} from "../../instrumentation/javascript/index.ts";
 import type { BranchKind, CoveredBranch, CoveredFunction, Hits } from "../../output/report/conformance/index.ts";
 
 interface CountedFunction extends Pick<CoveredFunction, "hits" | "statements" | "branches"> {

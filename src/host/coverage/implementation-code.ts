@@ -3,7 +3,7 @@ import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cached, type Source } from "../../base/source/index.ts";
-import { contains, parseFile, type Range, type Syntax } from "../../conformance/javascript/index.ts";
+import { contains, parseFile, type Range, type Syntax } from "../../instrumentation/javascript/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";
 import { countFunctions } from "./branches.ts";

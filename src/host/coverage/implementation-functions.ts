@@ -5,15 +5,15 @@
  */
 import type { Debugger } from "node:inspector";
 import { types } from "node:util";
+import type { Processes } from "../../conformance/protocol/definition/index.ts";
 import {
   Inspector,
   type Internals,
   isRequire,
   platformVariable,
   variablesOf,
-} from "../../conformance/interception/index.ts";
-import { factsOf, isNative, type Reference } from "../../conformance/javascript/index.ts";
-import type { Processes } from "../../conformance/protocol/definition/index.ts";
+} from "../../instrumentation/interception/index.ts";
+import { factsOf, isNative, type Reference } from "../../instrumentation/javascript/index.ts";
 
 type AnyFunction = (...given: never[]) => unknown;
 export type Use = Pick<Reference, "name" | "member">;

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { isAbsolute } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import type { Range } from "../../conformance/javascript/index.ts";
+import type { Range } from "../../instrumentation/javascript/index.ts";
 import type { LoadedScript } from "./profiler.ts";
 
 /** A file as its author wrote it. `path` is absolute. */

@@ -2,8 +2,7 @@
 import { readFileSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import type { Diagnostic } from "../../base/source/index.ts";
-import { replaceFile } from "../../conformance/cluster/disk/durable-files.ts";
-import { codeOf } from "../../conformance/cluster/outside/failure.ts";
+import { codeOf, replaceFile } from "../../files/index.ts";
 
 const format = "lockstep/checkpoint/3";
 /** Version 1 lacks only what a search with dead-data removal writes, and version 2 whether a search samples its levels. */

@@ -9,10 +9,14 @@ import { type OptionSyntax, optionNamer } from "../../base/options/index.ts";
 import type { Phase } from "../../base/source/index.ts";
 import type { SearchIdentity, StorageFolder, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
-import { syncFolderAndParents } from "../../conformance/cluster/disk/durable-files.ts";
-import { holderText, type LockHolder, lockSearchFolder } from "../../conformance/cluster/disk/folder-lock.ts";
-import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
-import { reasonOf } from "../../conformance/cluster/outside/failure.ts";
+import {
+  holderText,
+  type LockHolder,
+  lockSearchFolder,
+  makeFolder,
+  reasonOf,
+  syncFolderAndParents,
+} from "../../files/index.ts";
 import { byteSize } from "../../output/report/index.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 import { deleteSearch, FileStorage, hasCheckpoint, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";

@@ -21,9 +21,7 @@ import { dirname, join } from "node:path";
 import { assert } from "../../base/source/index.ts";
 import type { DiskUse, JobStorage } from "../../checker/driver/index.ts";
 import { StorageError } from "../../checker/search/index.ts";
-import { syncFolder } from "../../conformance/cluster/disk/durable-files.ts";
-import { makeFolder } from "../../conformance/cluster/disk/make-folder.ts";
-import { codeOf, reasonOf } from "../../conformance/cluster/outside/failure.ts";
+import { codeOf, makeFolder, reasonOf, syncFolder } from "../../files/index.ts";
 import { BlockChecksums } from "./block-checksums.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 

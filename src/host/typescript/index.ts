@@ -4,7 +4,7 @@
  */
 import type { Jiti, TransformOptions } from "jiti";
 import { cached } from "../../base/source/index.ts";
-import { type Node, parseFile } from "../../conformance/javascript/index.ts";
+import { type Node, parseFile } from "../../instrumentation/javascript/index.ts";
 import type { BabelPlugin } from "./babel.ts";
 import { lowerClasses, standardAdvice } from "./class-lowering.ts";
 import { originalLines } from "./original-lines.ts";

@@ -1,6 +1,6 @@
 /** A client that sends pipelines as they are, in a search or to an ordinary server. */
 import { connect } from "node:net";
-import { valueAt } from "../../../src/conformance/databases/redis/resp.ts";
+import { valueAt } from "../../../src/explore/databases/redis/resp.ts";
 
 /** Writes commands that `|` separates, and returns the bytes of all their replies. */
 export function exchange(socket, batch) {

@@ -1,6 +1,6 @@
 /** A client that sends lines as they are, and returns the bytes of each reply. */
 import { connect } from "node:net";
-import { valueAt } from "../../../src/conformance/databases/redis/resp.ts";
+import { valueAt } from "../../../src/explore/databases/redis/resp.ts";
 
 /** A number sleeps for that long. The result also has the pushed messages, and ends early if the connection is lost. */
 export async function script(port, lines) {

@@ -65,7 +65,7 @@ it("contains no other command, and no code for conformance checking", () => {
   const sources = [...script.matchAll(/^\/\/ (src\/\S+)$/gm)].map(([, path]) => path!);
   expect(sources).toContain("src/checker/driver/check-job.ts");
   const unrelated =
-    /^src\/(?:apps\/(?!cli)|apps\/cli\/(?:cluster|commands\/(?!index))|protocols|output\/view|conformance\/(?!.*(?:make-folder|failure)\.ts))/;
+    /^src\/(?:apps\/(?!cli)|apps\/cli\/(?:cluster|commands\/(?!index))|protocols|output\/view|traces|instrumentation|conformance|explore)/;
   expect(sources.filter((path) => unrelated.test(path))).toEqual([]);
 });
 

@@ -6,10 +6,10 @@
  */
 import { appendFileSync, existsSync } from "node:fs";
 import { exitWithParent } from "../../../src/host/exit-with-parent.ts";
-import { connectToQueue } from "../../../src/host/queue/connect.ts";
-import type { JobExecutor } from "../../../src/host/queue/job-queue.ts";
-import { runWorker } from "../../../src/host/queue/queue-worker.ts";
-import { serveJobs } from "../../../src/host/queue/serve-jobs.ts";
+import { connectToQueue } from "../../../src/queue/connect.ts";
+import type { JobExecutor } from "../../../src/queue/job-queue.ts";
+import { runWorker } from "../../../src/queue/queue-worker.ts";
+import { serveJobs } from "../../../src/queue/serve-jobs.ts";
 
 export interface ScriptedJob {
   readonly value?: unknown;

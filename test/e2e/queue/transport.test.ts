@@ -3,8 +3,8 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync,
 import path from "node:path";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { connectToQueue } from "../../../src/host/queue/connect.ts";
-import type { Batch, BatchProgress, JobOutcome, JobQueue } from "../../../src/host/queue/job-queue.ts";
+import { connectToQueue } from "../../../src/queue/connect.ts";
+import type { Batch, BatchProgress, JobOutcome, JobQueue } from "../../../src/queue/job-queue.ts";
 import { isRunning, type Program, Testbed, until } from "./processes.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");

@@ -1,5 +1,5 @@
 /** The job queues on PostgreSQL, whose searches take minutes. */
-import { jobCrashTests } from "../../integration/conformance/databases/job-crashes.suite.ts";
+import { jobCrashTests } from "../../integration/explore/databases/job-crashes.suite.ts";
 import { extendedSample } from "../../sample.ts";
 
 jobCrashTests(extendedSample);

@@ -1,7 +1,7 @@
 /** The extended samples of the tests that a search of PostgreSQL loses no outcome, and that `operations` finds races. */
-import { mergingTests } from "../../integration/conformance/databases/merging.suite.ts";
-import { operationTests } from "../../integration/conformance/databases/operations.suite.ts";
-import { concurrencyTests } from "../../integration/conformance/databases/postgres-concurrency.suite.ts";
+import { mergingTests } from "../../integration/explore/databases/merging.suite.ts";
+import { operationTests } from "../../integration/explore/databases/operations.suite.ts";
+import { concurrencyTests } from "../../integration/explore/databases/postgres-concurrency.suite.ts";
 import { extendedSample } from "../../sample.ts";
 
 mergingTests(extendedSample);

@@ -5,7 +5,7 @@ import path from "node:path";
 import { lockstep, simulate } from "lockstep";
 import { expect, it, onTestFinished } from "vitest";
 import type { Sample } from "../../sample.ts";
-import { logOf, runConform } from "../../unit/conformance/logs/command-run.ts";
+import { logOf, runConform } from "../../unit/traces/logs/command-run.ts";
 import { rolled } from "../soundness/dice.ts";
 import { growths, limitedProtocol } from "./limited-protocol.ts";
 

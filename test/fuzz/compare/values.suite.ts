@@ -13,7 +13,7 @@ import { Values } from "../../../src/conformance/compare/index.ts";
 import { withTexts } from "../../../src/host/files.ts";
 import { bucketOf, type Sample } from "../../sample.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
-import { logOf } from "../../unit/conformance/logs/command-run.ts";
+import { logOf } from "../../unit/traces/logs/command-run.ts";
 
 const terms = [
   "x",

@@ -4,12 +4,12 @@
  * or undefined.
  */
 import { lockstep, type Protocol } from "lockstep";
-import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
-import { type CheckOptions, checkLog, verdictOf } from "../../unit/conformance/logs/logs.ts";
+import type { ConformanceOutcome } from "../../../src/traces/logs/index.ts";
 import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
 import { testSearchesOf } from "../../unit/protocols/searches.ts";
 import type { Subject } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
+import { type CheckOptions, checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
 
 export interface Effort {
   /** The number of simulated runs per detector and cluster. */

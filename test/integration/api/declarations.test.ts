@@ -74,6 +74,6 @@ export const node: Process = {
 });
 
 it("give the nodes of `explore` typed stores, and its checks typed results", () => {
-  const name = "test/unit/conformance/explore/typed-use.ts";
+  const name = "test/unit/explore/typed-use.ts";
   expect(compileErrors(name, readFileSync(name, "utf8"))).toEqual([]);
 });

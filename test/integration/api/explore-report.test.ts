@@ -24,7 +24,7 @@ it("rejects with the report, and prints neither its data nor frames of Lockstep"
   expect(error.message).toContain("why    expected 1 to be 2");
   expect(error.message).toContain("✗ the counter fails without faults");
   expect(error.cause.stack).toContain("explore-report.test.ts");
-  expect(inspect(error)).not.toMatch(/[\\/]src[\\/](?:api|conformance)|evalmachine|counterexample/);
+  expect(inspect(error)).not.toMatch(/[\\/]src[\\/](?:api|base|instrumentation|explore)|evalmachine|counterexample/);
 });
 
 it("omits the deepest parts of a long value, and keeps them in the outcome", async () => {

@@ -28,7 +28,7 @@ const ofFlags: Receivers = {
   cluster: ["apps/cli/cluster/cluster.ts"],
   node: ["apps/cli/cluster/node.ts"],
   conform: ["apps/cli/commands/conform.ts"],
-  history: ["apps/cli/commands/history.ts", "conformance/histories/"],
+  history: ["apps/cli/commands/history.ts", "traces/histories/"],
   merge: ["apps/cli/cluster/merge.ts"],
   types: ["apps/cli/commands/types.ts"],
   worker: ["apps/cli/commands/worker.ts"],
@@ -37,7 +37,7 @@ const ofFlags: Receivers = {
 const ofLibraryOptions: Receivers = {
   check: ["api/check.ts", "checker/driver/"],
   load: ["api/load.ts"],
-  explore: ["api/explore.ts", "conformance/explore/", "checker/driver/request.ts"],
+  explore: ["api/explore.ts", "explore/", "checker/driver/request.ts"],
   server: ["api/database-stores.ts"],
   postgres: ["api/database-stores.ts"],
   compare: ["api/lockstep.ts", "conformance/compare/"],

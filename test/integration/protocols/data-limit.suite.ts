@@ -9,9 +9,9 @@ import type { Protocol } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { Sample } from "../../sample.ts";
 import { type ProgramResult, runProgram } from "../../unit/conformance/cluster/run-program.ts";
-import { checkLog, verdictOf } from "../../unit/conformance/logs/logs.ts";
 import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
+import { checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
 
 interface Case {
   readonly options?: string;

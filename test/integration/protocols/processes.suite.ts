@@ -11,9 +11,9 @@ import { disk } from "../../../src/host/host.ts";
 import type { Sample } from "../../sample.ts";
 import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { bundleProgram } from "../../unit/conformance/cluster/program.ts";
-import { checkLog, verdictOf } from "../../unit/conformance/logs/logs.ts";
 import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
+import { checkLog, verdictOf } from "../../unit/traces/logs/logs.ts";
 import { root } from "./protocol-checks.ts";
 
 export function protocolProcessTests(sample: Sample): void {

@@ -4,10 +4,10 @@
  */
 import { simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
-import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
+import type { ConformanceOutcome } from "../../../src/traces/logs/index.ts";
 import { validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { standardSample } from "../../sample.ts";
-import { verdictOf } from "../../unit/conformance/logs/logs.ts";
+import { verdictOf } from "../../unit/traces/logs/logs.ts";
 import { protocolChecks } from "./protocol-checks.ts";
 
 /**

@@ -6,9 +6,9 @@ import { againLine } from "../../../src/apps/cli/invocation/flags.ts";
 import { main } from "../../../src/apps/cli/main.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
 import { optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
-import { defaultLimits } from "../../../src/conformance/logs/index.ts";
 import { byzantineCodeOf } from "../../../src/conformance/protocol/definition/index.ts";
 import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
+import { defaultLimits } from "../../../src/traces/logs/index.ts";
 import { createFakeHost } from "../apps/cli/fake-host.ts";
 
 const example = new URL("../../../examples/lock/index.mjs", import.meta.url);

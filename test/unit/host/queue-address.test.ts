@@ -1,6 +1,6 @@
 /** Tests the URLs of queues, and that no output contains their passwords. */
 import { describe, expect, it } from "vitest";
-import { movePasswords, parseAddress } from "../../../src/host/queue/address.ts";
+import { movePasswords, parseAddress } from "../../../src/queue/address.ts";
 
 describe("the URL of a queue", () => {
   it("has a host, and optionally a user, a port and a database", () => {

@@ -1,6 +1,6 @@
 /** Tests the minimum version of the queue's server. */
 import { expect, it } from "vitest";
-import { requireSupportedServer } from "../../../src/host/queue/connection.ts";
+import { requireSupportedServer } from "../../../src/queue/connection.ts";
 
 it("refuses a server older than Redis 5", () => {
   expect(() => requireSupportedServer("# Server\r\nredis_version:4.0.14\r\n")).toThrow("Redis 4.0.14 is too old");

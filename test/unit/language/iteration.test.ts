@@ -1,9 +1,9 @@
 /** Tests recursion, `fold`, `closure`, `let … in`, `var` and tuple patterns, from the source text to the report. */
 
 import { describe, expect, it } from "vitest";
-import { summaryOf } from "../../../src/conformance/matching/action-summary.ts";
-import { eachRead } from "../../../src/conformance/matching/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
+import { summaryOf } from "../../../src/traces/matching/action-summary.ts";
+import { eachRead } from "../../../src/traces/matching/index.ts";
 import { createSession } from "../../e2e/docs/session.ts";
 import { diagnose, modelOf } from "./ir/program.ts";
 

@@ -2,10 +2,10 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { SourceLine, TraceSource } from "../../../conformance/cluster/index.ts";
-import { type ByteSource, InputError, Ledger, lineSpan } from "../../../conformance/input/index.ts";
-import { type LogEntry, readLog } from "../../../conformance/logs/log/parse-line.ts";
-import { intervalOf } from "../../../conformance/logs/log/times.ts";
 import { skippedLinesText } from "../../../output/report/conformance/conform/skipped-lines.ts";
+import { type ByteSource, InputError, Ledger, lineSpan } from "../../../traces/input/index.ts";
+import { type LogEntry, readLog } from "../../../traces/logs/log/parse-line.ts";
+import { intervalOf } from "../../../traces/logs/log/times.ts";
 
 export class UnreadableTrace extends Error {
   override readonly name = "UnreadableTrace";

@@ -4,9 +4,9 @@ import { type MappedModel, readLogModel } from "../../../api/internal/log-check.
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { parseSettings, Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
-import { readMapping } from "../../../conformance/logs/index.ts";
 import type { Host } from "../../../host/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { readMapping } from "../../../traces/logs/index.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { loadMapping } from "./mapping-file.ts";
 

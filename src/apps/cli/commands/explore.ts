@@ -7,8 +7,8 @@ import { optionsOf } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
-import type { Counterexample, ExploreOutcome } from "../../../conformance/explore/index.ts";
-import type { OperationCase } from "../../../conformance/explore/operations/index.ts";
+import type { Counterexample, ExploreOutcome } from "../../../explore/index.ts";
+import type { OperationCase } from "../../../explore/operations/index.ts";
 import type { CoverageRecorder } from "../../../host/coverage/recorder.ts";
 import { saveText } from "../../../host/files.ts";
 import {

@@ -7,6 +7,9 @@ import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import { assert, type Diagnostic } from "../../../base/source/index.ts";
 import { Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
+import type { Host } from "../../../host/host.ts";
+import { openInput } from "../../../host/open-input.ts";
+import type { HistoryReport } from "../../../output/report/conformance/index.ts";
 import {
   type Datum,
   datumOf,
@@ -25,12 +28,9 @@ import {
   readHistory,
   withoutRealTime,
   withSessionChains,
-} from "../../../conformance/histories/index.ts";
-import { graphCheckOf } from "../../../conformance/histories/isolation/index.ts";
-import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
-import type { Host } from "../../../host/host.ts";
-import { openInput } from "../../../host/open-input.ts";
-import type { HistoryReport } from "../../../output/report/conformance/index.ts";
+} from "../../../traces/histories/index.ts";
+import { graphCheckOf } from "../../../traces/histories/isolation/index.ts";
+import { type ByteSource, InputError, parseJson } from "../../../traces/input/index.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 
 export interface HistorySettings

@@ -6,10 +6,10 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { parseSettings } from "../../../checker/driver/index.ts";
 import { kindTypes } from "../../../conformance/compare/index.ts";
-import { mappingTypes } from "../../../conformance/logs/index.ts";
 import { createLibrary, saveText } from "../../../host/files.ts";
 import { configurations, defaultConfiguration, droppedRepliesError, link, lower } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { mappingTypes } from "../../../traces/logs/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

@@ -1,7 +1,7 @@
 /** `worker`: runs the jobs that commands with `--queue` submit. */
 import { join, resolve } from "node:path";
-import { QueueError } from "../../../host/queue/job-queue.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { QueueError } from "../../../queue/job-queue.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
@@ -40,7 +40,7 @@ async function work(url: string, request: WorkerRequest, context: CommandContext
     context.printDiagnostics([{ rule: "usage", message: `\`--protocols\`: there is no folder \`${missing}\`` }]);
     return exitCodes.usage;
   }
-  const { runWorker } = await import("../../../host/queue/queue-worker.ts");
+  const { runWorker } = await import("../../../queue/queue-worker.ts");
   const cores = host.computer?.cores ?? 1;
   const slots = request.concurrency ?? cores;
   const runner = {

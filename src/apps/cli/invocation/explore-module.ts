@@ -6,8 +6,8 @@
 import { basename, resolve } from "node:path";
 import { withExploreHandler } from "../../../api/internal/explore-calls.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import { createdStores } from "../../../conformance/databases/index.ts";
-import type { ExploreOutcome, ScenarioSource } from "../../../conformance/explore/index.ts";
+import { createdStores } from "../../../explore/databases/index.ts";
+import type { ExploreOutcome, ScenarioSource } from "../../../explore/index.ts";
 import { readSource } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { loadModule } from "../../../host/user-module.ts";

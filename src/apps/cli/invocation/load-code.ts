@@ -1,10 +1,10 @@
 /** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
+import type { Stop } from "../../../base/row-search/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withReplacedCode } from "../../../conformance/compare/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
-import type { Stop } from "../../../conformance/search/index.ts";
 import type { InputRecorder } from "../../../host/code-inputs/input-recorder.ts";
 import type { Host } from "../../../host/host.ts";
 import { programIn } from "../../../host/program.ts";

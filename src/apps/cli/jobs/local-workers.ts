@@ -6,8 +6,8 @@ import { type Definition, usesPrograms } from "../../../api/internal/definition.
 import type { Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import type { Host } from "../../../host/host.ts";
-import type { Runner } from "../../../host/queue/runner.ts";
-import { within } from "../../../host/queue/waiting.ts";
+import type { Runner } from "../../../queue/runner.ts";
+import { within } from "../../../queue/waiting.ts";
 import type { SearchBatch, SeedBatch } from "./protocol-jobs.ts";
 
 export interface LocalOptions {
@@ -88,7 +88,7 @@ export async function withWorkerProcesses<T>(
   const runners: Runner[] = [];
   let isOver = false;
   const start = async (count: number) => {
-    const { Runner } = await import("../../../host/queue/runner.ts");
+    const { Runner } = await import("../../../queue/runner.ts");
     const { decodeGraph } = await import("./object-graph.ts");
     const shared = JSON.stringify(await work.shared());
     const context = { folders: [], cores: 1, memoryShare: memoryShare / count, protocolFile: work.file };

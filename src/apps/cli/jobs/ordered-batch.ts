@@ -5,6 +5,7 @@
 import * as z from "zod/v4";
 import type { Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
+import { count, plural } from "../../../output/report/index.ts";
 import {
   type Batch,
   type BatchProgress,
@@ -12,8 +13,7 @@ import {
   type JobOutcome,
   type JobQueue,
   queueError,
-} from "../../../host/queue/job-queue.ts";
-import { count, plural } from "../../../output/report/index.ts";
+} from "../../../queue/job-queue.ts";
 
 /** How often a waiting command looks at its limits and redraws its progress line. */
 const pollMilliseconds = 100;

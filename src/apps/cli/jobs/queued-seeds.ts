@@ -5,8 +5,8 @@
  */
 
 import type { LimitedRunner } from "../../../api/internal/runner.ts";
+import { Awaiting, type Pausable, type Runner, type Stop } from "../../../base/row-search/index.ts";
 import type { Supervisor } from "../../../checker/driver/index.ts";
-import { Awaiting, type Pausable, type Runner, type Stop } from "../../../conformance/search/index.ts";
 import { type Campaign, type CampaignResult, runSeeds, type Simulator } from "../../../conformance/simulation/index.ts";
 import type { Host } from "../../../host/host.ts";
 import type { LoadedCode } from "../invocation/load-code.ts";

@@ -1,8 +1,9 @@
 /** Simulators that return the runs that other processes have made, for `--queue` and for local workers. */
-import type { CodeWarning } from "../../../conformance/interception/index.ts";
-import type { Pausable } from "../../../conformance/search/index.ts";
+
+import type { Pausable } from "../../../base/row-search/index.ts";
 import type { Attempt, Campaign, Simulator } from "../../../conformance/simulation/index.ts";
-import { queueError } from "../../../host/queue/job-queue.ts";
+import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
+import { queueError } from "../../../queue/job-queue.ts";
 import type { SeedRun } from "./protocol-jobs.ts";
 
 /** The results at one cluster size. Where there is none, the work is done here. */

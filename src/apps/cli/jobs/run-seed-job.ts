@@ -1,8 +1,8 @@
 /** Runs a range of seeds of `simulate` on a worker, with the simulators that a local run uses. */
 import { LimitedRunner } from "../../../api/internal/runner.ts";
 import { type PreparedCampaign, prepareCampaign } from "../../../api/internal/simulation.ts";
+import type { Pausable } from "../../../base/row-search/index.ts";
 import type { CheckerEnvironment } from "../../../checker/driver/index.ts";
-import type { Pausable } from "../../../conformance/search/index.ts";
 import type { Simulator } from "../../../conformance/simulation/index.ts";
 import { encodeGraph } from "./object-graph.ts";
 import {

@@ -3,9 +3,9 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import { graceMilliseconds } from "../../../host/deadline.ts";
 import type { Host } from "../../../host/host.ts";
-import { connectToQueue } from "../../../host/queue/connect.ts";
-import { QueueError } from "../../../host/queue/job-queue.ts";
-import { within } from "../../../host/queue/waiting.ts";
+import { connectToQueue } from "../../../queue/connect.ts";
+import { QueueError } from "../../../queue/job-queue.ts";
+import { within } from "../../../queue/waiting.ts";
 import { type BatchPlan, OrderedBatch } from "./ordered-batch.ts";
 
 export interface QueueSession {

@@ -2,10 +2,11 @@
 import { constants } from "node:buffer";
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { decodeText, InputError, megabytes, readLines } from "../../input/index.ts";
+import { codeOf } from "../../../files/index.ts";
+import { decodeText, InputError, megabytes, readLines } from "../../../traces/input/index.ts";
 import type { FileRecord, RecordOptions } from "../../protocol/definition/index.ts";
 import { decodeInChild, isBinaryFormat, isRecordFormat, recordFormats } from "../../records/index.ts";
-import { codeOf, type Failure, failureOf, isFailure } from "../outside/failure.ts";
+import { type Failure, failureOf, isFailure } from "../outside/failure.ts";
 
 const maxBytes = constants.MAX_STRING_LENGTH;
 

@@ -15,9 +15,8 @@ import {
   rmSync,
 } from "node:fs";
 import { dirname } from "node:path";
-import { attempt, codeOf, type Failure } from "../outside/failure.ts";
-import { syncFolderAndParents, writeNewFile } from "./durable-files.ts";
-import { makeFolder } from "./make-folder.ts";
+import { codeOf, makeFolder, syncFolderAndParents, writeNewFile } from "../../../files/index.ts";
+import { attempt, type Failure } from "../outside/failure.ts";
 
 const sizes = { least: 32, most: 4096 };
 /**

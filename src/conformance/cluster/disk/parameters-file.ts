@@ -1,9 +1,9 @@
 /** The file `parameters.json` in a data folder: the values of the model's parameters under which the data was written. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isObject, parseJson } from "../../input/index.ts";
+import { replaceFile } from "../../../files/index.ts";
+import { isObject, parseJson } from "../../../traces/input/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
-import { replaceFile } from "./durable-files.ts";
 
 /** Values as `--set` takes them, by name. */
 export type DataParameters = Readonly<Record<string, string>>;

@@ -4,8 +4,7 @@
  */
 import { closeSync, fdatasyncSync, fsyncSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { replaceFile, syncFolder, withFile, writeWhole } from "./durable-files.ts";
-import { makeFolder } from "./make-folder.ts";
+import { makeFolder, replaceFile, syncFolder, withFile, writeWhole } from "../../../files/index.ts";
 
 export interface Storage {
   /** Returns the whole content. */

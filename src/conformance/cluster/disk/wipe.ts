@@ -4,10 +4,10 @@
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { replaceFile } from "../../../files/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
 import { attempt, type Failure, isFailure } from "../outside/failure.ts";
-import { replaceFile } from "./durable-files.ts";
-import { lockFolder } from "./folder-lock.ts";
+import { lockFolder } from "./node-lock.ts";
 import { identityIn, logVersion } from "./node-log.ts";
 import { encodeRecords, scanRecords } from "./record-format.ts";
 

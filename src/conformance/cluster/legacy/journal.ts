@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import type { Json } from "../../../base/log/index.ts";
-import { replaceFile } from "../disk/durable-files.ts";
+import { replaceFile } from "../../../files/index.ts";
 import { type Identity, identityIn, isTornIdentity, readNodeLog } from "../disk/node-log.ts";
 import { encodeRecords } from "../disk/record-format.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";

@@ -1,6 +1,6 @@
 /** Keeps a file of release 0f38c42 before it is replaced. */
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { replaceFile } from "../disk/durable-files.ts";
+import { replaceFile } from "../../../files/index.ts";
 
 /**
  * Copies `path` to `path.legacy`, durably, and returns the name of the copy. A different copy from an earlier migration is never

@@ -5,8 +5,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { HeaderLine } from "../../../base/log/index.ts";
+import { replaceFile } from "../../../files/index.ts";
 import { isRecord } from "../../protocol/runtime/index.ts";
-import { replaceFile } from "../disk/durable-files.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
 import { keepOriginal } from "./original.ts";
 import type { LegacyProtocol } from "./protocol.ts";

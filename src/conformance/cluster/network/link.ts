@@ -4,7 +4,7 @@
  */
 import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
-import { codeOf } from "../outside/failure.ts";
+import { codeOf } from "../../../files/index.ts";
 import type { Address } from "./addresses.ts";
 import { Channel, flushChannels, maxValueSize, type OnOversized } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";

@@ -5,8 +5,9 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
+import { reasonOf } from "../../../files/index.ts";
 import type { Identity } from "../disk/node-log.ts";
-import { type Failure, reasonOf } from "../outside/failure.ts";
+import type { Failure } from "../outside/failure.ts";
 import { type Address, showAddress } from "./addresses.ts";
 import { Channel, flushChannels, maxValueSize, type OnOversized, type Timeouts, timeouts } from "./channel.ts";
 import { type Greeted, receiveHello } from "./hello.ts";

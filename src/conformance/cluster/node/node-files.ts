@@ -7,8 +7,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { uptime } from "node:os";
 import { dirname, join } from "node:path";
 import type { HeaderLine } from "../../../base/log/index.ts";
-import { syncFolderAndParents } from "../disk/durable-files.ts";
-import { lockFolder } from "../disk/folder-lock.ts";
+import { syncFolderAndParents } from "../../../files/index.ts";
+import { lockFolder } from "../disk/node-lock.ts";
 import {
   type Identity,
   identityIn,

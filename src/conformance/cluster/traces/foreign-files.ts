@@ -1,6 +1,6 @@
 /** Tells traces, which a run may replace, from other files of the same name, which may be its inputs. */
 import { existsSync, readSync } from "node:fs";
-import { withFile } from "../disk/durable-files.ts";
+import { withFile } from "../../../files/index.ts";
 import { attempt, type Failure } from "../outside/failure.ts";
 
 const traceStart = '{"trace":"lockstep/';

@@ -4,7 +4,7 @@
  * values that were written earlier.
  */
 import type { HeaderLine, OperationLine } from "../../../base/log/index.ts";
-import { parseJson } from "../../input/index.ts";
+import { parseJson } from "../../../traces/input/index.ts";
 import { openFile } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
 import { addConstants, isSameSystem } from "./extended-header.ts";

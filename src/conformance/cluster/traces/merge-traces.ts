@@ -5,8 +5,8 @@
  */
 import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
-import { writeWhole } from "../disk/durable-files.ts";
-import { codeOf, type Failure, failureOf } from "../outside/failure.ts";
+import { codeOf, writeWhole } from "../../../files/index.ts";
+import { type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
 
 export interface Merged {

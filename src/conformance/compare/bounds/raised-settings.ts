@@ -1,7 +1,7 @@
 /** Finds the values of parameters that let a cut step through, by raising whichever bound stops it until none does. */
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { withoutGhosts } from "../../logs/index.ts";
+import { withoutGhosts } from "../../../traces/logs/index.ts";
 import { widenedState } from "../code/widening.ts";
 import type { Bound } from "./bound-names.ts";
 import { CutCauses, type CutStep } from "./cut-causes.ts";

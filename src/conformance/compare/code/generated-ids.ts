@@ -4,7 +4,7 @@
  */
 import { cached } from "../../../base/source/index.ts";
 import { eachStatement, type Model, type SymmetricType } from "../../../language/ir/index.ts";
-import { extendedMembers } from "../../logs/index.ts";
+import { extendedMembers } from "../../../traces/logs/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 
 type Id = string | number;

@@ -14,7 +14,7 @@ import {
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { ConversionError, type RequestedAction } from "../../logs/index.ts";
+import { ConversionError, type RequestedAction } from "../../../traces/logs/index.ts";
 import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";

@@ -3,7 +3,7 @@
 import { cached } from "../../../base/source/index.ts";
 import { is, type Value } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
-import { ConversionError } from "../../logs/index.ts";
+import { ConversionError } from "../../../traces/logs/index.ts";
 import { canonicalText, ImplementationError, modelValueOf, projectFields } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";

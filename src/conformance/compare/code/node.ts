@@ -3,7 +3,7 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Action, Model, ProcessKind } from "../../../language/ir/index.ts";
-import type { RequestedAction } from "../../logs/index.ts";
+import type { RequestedAction } from "../../../traces/logs/index.ts";
 import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
   areListed,

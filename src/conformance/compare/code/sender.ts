@@ -4,7 +4,7 @@
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
-import { ConversionError } from "../../logs/index.ts";
+import { ConversionError } from "../../../traces/logs/index.ts";
 import { canonicalText, ImplementationError, projectFields, type StepPart } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";

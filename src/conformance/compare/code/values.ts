@@ -13,7 +13,13 @@ import {
   type Variant,
 } from "../../../checker/interpreter/index.ts";
 import type { Field, SymmetricType, Type } from "../../../language/ir/index.ts";
-import { extendedMembers, type NameResolver, readFields, throwTypeMismatch, toModelValue } from "../../logs/index.ts";
+import {
+  extendedMembers,
+  type NameResolver,
+  readFields,
+  throwTypeMismatch,
+  toModelValue,
+} from "../../../traces/logs/index.ts";
 import type { Options } from "../../protocol/definition/index.ts";
 import { canonicalText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";

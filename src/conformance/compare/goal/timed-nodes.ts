@@ -3,8 +3,8 @@
  * and each remembers its steps, so that a run mostly follows pointers.
  */
 
+import { Interner } from "../../../base/row-search/index.ts";
 import { canonicalText, type ReadingValues } from "../../protocol/runtime/index.ts";
-import { Interner } from "../../search/index.ts";
 import type { Input } from "../code/node.ts";
 import type { ReadingHistory } from "../code/node-readings.ts";
 import type { RunningTimer } from "../code/timers.ts";

@@ -17,7 +17,7 @@ import {
   type Stmt,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { eachRead } from "../../matching/index.ts";
+import { eachRead } from "../../../traces/matching/index.ts";
 import type { Actor } from "../model/adversary.ts";
 
 export interface ReadSet {

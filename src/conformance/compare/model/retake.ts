@@ -10,7 +10,7 @@ import {
   type State,
   type Step,
 } from "../../../checker/interpreter/index.ts";
-import { largePicksOf } from "../../matching/index.ts";
+import { largePicksOf } from "../../../traces/matching/index.ts";
 import { widenedEnvelope } from "./widened-values.ts";
 
 /** Attempts the action instance that `label` names. The result has a step for each outcome of its `pick`s. */

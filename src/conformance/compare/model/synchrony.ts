@@ -11,7 +11,7 @@ import {
   type State,
   some,
 } from "../../../checker/interpreter/index.ts";
-import type { Observe } from "../../matching/index.ts";
+import type { Observe } from "../../../traces/matching/index.ts";
 import type { Explained } from "./adversary.ts";
 import type { AttemptCauses, Bound } from "./bound.ts";
 import type { InFlightMessages } from "./in-flight-messages.ts";

@@ -1,7 +1,7 @@
 /** Converts values and messages to the types of a model with larger bounds. A map to options gains keys with `None`. */
 import { type Envelope, type MapValue, mapValue, type Value } from "../../../checker/interpreter/index.ts";
 import type { Model, Type } from "../../../language/ir/index.ts";
-import { defaultEntries } from "../../logs/index.ts";
+import { defaultEntries } from "../../../traces/logs/index.ts";
 
 export const widened = (type: Type, value: Value): Value =>
   type.kind === "map" && type.value.kind === "option"

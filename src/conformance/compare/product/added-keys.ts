@@ -1,7 +1,7 @@
 /** Follows a step in a model whose raised parameters give its maps more keys than the code has. */
 import { equal, type MapValue, mapValue, type State, type Value } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
-import { variablesOf } from "../../matching/index.ts";
+import { variablesOf } from "../../../traces/matching/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { CodeNode, StepEffects } from "../code/node.ts";
 import { widenedState } from "../code/widening.ts";

@@ -4,7 +4,7 @@
  */
 import { equal, type State } from "../../../checker/interpreter/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
-import { furtherKeyTypes, outgrownLimit, outgrownTypesIn, rebuiltKeyType } from "../../logs/index.ts";
+import { furtherKeyTypes, outgrownLimit, outgrownTypesIn, rebuiltKeyType } from "../../../traces/logs/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { CodeNode, StepEffects } from "../code/node.ts";
 import type { Explained } from "../model/adversary.ts";

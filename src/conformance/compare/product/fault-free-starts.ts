@@ -1,7 +1,7 @@
 /** Converts product states to the starting points of fault-free runs. */
 
+import { Interner } from "../../../base/row-search/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
-import { Interner } from "../../search/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { unhandledEnvelopesOf } from "../code/held-inputs.ts";
 import type { NodeState } from "../code/node-state.ts";

@@ -13,8 +13,8 @@ import {
   type State,
 } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
-import { mismatchedParameters } from "../../logs/index.ts";
-import { defaultMaxMatchStates, type Observe, withObservedChoices } from "../../matching/index.ts";
+import { mismatchedParameters } from "../../../traces/logs/index.ts";
+import { defaultMaxMatchStates, type Observe, withObservedChoices } from "../../../traces/matching/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
 import { CutCauses } from "../bounds/cut-causes.ts";
 import { comparedFields } from "../code/compared-fields.ts";

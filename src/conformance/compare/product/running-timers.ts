@@ -4,9 +4,9 @@
  * the fault-free run needs them.
  */
 
+import { Interner, PairMemo } from "../../../base/row-search/index.ts";
 import { cached } from "../../../base/source/index.ts";
 import { canonicalText } from "../../protocol/runtime/index.ts";
-import { Interner, PairMemo } from "../../search/index.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
 import type { ProductEvent, ProductState } from "./product-state.ts";

@@ -1,6 +1,6 @@
 /**
  * Finds the sequences of model actions that a step of an implemented node may stand for. It states the step as a
- * problem for the directed search in `conformance/matching`, and follows the actions that the code names in `action`.
+ * problem for the directed search in `traces/matching`, and follows the actions that the code names in `action`.
  */
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
@@ -15,7 +15,7 @@ import {
   type SentMessage,
   summaryOf,
   type TargetValue,
-} from "../../matching/index.ts";
+} from "../../../traces/matching/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { StepEffects } from "../code/node.ts";
 import type { Actor, Explained } from "../model/adversary.ts";

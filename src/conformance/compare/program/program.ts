@@ -4,7 +4,7 @@
  * memory, and says so in its first answer.
  */
 
-import { asProgramCall } from "../../interception/index.ts";
+import { asProgramCall } from "../../../instrumentation/interception/index.ts";
 import type { Process, Processes } from "../../protocol/definition/index.ts";
 import { isRecord, type Self } from "../../protocol/runtime/index.ts";
 import { LiveNodes } from "./live-nodes.ts";

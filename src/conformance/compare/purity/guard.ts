@@ -14,7 +14,7 @@ import {
   observed,
   Reachable,
   removeHooks,
-} from "../../interception/index.ts";
+} from "../../../instrumentation/interception/index.ts";
 import { isLateUse, type Processes, type Protocol, protocolFunctions } from "../../protocol/definition/index.ts";
 import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";

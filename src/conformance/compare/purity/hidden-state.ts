@@ -16,8 +16,8 @@ import {
   type Snapshot,
   unwatchedFields,
   variablesIn,
-} from "../../interception/index.ts";
-import { factsOf } from "../../javascript/index.ts";
+} from "../../../instrumentation/interception/index.ts";
+import { factsOf } from "../../../instrumentation/javascript/index.ts";
 import { ImplementationError, ImpureCodeError } from "../../protocol/runtime/index.ts";
 
 export interface RepeatableCall {

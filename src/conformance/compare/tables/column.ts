@@ -1,5 +1,5 @@
 /** The interface of one column of a row. A column interns the values of one part of the product states as integers. */
-import type { PairMemo } from "../../search/index.ts";
+import type { PairMemo } from "../../../base/row-search/index.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 
 export interface Column {

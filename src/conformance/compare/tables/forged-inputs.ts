@@ -2,9 +2,10 @@
  * A table of the forged messages that one node can receive. They depend on which nodes are Byzantine, on what the attacker
  * knows, and on the in-flight messages that the definition's `forgery` function overhears.
  */
+
+import { Interner } from "../../../base/row-search/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
-import { Interner } from "../../search/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides } from "../product/outcome.ts";

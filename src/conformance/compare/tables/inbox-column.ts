@@ -2,10 +2,11 @@
  * A column that holds the in-flight messages to one node, or to one process that the model plays. The network is split
  * by recipient because a recipient has far fewer distinct inboxes than the network has states.
  */
+
+import { Interner, PairMemo } from "../../../base/row-search/index.ts";
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, Machine, Parcel } from "../../../checker/interpreter/index.ts";
 import type { Network } from "../../../language/ir/index.ts";
-import { Interner, PairMemo } from "../../search/index.ts";
 import type { Content } from "../code/sender.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { Trigger } from "../product/successors.ts";

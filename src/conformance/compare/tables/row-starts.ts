@@ -1,6 +1,6 @@
 /** Builds the start of a fault-free run from a row, without decoding the row. */
 
-import { PairMemo } from "../../search/index.ts";
+import { PairMemo } from "../../../base/row-search/index.ts";
 import type { InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode } from "../goal/timed-nodes.ts";

@@ -1,6 +1,7 @@
 /** A table that is keyed by the part of a row that some computation reads, and that is filled on demand. */
+
+import { Interner, IntList } from "../../../base/row-search/index.ts";
 import { TupleSet } from "../../../base/tuples/index.ts";
-import { Interner, IntList } from "../../search/index.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { Row, RowLayout } from "./row-layout.ts";
 

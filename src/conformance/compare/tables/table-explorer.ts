@@ -6,10 +6,11 @@
  *
  * It finds the same product states as `PlainExplorer`, in the same order unless the model is nondeterministic.
  */
+
+import { IntList, VisitedRows } from "../../../base/row-search/index.ts";
 import { assert, cached } from "../../../base/source/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
-import { IntList, VisitedRows } from "../../search/index.ts";
 import type { FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";

@@ -3,10 +3,11 @@
  * of the hidden variables holds a set of valuations, because a product state may have several model states, which
  * differ only there.
  */
+
+import { Interner, PairMemo } from "../../../base/row-search/index.ts";
 import { assert } from "../../../base/source/index.ts";
 import type { Machine, Value } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
-import { Interner, PairMemo } from "../../search/index.ts";
 import type { NodeState } from "../code/node-state.ts";
 import type { ReadSet } from "../memo/read-set.ts";
 import type { ProductState } from "../product/product-state.ts";

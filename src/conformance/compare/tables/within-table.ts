@@ -1,7 +1,8 @@
 /** Memoizes the definition's `within`, which depends on the states of all nodes and on which of them are Byzantine. */
+
+import { IntList } from "../../../base/row-search/index.ts";
 import { TupleSet } from "../../../base/tuples/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
-import { IntList } from "../../search/index.ts";
 import type { NodeState } from "../code/node-state.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides, Within, WithinResult } from "../product/outcome.ts";

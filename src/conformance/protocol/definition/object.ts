@@ -2,8 +2,8 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
-import type { Specification } from "../../histories/index.ts";
-import { hasRole } from "../../histories/objects/index.ts";
+import type { Specification } from "../../../traces/histories/index.ts";
+import { hasRole } from "../../../traces/histories/objects/index.ts";
 import { type ArgumentSource, type ClientObject, objectKindOf } from "../runtime/index.ts";
 import type { Protocol } from "./protocol.ts";
 

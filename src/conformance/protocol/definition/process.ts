@@ -3,7 +3,7 @@
  * model supplies the network, faults, time, and every process type that has no code.
  */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
-import type { CodeWarning } from "../../interception/index.ts";
+import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import type { Readings } from "../runtime/index.ts";
 
 /**

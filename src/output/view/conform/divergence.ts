@@ -12,8 +12,8 @@ import {
   formatFaultFreeRun,
   type ProductEvent,
 } from "../../../conformance/compare/index.ts";
-import type { CodeWarning } from "../../../conformance/interception/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
+import type { CodeWarning } from "../../../instrumentation/interception/index.ts";
 import {
   type ComparisonResult,
   comparisonContent,

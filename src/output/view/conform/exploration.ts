@@ -2,7 +2,7 @@
  * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
  * messages, and the source listing shows the user's files. In a trace with statements, requests have lanes too.
  */
-import type { SourceLine, TraceCall, TraceStatement } from "../../../conformance/explore/index.ts";
+import type { SourceLine, TraceCall, TraceStatement } from "../../../explore/index.ts";
 import {
   answerText,
   divergenceExtent,

@@ -2,7 +2,7 @@
  * Converts a history to a run for the web UI, with one lane per client and one step per invocation or response, up to
  * the response that cannot be linearized.
  */
-import { isWeakIsolation, type PartitionResult } from "../../../conformance/histories/index.ts";
+import { isWeakIsolation, type PartitionResult } from "../../../traces/histories/index.ts";
 import {
   anomalyContent,
   anomalyReasons,

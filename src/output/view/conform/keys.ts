@@ -1,6 +1,6 @@
 /** Converts the result of checking logs key by key to web UI data, with one run for the example of each cause. */
 
-import type { FailureGroup, KeyMove } from "../../../conformance/logs/keys/index.ts";
+import type { FailureGroup, KeyMove } from "../../../traces/logs/keys/index.ts";
 import {
   exampleHints,
   exampleReasons,

@@ -5,10 +5,10 @@
 
 import { messageText, stateAt, valueFormatter } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { showJson } from "../../../conformance/input/index.ts";
-import type { BlockedEvent, Conformance, Prefix, SearchNode } from "../../../conformance/logs/index.ts";
-import { variablesOf } from "../../../conformance/matching/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
+import { showJson } from "../../../traces/input/index.ts";
+import type { BlockedEvent, Conformance, Prefix, SearchNode } from "../../../traces/logs/index.ts";
+import { variablesOf } from "../../../traces/matching/index.ts";
 import {
   type ConformanceReport,
   conformanceContent,

@@ -4,7 +4,7 @@
  * request reuses a lane that is free again.
  */
 import { cached } from "../../../base/source/index.ts";
-import type { SourceLine, TraceCall } from "../../../conformance/explore/index.ts";
+import type { SourceLine, TraceCall } from "../../../explore/index.ts";
 import { methodText, type ShownStep } from "../../report/conformance/index.ts";
 import type { OperationData } from "../run/data.ts";
 

@@ -1,5 +1,5 @@
 /** Finds the transactions and the waits in a trace with statements, as intervals on the lanes of their first steps. */
-import type { TraceCall } from "../../../conformance/explore/index.ts";
+import type { TraceCall } from "../../../explore/index.ts";
 import type { ShownStep } from "../../report/conformance/index.ts";
 import type { OperationData } from "../run/data.ts";
 

@@ -8,8 +8,8 @@ import { compare } from "../../../unit/checker/engine/differential.ts";
 import { allSymmetry } from "../../../unit/checker/engine/symmetry/behaviours.ts";
 import { machineOf } from "../../../unit/checker/interpreter/spec.ts";
 import { check, summary } from "../../../unit/checker/search/liveness/check.ts";
-import { checkLog } from "../../../unit/conformance/logs/logs.ts";
 import { diagnose, modelOf } from "../../../unit/language/ir/program.ts";
+import { checkLog } from "../../../unit/traces/logs/logs.ts";
 
 /** The client asks twice. `got` records which of its requests were answered, and `served` which took effect. */
 const calls = (network: string, faults: string, isByHand = false) => {

@@ -4,8 +4,9 @@ import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { lockFolder, lockSearchFolder } from "../../../../src/conformance/cluster/disk/folder-lock.ts";
-import { machineIds } from "../../../../src/conformance/cluster/disk/process-identity.ts";
+import { lockFolder } from "../../../../src/conformance/cluster/disk/node-lock.ts";
+import { lockSearchFolder } from "../../../../src/files/folder-lock.ts";
+import { machineIds } from "../../../../src/files/process-identity.ts";
 
 const root = mkdtempSync(join(tmpdir(), "lockstep-lock-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

@@ -1,8 +1,8 @@
 /** Checks that a run of Raft lost no acknowledged operation, and that its history is linearizable. */
 import { expect } from "vitest";
-import { checkHistory, readHistory } from "../../../../src/conformance/histories/index.ts";
+import { checkHistory, readHistory } from "../../../../src/traces/histories/index.ts";
 import { committedLog, historyViolations } from "../../../unit/conformance/cluster/witness.ts";
-import { objectOf } from "../../../unit/conformance/histories/objects.ts";
+import { objectOf } from "../../../unit/traces/histories/objects.ts";
 import { nodes, type RaftRun } from "./raft-run.ts";
 
 export function checkRun({ folder, history, injectedFaults }: RaftRun, operations: number): void {

@@ -9,7 +9,7 @@ import { acceptsCount } from "../../../../src/conformance/cluster/clients/protoc
 import { type Command, validateDefinition } from "../../../../src/conformance/protocol/definition/index.ts";
 import { bundleProgram } from "../../../unit/conformance/cluster/program.ts";
 import { runProgram } from "../../../unit/conformance/cluster/run-program.ts";
-import { checkLog, verdictOf } from "../../../unit/conformance/logs/logs.ts";
+import { checkLog, verdictOf } from "../../../unit/traces/logs/logs.ts";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-shell-"));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));

@@ -9,7 +9,7 @@ import { files } from "../../../../src/api/model-file.ts";
 import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedVariables } from "../../../../src/conformance/compare/code/compared-fields.ts";
 import { isCodeAction, NodeView } from "../../../../src/conformance/compare/memo/node-view.ts";
-import { withoutGhosts } from "../../../../src/conformance/logs/index.ts";
+import { withoutGhosts } from "../../../../src/traces/logs/index.ts";
 import type { Sample } from "../../../sample.ts";
 
 const models = readdirSync("models").filter((file) => file.endsWith(".spec"));

@@ -7,15 +7,15 @@ import { describe, expect, test } from "vitest";
 import { compareFile } from "../../../../src/api/internal/comparison.ts";
 import { prepareRuns } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
-import { conform } from "../../../../src/conformance/logs/index.ts";
-import { pollingRunner } from "../../../../src/conformance/search/index.ts";
+import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { disk } from "../../../../src/host/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
+import { conform } from "../../../../src/traces/logs/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
-import { isEvent, requestOf, simulated } from "../../../unit/conformance/logs/logs.ts";
 import { modelPathOf, runs } from "../../../unit/conformance/simulation/simulators.ts";
 import { expectDrawable } from "../../../unit/output/view/runs.ts";
 import { subjects } from "../../../unit/protocols/subjects.ts";
+import { isEvent, requestOf, simulated } from "../../../unit/traces/logs/logs.ts";
 
 async function withPlantedBug(name: string, stalls = false): Promise<Protocol> {
   const { bugs, searches } = subjects[name]!;

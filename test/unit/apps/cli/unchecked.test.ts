@@ -1,7 +1,7 @@
 /** Checks that a verdict lists what it did not check. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { calls, event, op, runHistory } from "../../conformance/histories/history-command.ts";
+import { calls, event, op, runHistory } from "../../traces/histories/history-command.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const model = `model Sim

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { lockFolder } from "../../../../src/conformance/cluster/disk/folder-lock.ts";
+import { lockFolder } from "../../../../src/conformance/cluster/disk/node-lock.ts";
 import { type Identity, type NodeLog, openNodeLog } from "../../../../src/conformance/cluster/disk/node-log.ts";
 import { encodeRecord, scanRecords } from "../../../../src/conformance/cluster/disk/record-format.ts";
 import { createForgetfulStorage, openFile, type Storage } from "../../../../src/conformance/cluster/disk/storage.ts";

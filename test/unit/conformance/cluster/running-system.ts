@@ -22,7 +22,7 @@ import {
 import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
 import { disk } from "../../../../src/host/host.ts";
 import type { Protocol } from "../../../../src/index.ts";
-import { checkLog, verdictOf } from "../logs/logs.ts";
+import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { mergeTraces } from "./merge-files.ts";
 
 const key = new Uint8Array(32);

@@ -1,7 +1,7 @@
 /** Tests code against a model with a network attacker: in lock-step, in simulation, and by validating its logs. */
 import { describe, expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, simulate } from "../../../../src/index.ts";
-import { checkLog, verdictOf } from "../logs/logs.ts";
+import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { failureOf } from "./failure.ts";
 
 const tagOf = (nonce: string) => ({ Mac: ["key1", nonce] });

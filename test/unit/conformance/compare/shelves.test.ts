@@ -3,8 +3,8 @@ import { Map as ImmutableMap } from "immutable";
 import { lockstep, type Process } from "lockstep";
 import { expect, it } from "vitest";
 import type { Json } from "../../../../src/base/log/index.ts";
-import { joinEvents } from "../../../../src/conformance/logs/log/joined-events.ts";
 import { traceEntries } from "../../../../src/conformance/protocol/runtime/trace-values.ts";
+import { joinEvents } from "../../../../src/traces/logs/log/joined-events.ts";
 
 const shelf = (content: (slot: number) => boolean): Process => ({
   recover: (disk) => ({ slots: {}, used: 0, ...disk }),

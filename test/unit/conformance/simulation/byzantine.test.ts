@@ -5,9 +5,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
+import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { RunningSystem } from "../cluster/running-system.ts";
 import { reader, server } from "../compare/rumour.ts";
-import { checkLog, verdictOf } from "../logs/logs.ts";
 import { firstViolationOf, runs, simulatorOf } from "./simulators.ts";
 
 const byzantineServer: Process = {

@@ -3,7 +3,7 @@
 import { objectOfProtocol } from "../../../../src/api/internal/objects.ts";
 import { prepareRuns, protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
-import { pollingRunner } from "../../../../src/conformance/search/index.ts";
+import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { createSimulationConfig } from "../../../../src/conformance/simulation/config.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
 import type { SimulationConfig } from "../../../../src/conformance/simulation/run-types.ts";

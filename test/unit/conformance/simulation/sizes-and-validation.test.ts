@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { prepareCampaign } from "../../../../src/api/internal/simulation.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { pollingRunner } from "../../../../src/conformance/search/index.ts";
+import { pollingRunner } from "../../../../src/base/row-search/index.ts";
 import { runSeeds } from "../../../../src/conformance/simulation/index.ts";
 import { ValidationSample } from "../../../../src/conformance/simulation/validation-sample.ts";
 import { disk } from "../../../../src/host/host.ts";

@@ -1,7 +1,7 @@
 /** Tests slow clocks and paused nodes, in simulated runs and in their traces. */
 import type { Process, Protocol } from "lockstep";
 import { expect, it } from "vitest";
-import { checkLog, simulated, textOf, verdictOf } from "../logs/logs.ts";
+import { checkLog, simulated, textOf, verdictOf } from "../../traces/logs/logs.ts";
 import { firstViolationOf, modelPathOf, simulatorOf } from "./simulators.ts";
 
 const alarm = (after: number): Process => ({

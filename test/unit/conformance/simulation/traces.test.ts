@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
+import { checkLog, verdictOf } from "../../traces/logs/logs.ts";
 import { server, workload } from "../compare/lock.ts";
-import { checkLog, verdictOf } from "../logs/logs.ts";
 import { register, replica } from "./register.ts";
 import { modelPathOf, simulatorOf } from "./simulators.ts";
 

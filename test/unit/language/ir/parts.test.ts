@@ -3,8 +3,8 @@
  * subexpression. This test finds the subexpressions by reflection, in models that use the whole language.
  */
 import { expect, it } from "vitest";
-import { variablesOf } from "../../../../src/conformance/matching/index.ts";
 import { allCodeIn, type Expr, partsOf } from "../../../../src/language/ir/index.ts";
+import { variablesOf } from "../../../../src/traces/matching/index.ts";
 import { constructs } from "../../checker/engine/constructs.ts";
 import { modelOf } from "./program.ts";
 

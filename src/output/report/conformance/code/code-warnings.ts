@@ -1,5 +1,5 @@
 /** Formats the warnings of `compare` and `simulate` about code that uses a clock, a random source or a timer. */
-import type { CodeWarning } from "../../../../conformance/interception/index.ts";
+import type { CodeWarning } from "../../../../instrumentation/interception/index.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
 

@@ -1,5 +1,5 @@
 /** Outcomes for checks of code that were stopped early, shared by `compare` and `simulate`. */
-import type { Stop } from "../../../../conformance/search/index.ts";
+import type { Stop } from "../../../../base/row-search/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 
 const stopTexts: Readonly<Record<Stop["limit"], string>> = {

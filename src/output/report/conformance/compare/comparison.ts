@@ -4,10 +4,10 @@
  */
 
 import { type OptionSyntax, optionNamer } from "../../../../base/options/index.ts";
+import type { Stop } from "../../../../base/row-search/index.ts";
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
 import type { ReadingDomain } from "../../../../conformance/protocol/runtime/index.ts";
-import type { Stop } from "../../../../conformance/search/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { conclusionOf, undecidedCheckLines, verdictMark } from "../../checks/conclusion.ts";

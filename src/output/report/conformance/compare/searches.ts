@@ -1,8 +1,8 @@
 /** Combines the results of a protocol's named lock-step searches into one verdict, as text and JSON. */
 
+import type { Stop } from "../../../../base/row-search/index.ts";
 import { sumOfMergedStates } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
-import type { Stop } from "../../../../conformance/search/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";

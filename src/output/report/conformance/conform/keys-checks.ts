@@ -2,7 +2,7 @@
  * Builds the list of checks for logs that were checked key by key. Each cause of failure is its own check, so that
  * JUnit and SARIF show every cause once, with its example.
  */
-import type { FailureGroup, UncheckedReason } from "../../../../conformance/logs/keys/index.ts";
+import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";

@@ -1,15 +1,15 @@
 /** Describes keys and groups of failing keys, for all reports of logs that were checked key by key. */
 
 import type { Refusal } from "../../../../checker/interpreter/index.ts";
-import { showJson } from "../../../../conformance/input/index.ts";
-import type { Mapping } from "../../../../conformance/logs/index.ts";
+import { showJson } from "../../../../traces/input/index.ts";
+import type { Mapping } from "../../../../traces/logs/index.ts";
 import {
   type EventContent,
   type FailureGroup,
   type KeyedConformance,
   movesBefore,
-} from "../../../../conformance/logs/keys/index.ts";
-import { variablesOf } from "../../../../conformance/matching/index.ts";
+} from "../../../../traces/logs/keys/index.ts";
+import { variablesOf } from "../../../../traces/matching/index.ts";
 import { formatLocation } from "../../text/diagnostics.ts";
 import { printable } from "../../text/escape.ts";
 import { plural } from "../../text/numbers.ts";

@@ -1,7 +1,7 @@
 /** Gives every way in which a log check can end one form, from which the command and the library report it. */
 
 import type { Diagnostic } from "../../../../base/source/index.ts";
-import type { ConformanceOutcome } from "../../../../conformance/logs/index.ts";
+import type { ConformanceOutcome } from "../../../../traces/logs/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "../../checks/exit-codes.ts";

@@ -1,7 +1,7 @@
 /** Formats the reasons why a model cannot take a logged event, without the parts of its state that play no role. */
 
 import type { Machine, Value } from "../../../../checker/interpreter/index.ts";
-import { type BlockedEvent, refusalLines } from "../../../../conformance/logs/index.ts";
+import { type BlockedEvent, refusalLines } from "../../../../traces/logs/index.ts";
 import { formatLocation as placeText } from "../../text/diagnostics.ts";
 import { crop, pad, wrap } from "../../text/width.ts";
 

@@ -1,5 +1,5 @@
 /** Reports how many lines of a log or history were skipped, and why. */
-import type { InputSummary, SkipCount } from "../../../../conformance/input/index.ts";
+import type { InputSummary, SkipCount } from "../../../../traces/input/index.ts";
 import { count, plural } from "../../text/numbers.ts";
 
 /** A note such as `skipped 3 of 10 lines: 2 plain text (first at line 1), 1 blank (line 3)`. Undefined if none were. */

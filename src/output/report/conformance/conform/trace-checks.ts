@@ -9,7 +9,7 @@ import {
   isIgnored,
   type Stop,
   verdictOf,
-} from "../../../../conformance/logs/index.ts";
+} from "../../../../traces/logs/index.ts";
 import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";

@@ -1,7 +1,7 @@
 /** Formats the result of checking a log against a model as an entry of `results` in the JSON document. */
 
 import { positionAt, type Span } from "../../../../base/source/index.ts";
-import { type BlockedEvent, type Conformance, verdictOf } from "../../../../conformance/logs/index.ts";
+import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";

@@ -13,7 +13,7 @@ import {
   type SearchNode,
   type Stop,
   untakenActionNames,
-} from "../../../../conformance/logs/index.ts";
+} from "../../../../traces/logs/index.ts";
 
 export interface ConformanceReport {
   readonly path: string;

@@ -4,7 +4,7 @@
  * changes that would help.
  */
 
-import { showJson } from "../../../../conformance/input/index.ts";
+import { showJson } from "../../../../traces/input/index.ts";
 import {
   allLoggedVariables,
   type BlockedEvent,
@@ -13,7 +13,7 @@ import {
   type Rejection,
   type Remedy,
   spanOfLine,
-} from "../../../../conformance/logs/index.ts";
+} from "../../../../traces/logs/index.ts";
 import { verdictMark, verdictTone } from "../../checks/conclusion.ts";
 import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts";
 import { count, plural } from "../../text/numbers.ts";

@@ -1,12 +1,12 @@
 /** The list of checks for an exploration of async code, from which its verdict and exit code are derived. */
-import type { CoveredBound, ExploreOutcome, SourceLine, ViolationKind } from "../../../../conformance/explore/index.ts";
+import type { CoveredBound, ExploreOutcome, SourceLine, ViolationKind } from "../../../../explore/index.ts";
 import {
   type OperationCase,
   type OperationsOutcome,
   orderText,
   raceSummary,
   type SystemOutcome,
-} from "../../../../conformance/explore/operations/index.ts";
+} from "../../../../explore/operations/index.ts";
 import type { Checked, CheckOutcome, CheckRule } from "../../checks/checked.ts";
 import { isProblem } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";

@@ -8,7 +8,7 @@ import type {
   TraceChange,
   TraceEffect,
   Violation,
-} from "../../../../conformance/explore/index.ts";
+} from "../../../../explore/index.ts";
 import { count, plural } from "../../text/numbers.ts";
 import { crop } from "../../text/width.ts";
 import type { PrintedTrace } from "../code/divergence.ts";

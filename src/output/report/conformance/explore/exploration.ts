@@ -1,6 +1,6 @@
 /** Formats the result of exploring async code as text and JSON. */
-import type { ExploreBounds, ExploreOutcome } from "../../../../conformance/explore/index.ts";
-import type { OperationCase, OperationsOutcome } from "../../../../conformance/explore/operations/index.ts";
+import type { ExploreBounds, ExploreOutcome } from "../../../../explore/index.ts";
+import type { OperationCase, OperationsOutcome } from "../../../../explore/operations/index.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import { createPaint, type Paint } from "../../text/paint.ts";

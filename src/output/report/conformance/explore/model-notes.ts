@@ -1,5 +1,5 @@
 /** The notes of a passing exploration about its model: what the code exercised, and what was not checked. */
-import type { ExploredModel } from "../../../../conformance/explore/index.ts";
+import type { ExploredModel } from "../../../../explore/index.ts";
 import { plural } from "../../text/numbers.ts";
 
 export function modelNotes(model: ExploredModel): readonly string[] {

@@ -1,6 +1,6 @@
 /** Words what the search of `operations` has compared and ignored, and lists its cases. */
 import { valueText } from "../../../../base/options/index.ts";
-import type { IgnoredData, OperationsOutcome } from "../../../../conformance/explore/operations/index.ts";
+import type { IgnoredData, OperationsOutcome } from "../../../../explore/operations/index.ts";
 import type { Checked } from "../../checks/checked.ts";
 import { verdictMark } from "../../checks/conclusion.ts";
 import { count, plural } from "../../text/numbers.ts";

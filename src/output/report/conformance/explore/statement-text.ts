@@ -1,5 +1,5 @@
 /** The wording of SQL statements and Redis commands in a trace. */
-import type { TraceEvent, TraceStatement } from "../../../../conformance/explore/index.ts";
+import type { TraceEvent, TraceStatement } from "../../../../explore/index.ts";
 import { crop, displayWidth } from "../../text/width.ts";
 
 const maxStatementWidth = 200;

@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../../base/source/index.ts";
-import { jsonOf, type Operation, type PartitionResult } from "../../../../conformance/histories/index.ts";
+import { jsonOf, type Operation, type PartitionResult } from "../../../../traces/histories/index.ts";
 import { type Conclusion, checkItems } from "../../checks/conclusion.ts";
 import { jsonText } from "../../text/escape.ts";
 import { jsonDiagnostic } from "../../verdict/json.ts";

@@ -4,8 +4,8 @@ import {
   type InferredInitialValue,
   type Isolation,
   isWeakIsolation,
-} from "../../../../conformance/histories/index.ts";
-import type { InputSummary } from "../../../../conformance/input/index.ts";
+} from "../../../../traces/histories/index.ts";
+import type { InputSummary } from "../../../../traces/input/index.ts";
 import type { CheckOutcome } from "../../checks/checked.ts";
 import { anomalyTitle, isolationTitles } from "./isolation-anomaly.ts";
 

@@ -9,7 +9,7 @@ import {
   isWeakIsolation,
   type Operation,
   type PartitionResult,
-} from "../../../../conformance/histories/index.ts";
+} from "../../../../traces/histories/index.ts";
 import { escapeXml } from "../../text/escape.ts";
 import { historyContent, linesText, objectTitle } from "./history.ts";
 import { type HistoryReport, historyVerdict } from "./history-outcome.ts";

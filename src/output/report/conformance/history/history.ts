@@ -12,7 +12,7 @@ import {
   isWeakIsolation,
   type Operation,
   type PartitionResult,
-} from "../../../../conformance/histories/index.ts";
+} from "../../../../traces/histories/index.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { type Line, labelled, table } from "../../text/table.ts";

@@ -4,7 +4,7 @@ import {
   type Isolation,
   type IsolationAnomaly,
   type PartitionResult,
-} from "../../../../conformance/histories/index.ts";
+} from "../../../../traces/histories/index.ts";
 
 export const isolationTitles: Readonly<Record<Isolation, string>> = {
   "read-committed": "read committed",

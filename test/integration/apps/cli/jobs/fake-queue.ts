@@ -14,7 +14,7 @@ import {
   type JobOutcome,
   type JobQueue,
   QueueError,
-} from "../../../../../src/host/queue/job-queue.ts";
+} from "../../../../../src/queue/job-queue.ts";
 import { createFakeHost, type FakeHost } from "../../../../unit/apps/cli/fake-host.ts";
 
 const throughJson = <T>(value: T): T => JSON.parse(JSON.stringify(value));

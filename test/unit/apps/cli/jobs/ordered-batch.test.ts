@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { OrderedBatch } from "../../../../../src/apps/cli/jobs/ordered-batch.ts";
-import type { JobOutcome } from "../../../../../src/host/queue/job-queue.ts";
+import type { JobOutcome } from "../../../../../src/queue/job-queue.ts";
 
 /** Takes the only job of a batch, which delivers `outcomes` and ends while the command makes its nth pause. */
 function takeWhenEndingIn(nthPause: number, outcomes: readonly JobOutcome[]) {

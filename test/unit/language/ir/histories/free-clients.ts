@@ -7,7 +7,7 @@ import { type Diagnostic, spanText } from "../../../../../src/base/source/index.
 import { createLibrary } from "../../../../../src/host/files.ts";
 import * as ir from "../../../../../src/language/ir/index.ts";
 import { parse } from "../../../../../src/language/syntax/index.ts";
-import { packageFiles } from "../../../conformance/histories/objects.ts";
+import { packageFiles } from "../../../traces/histories/objects.ts";
 
 export interface Subject {
   readonly object: string;

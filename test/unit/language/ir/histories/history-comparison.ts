@@ -18,10 +18,10 @@ import {
   type Variant,
   variant,
 } from "../../../../../src/checker/interpreter/index.ts";
-import { checkHistory, prepareHistory, type Specification } from "../../../../../src/conformance/histories/index.ts";
-import { specificationOf } from "../../../../../src/conformance/histories/objects/index.ts";
 import { createRandom, type Random } from "../../../../../src/conformance/simulation/random.ts";
 import type * as ir from "../../../../../src/language/ir/index.ts";
+import { checkHistory, prepareHistory, type Specification } from "../../../../../src/traces/histories/index.ts";
+import { specificationOf } from "../../../../../src/traces/histories/objects/index.ts";
 import { declarationOf, freeClients, modelFrom, type Subject } from "./free-clients.ts";
 
 function draw(type: ir.Type, random: Random): Value {

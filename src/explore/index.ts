@@ -1,0 +1,10 @@
+/** Explores ordinary async code: every order of calls, answers, timers, failures and crashes. */
+
+export type { ExploredModel } from "./model/results.ts";
+export { sequencesProblem } from "./model/rules.ts";
+export type { ModuleTools, ScenarioSource } from "./modules/index.ts";
+export type * from "./outcome/outcome.ts";
+export { type Settings, settingsOf } from "./scenario/options.ts";
+export { exploreAsyncCode } from "./search/exploration.ts";
+export { isMoreThanTime, withoutTimes } from "./stores/index.ts";
+export { readSavedFailure } from "./trace/saved-failure.ts";

@@ -1,0 +1,58 @@
+/** Records what the explored runs did in the model, for the verdict. It holds only names, so it outlasts raised bounds. */
+import type { Action, Variable } from "../../language/ir/index.ts";
+import { actionName, type FittedMachine, faultActionKinds } from "../../traces/logs/index.ts";
+import { summaryOf } from "../../traces/matching/index.ts";
+import { actionsLeadingTo, type ChangeSearch, visibleActions } from "./change-search.ts";
+import { noKey, type Observation } from "./projections.ts";
+import type { ExploredModel } from "./results.ts";
+import { declarationOf, severalSteps } from "./rules.ts";
+
+const qualifiedName = ({ process, name }: Variable): string => `${process?.name}.${name}`;
+
+export class ModelCoverage {
+  /** The texts of the projections with which a key started, although no initial state has them. */
+  readonly seeded = new Set<string>();
+  readonly #exercised = new Set<string>();
+  readonly #sequences = new Map<string, readonly string[]>();
+  readonly #shown = new Set<string>();
+  readonly #keys = new Set<string>();
+  readonly #seededKeys = new Set<string>();
+
+  get hasSteps(): boolean {
+    return this.#exercised.size > 0;
+  }
+
+  addObservation({ instances }: Observation, isFirst: boolean): void {
+    for (const [key, { text, values }] of instances) {
+      this.#keys.add(key);
+      if (isFirst && this.seeded.has(text)) this.#seededKeys.add(key);
+      for (const { variable } of values) this.#shown.add(qualifiedName(variable));
+    }
+  }
+
+  addExplanation({ rule, ends }: ChangeSearch): void {
+    for (const action of actionsLeadingTo(ends)) this.#exercised.add(actionName(action));
+    const actions = rule === severalSteps ? visibleActions(ends[0]!) : [];
+    if (actions.length < 2) return;
+    const declaration = declarationOf(actions);
+    this.#sequences.set(declaration.join(), declaration);
+  }
+
+  summary({ machine: { model }, lifted, widened }: FittedMachine): ExploredModel {
+    const namesOf = (actions: readonly Action[]) => [...new Set(actions.map(actionName))];
+    const own = model.actions.filter(({ kind }) => !faultActionKinds.has(kind));
+    const visible = namesOf(
+      own.filter((action) => [...summaryOf(action).writes.keys()].some((one) => this.#shown.has(qualifiedName(one)))),
+    );
+    return {
+      name: model.name,
+      exercised: namesOf(own).filter((name) => this.#exercised.has(name)),
+      neverExercised: namesOf(own).filter((name) => !this.#exercised.has(name)),
+      hidden: namesOf(own).filter((name) => !visible.includes(name)),
+      sequences: [...this.#sequences.values()],
+      ...(!this.#keys.has(noKey) && { keys: this.#keys.size, seededKeys: this.#seededKeys.size }),
+      lifted: lifted.map(({ name, from, to }) => ({ name, from, to })),
+      widened,
+    };
+  }
+}

@@ -1,0 +1,219 @@
+/**
+ * Follows the explored runs in a model. `as` projects the stores and nodes to some of the model's variables, either once
+ * or for each key. A row holds the number of a position, which has an instance of the model for each key.
+ */
+
+import { Interner, type Pausable } from "../../base/row-search/index.ts";
+import { type FittedMachine, ModelLimit, Refitted } from "../../traces/logs/index.ts";
+import { NodeError, Restart } from "../runtime/index.ts";
+import { ModelCoverage } from "./coverage.ts";
+import { type Instance, InstanceFollower, NearestStatesFailed } from "./instance.ts";
+import { noKey, type Observation, type Projection, ProjectionReader } from "./projections.ts";
+import type { ExploredModel, ModelInconclusive, ModelViolation } from "./results.ts";
+import { declaredSequence, oneStep, type Rule, type RuleOptions, severalSteps } from "./rules.ts";
+
+interface Position {
+  readonly instances: ReadonlyMap<string, Instance>;
+  /** By observation: the next position, or why there is none. */
+  readonly next: Map<number, number | ModelViolation>;
+}
+
+/** Everything that refers to the states and variables of the current machine. */
+interface Tables {
+  readonly reader: ProjectionReader;
+  readonly instances: InstanceFollower;
+  readonly positions: Interner<Position>;
+  /** By instance and projection. */
+  readonly changes: Map<string, Instance | "ended" | ModelViolation>;
+  /** The changes that a limit left undecided. Other schedules meet them again. */
+  readonly limits: Map<string, ModelLimit>;
+}
+
+/** The time for which the model may be searched within one turn. The watchdog of the user's code counts it too. */
+const maxMillisecondsPerTurn = 3000;
+
+export const modelAdvice =
+  "the search of the model did not finish; let `as` return more of its variables, or change its size with `config` or `set`";
+
+/** Ends an attempt, so that `rest` can run outside the watchdog. The next attempt finds its result in the tables. */
+export class SlowModelSearch extends Restart {
+  readonly rest: Pausable<unknown>;
+
+  constructor(rest: Pausable<unknown>) {
+    super();
+    this.rest = rest;
+  }
+}
+
+export class ModelFollower {
+  readonly #fitted: FittedMachine;
+  readonly #rules: readonly Rule[];
+  readonly #now: () => number;
+  readonly #coverage = new ModelCoverage();
+  #tables: Tables;
+  #findsAll = false;
+  #hasChanged = false;
+  /** After a `SlowModelSearch`, the tables must be kept, or the next attempt would repeat it. */
+  #hasPaused = false;
+  #millisecondsLeft = Number.POSITIVE_INFINITY;
+  /** It stays set if the watchdog terminates the work, because termination skips `finally`. */
+  #isEvaluating = false;
+
+  /** `now` returns the real time in milliseconds. */
+  constructor(fitted: FittedMachine, { strict, sequences = [] }: RuleOptions, now: () => number) {
+    this.#fitted = fitted;
+    this.#rules = [oneStep, ...sequences.map(declaredSequence), ...(strict ? [] : [severalSteps])];
+    this.#now = now;
+    this.#tables = this.#newTables();
+  }
+
+  get summary(): ExploredModel {
+    return this.#coverage.summary(this.#fitted);
+  }
+
+  get hasInvariants(): boolean {
+    return this.#fitted.machine.model.properties.some(({ kind }) => kind === "invariant" || kind === "step invariant");
+  }
+
+  /** Why a search without a violation has not checked anything against the model. */
+  get vacuity(): ModelInconclusive | undefined {
+    if (this.#coverage.hasSteps) return undefined;
+    return {
+      cause: "projectionNeverChanges",
+      reason: `${this.#hasChanged ? "`as` changed only in which keys or variables it shows" : "the values that `as` returns never changed"}, so ${this.#fitted.machine.model.name} took no step`,
+      advice: "make sure that `as` reads what the code writes, and that the nodes get as far as writing it",
+    };
+  }
+
+  /** Describes an error that a limit of the model has caused. Undefined for any other error. */
+  limitBehind(problem: unknown): ModelInconclusive | undefined {
+    const isTerminated = problem instanceof NodeError && problem.reason === "endless" && this.#isEvaluating;
+    if (!isTerminated && !(problem instanceof ModelLimit)) return undefined;
+    const { name } = this.#fitted.machine.model;
+    return {
+      cause: "modelBudget",
+      reason: isTerminated ? `one action or invariant of ${name} took too long to evaluate` : problem.message,
+      advice: modelAdvice,
+    };
+  }
+
+  /** Runs one turn of the search, during which `after` may throw `SlowModelSearch`. */
+  timed<Result>(turn: () => Result, maxMilliseconds = maxMillisecondsPerTurn): Result {
+    this.#millisecondsLeft = maxMilliseconds;
+    try {
+      return turn();
+    } finally {
+      this.#millisecondsLeft = Number.POSITIVE_INFINITY;
+    }
+  }
+
+  /**
+   * Frees the members that stand for ids. Each seed generates other ids, which would otherwise keep enlarging the model.
+   * Earlier positions and observations must not be used afterwards.
+   */
+  forgetIds(): void {
+    if (!this.#hasPaused && this.#fitted.forgetMembers()) this.#tables = this.#newTables();
+  }
+
+  observationOf(data: unknown): Observation {
+    return this.#evaluate(() => this.#tables.reader.observationOf(data));
+  }
+
+  /** The position after a step with this observation, or why the model cannot follow. Position 0 precedes the first row. */
+  after(position: number, observation: Observation): number | ModelViolation {
+    const known = this.#tables.positions.values[position]!.next.get(observation.id);
+    if (known !== undefined) return known;
+    const work = this.#evaluated(this.#follow(position, observation));
+    const deadline = this.#now() + this.#millisecondsLeft;
+    for (;;) {
+      const step = work.next();
+      this.#millisecondsLeft = deadline - this.#now();
+      if (step.done) return step.value;
+      if (this.#millisecondsLeft >= 0) continue;
+      this.#hasPaused = true;
+      throw new SlowModelSearch(work);
+    }
+  }
+
+  *#follow(position: number, observation: Observation): Pausable<number | ModelViolation> {
+    const { instances, next } = this.#tables.positions.values[position]!;
+    const result = yield* this.#followKeys(new Map(instances), observation, position === 0);
+    this.#coverage.addObservation(observation, position === 0);
+    next.set(observation.id, result);
+    return result;
+  }
+
+  *#followKeys(
+    instances: Map<string, Instance>,
+    observation: Observation,
+    isFirst: boolean,
+  ): Pausable<number | ModelViolation> {
+    for (const key of new Set([...observation.instances.keys(), ...instances.keys()])) {
+      const [before, projection] = [instances.get(key), observation.instances.get(key)];
+      if (before?.projection === projection) continue;
+      this.#hasChanged ||= !isFirst;
+      const after = yield* this.#followKey(key, isFirst ? "start" : before, projection);
+      if (after === "ended") instances.delete(key);
+      else if ("states" in after) instances.set(key, after);
+      else return key === noKey ? after : { ...after, key, message: `key ${key}: ${after.message}` };
+    }
+    const lines = Array.from(instances, ([key, { id }]) => `${id} ${key}`);
+    return this.#tables.positions.idOf(lines.sort().join("\n"), () => ({ instances, next: new Map() }));
+  }
+
+  *#followKey(
+    key: string,
+    before: Instance | "start" | undefined,
+    projection: Projection | undefined,
+  ): Pausable<Instance | "ended" | ModelViolation> {
+    const { instances, changes, limits } = this.#tables;
+    const change = `${before === "start" ? before : before?.id} ${projection?.id}`;
+    let after = changes.get(change);
+    if (after) return after;
+    if (limits.has(change)) throw limits.get(change);
+    try {
+      if (before === "start") after = yield* instances.start(projection!, key !== noKey);
+      else after = projection ? yield* instances.change(before, projection) : yield* instances.remove(before!);
+    } catch (problem) {
+      if (problem instanceof ModelLimit) limits.set(change, problem);
+      throw problem;
+    }
+    changes.set(change, after);
+    return after;
+  }
+
+  *#evaluated<Result>(work: Pausable<Result>): Pausable<Result> {
+    for (;;) {
+      const step = this.#evaluate(() => work.next());
+      if (step.done) return step.value;
+      yield;
+    }
+  }
+
+  /** Runs work on the model, and restarts the exploration if the work makes the tables stale. */
+  #evaluate<Result>(work: () => Result): Result {
+    this.#isEvaluating = true;
+    try {
+      return work();
+    } catch (problem) {
+      if (problem instanceof NearestStatesFailed) this.#findsAll = true;
+      else if (!(problem instanceof Refitted)) throw problem;
+      this.#tables = this.#newTables();
+      throw new Restart();
+    } finally {
+      this.#isEvaluating = false;
+    }
+  }
+
+  #newTables(): Tables {
+    const positions = new Interner<Position>();
+    positions.idOf("start", () => ({ instances: new Map(), next: new Map() }));
+    return {
+      reader: new ProjectionReader(this.#fitted),
+      instances: new InstanceFollower(this.#fitted, this.#rules, this.#coverage, this.#findsAll),
+      positions,
+      changes: new Map(),
+      limits: new Map(),
+    };
+  }
+}

@@ -1,0 +1,198 @@
+/**
+ * Compares two outcomes up to a renaming of their generated values. A value is named after the entries in which it occurs,
+ * in several rounds, so that a reference is compared by the row that it refers to.
+ */
+import { cached } from "../../base/source/index.ts";
+import { accessorOf } from "../outcome/value-changes.ts";
+import { hasOwnToken } from "./cache-entries.ts";
+import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";
+import { groupBy, pairsOf, without } from "./lists.ts";
+import type { IgnoredData, OutcomeDifference } from "./outcome.ts";
+import type { Entry, RunOutcome } from "./run-outcome.ts";
+import { isFields, keyOf, type Tree, textOf } from "./trees.ts";
+import { similarityOf } from "./variations.ts";
+
+export interface Comparison {
+  /** Empty if the outcomes agree. `ignore` is a path that starts with the store or node. */
+  readonly differences: readonly OutcomeDifference[];
+  readonly ignored: readonly IgnoredData[];
+}
+
+/** The name of each label of an outcome, by its index. */
+type Names = readonly string[];
+
+/** Times count as equal within this many milliseconds, plus the length of the longer run. */
+const timeTolerance = 2000;
+
+const entryKey = ({ key }: Entry): string => key;
+
+const namedKey = (tree: Tree, names: Names): string =>
+  keyOf(tree, (text) => text.replace(markers, (_, index) => `<${names[index]}>`));
+
+/** One of the two outcomes, without the entries that neither has changed. */
+class Side {
+  readonly labels: Label[] = [];
+  entries: readonly MaskedEntry[];
+  names: Names = [];
+
+  constructor(entries: readonly Entry[], generated: GeneratedValues, ignored: IgnoredData[]) {
+    this.entries = entries.map((entry) => generated.mask(entry, this.labels, (one) => ignored.push(one)));
+  }
+
+  keyOf({ tree }: MaskedEntry): string {
+    return namedKey(tree, this.names);
+  }
+
+  randomValuesOf({ tree }: MaskedEntry): readonly string[] {
+    const labels = Array.from(keyOf(tree).matchAll(markers), ([, index]) => this.labels[Number(index)]!);
+    return labels.flatMap((label) => ("kind" in label && label.kind === "random" && label.identity) || []);
+  }
+
+  /** The entries that `other` lacks. */
+  surplus(other: Side): readonly MaskedEntry[] {
+    const counts = groupBy(other.entries, (entry) => other.keyOf(entry));
+    return this.entries.filter((entry) => !counts.get(this.keyOf(entry))?.pop());
+  }
+
+  /** Renames each value after its occurrences. `numbers` gives the same names on both sides. */
+  refine(numbers: Map<string, number>): void {
+    const identities = this.labels.map((label) => ("identity" in label ? label.identity : undefined));
+    const occurrences = new Map<string | undefined, string[]>();
+    for (const { tree } of this.entries) {
+      const own = new Set(Array.from(keyOf(tree).matchAll(markers), ([, index]) => identities[Number(index)]));
+      for (const identity of own) {
+        const nameAt = (index: number) => `<${identities[index] === identity ? "self " : ""}${this.names[index]}>`;
+        const text = keyOf(tree, (part) => part.replace(markers, (_, index) => nameAt(Number(index))));
+        cached(occurrences, identity, () => []).push(text);
+      }
+    }
+    this.names = identities.map((identity, index) => {
+      const texts = identity === undefined ? undefined : occurrences.get(identity);
+      return texts ? `#${cached(numbers, texts.sort().join("\n"), () => numbers.size)}` : this.names[index]!;
+    });
+  }
+}
+
+/** Gives labels their first names. Times that are close to each other get the same one. */
+function nameLabels(sides: readonly Side[], tolerance: number): void {
+  const times = sides.flatMap(({ labels }) => labels.flatMap((label) => ("time" in label ? label.time : [])));
+  const groups = new Map<number, number>();
+  let previous = Number.NEGATIVE_INFINITY;
+  for (const time of times.sort((one, other) => one - other)) {
+    groups.set(time, time - previous <= tolerance ? groups.get(previous)! : time);
+    previous = time;
+  }
+  for (const side of sides)
+    side.names = side.labels.map((label) => ("time" in label ? `time ${groups.get(label.time)}` : label.kind));
+}
+
+/** The entries of the serial side `other` that are copies in a cache, and that `own` merely lacks. */
+function absentCacheEntries(own: Side, other: Side, actual: RunOutcome, serial: RunOutcome): readonly MaskedEntry[] {
+  const extra = own.surplus(other);
+  const originals = serial.entries
+    .filter(({ owner, kind, cacheHint }) => !cacheHint && kind !== "expiry" && !serial.results.has(owner))
+    .map(entryKey);
+  return other.surplus(own).filter((masked) => {
+    const { owner, keys, kind, cacheHint } = masked.entry;
+    if (!cacheHint || extra.some(({ place }) => place === masked.place)) return false;
+    // A list may be absent only as a whole.
+    if (actual.entries.some((one) => one.owner === owner && String(one.keys) === String(keys))) return false;
+    return cacheHint === "named" || (kind === "value" && !hasOwnToken(other.randomValuesOf(masked), originals));
+  });
+}
+
+/** `initial` is the data before the operations of both runs. */
+export function compare(
+  actual: RunOutcome,
+  serial: RunOutcome,
+  initial: readonly Entry[],
+  generated: GeneratedValues,
+): Comparison {
+  const ignored: IgnoredData[] = [];
+  const keptBy = (entries: readonly Entry[], outcome: RunOutcome) =>
+    without(entries, without(entries, outcome.entries, entryKey), entryKey);
+  const unchanged = keptBy(keptBy(initial, actual), serial);
+  const sideOf = ({ entries }: RunOutcome) => new Side(without(entries, unchanged, entryKey), generated, ignored);
+  const [own, other] = [sideOf(actual), sideOf(serial)];
+  nameLabels([own, other], timeTolerance + Math.max(actual.time, serial.time));
+  const items = own.entries.filter(({ entry }) => entry.kind === "item");
+  for (const [path, { length }] of groupBy(items, ({ place }) => place))
+    if (length > 1) ignored.push({ path, reason: "order" });
+
+  const absent = absentCacheEntries(own, other, actual, serial);
+  ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
+  const absentKeys = new Set(absent.map(({ entry }) => `${entry.owner}.${entry.keys}`));
+  const isAbsentExpiry = ({ kind, owner, keys }: Entry) => kind === "expiry" && absentKeys.has(`${owner}.${keys[0]}`);
+  other.entries = other.entries.filter((one) => !absent.includes(one) && !isAbsentExpiry(one.entry));
+
+  for (let round = 0, nameCount = -1; ; round++) {
+    const differences = differencesOf(own, other, round > 0);
+    const count = new Set([...own.names, ...other.names]).size;
+    if (differences.length > 0 || count === nameCount) return { differences, ignored };
+    nameCount = count;
+    const numbers = new Map<string, number>();
+    for (const side of [own, other]) side.refine(numbers);
+  }
+}
+
+function pathOf({ owner, keys, kind, value }: Entry, namesRow: boolean): string {
+  const id = namesRow && kind === "row" && isFields(value) ? value.get("id") : undefined;
+  return `${owner}${keys.map(accessorOf).join("")}${id === undefined ? "" : `[id ${textOf(id)}]`}`;
+}
+
+/** The masked value of an entry, below its owner and keys. */
+const maskedValueOf = ({ entry, tree }: MaskedEntry): Tree =>
+  [entry.owner, ...entry.keys].reduce((part) => (isFields(part) ? ([...part.values()][0] as Tree) : part), tree);
+
+/** If `areReferences`, the entries agree except in what their generated values refer to, so they are shown whole. */
+function differencesOf(own: Side, other: Side, areReferences: boolean): readonly OutcomeDifference[] {
+  const [extra, missing] = [own.surplus(other), other.surplus(own)];
+  const pairs = pairsOf(extra, missing, (one, two) =>
+    one.place === two.place ? similarityOf(own.keyOf(one), other.keyOf(two)) : -1,
+  );
+  const paired = new Set(pairs.flat());
+
+  /** Each side is a value and its masked form, whose fields are in the same order. */
+  function between(path: string, ignore: string, one: readonly Tree[], two: readonly Tree[]): OutcomeDifference[] {
+    const [actual, maskedActual, serial, maskedSerial] = [...one, ...two] as [Tree, Tree, Tree, Tree];
+    if (namedKey(maskedActual, own.names) === namedKey(maskedSerial, other.names)) return [];
+    const whole = [{ path, actual: textOf(actual), serial: textOf(serial), ignore }];
+    if (areReferences || !isFields(actual) || !isFields(serial) || !isFields(maskedActual) || !isFields(maskedSerial))
+      return whole;
+    if (actual.size !== serial.size || [...actual.keys()].some((key) => !serial.has(key))) return whole;
+    const partsOf = (value: typeof actual, masked: typeof actual, key: string) =>
+      [value.get(key), [...masked.values()][[...value.keys()].indexOf(key)]] as Tree[];
+    const parts = [...actual.keys()].flatMap((key) =>
+      between(
+        path + accessorOf(key),
+        `${ignore}.${key}`,
+        partsOf(actual, maskedActual, key),
+        partsOf(serial, maskedSerial, key),
+      ),
+    );
+    return parts.length > 0 ? parts : whole;
+  }
+
+  const changed = pairs.flatMap(([one, two]): readonly OutcomeDifference[] => {
+    const [path, actual, serial] = [pathOf(one.entry, true), textOf(one.entry.value), textOf(two.entry.value)];
+    if (one.entry.kind === "status")
+      return [{ path, actual: String(one.entry.value), serial: String(two.entry.value) }];
+    const parts = between(
+      path,
+      one.place,
+      [one.entry.value, maskedValueOf(one)],
+      [two.entry.value, maskedValueOf(two)],
+    );
+    return parts.length > 0 ? parts : [{ path, actual, serial, ignore: one.place }];
+  });
+  const unpaired = (entries: readonly MaskedEntry[], side: "actual" | "serial") =>
+    entries
+      .filter((one) => !paired.has(one))
+      .map(({ entry, place }) => ({
+        path: pathOf(entry, false),
+        [side]: textOf(entry.value),
+        ...((entry.kind === "row" || entry.kind === "item") && { isItem: true as const }),
+        ignore: place,
+      }));
+  return [...changed, ...unpaired(extra, "actual"), ...unpaired(missing, "serial")];
+}

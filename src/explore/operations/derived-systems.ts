@@ -1,0 +1,119 @@
+/** Derives ordinary systems from `operations`, and explores them: serial runs, pairs and retries. */
+
+import type { SavedFailure } from "../outcome/outcome.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { Staging } from "../scenario/staging.ts";
+import { type ExplorationInput, type Explored, exploreAsyncCode } from "../search/exploration.ts";
+import { OperationNodes, type Roles, serialGap, shiftNode } from "./nodes.ts";
+import { finalReadNode, type GivenOperations, prepareNode } from "./options.ts";
+import type { Sequence } from "./sequences.ts";
+
+/** How a serial run is repeated in order to find generated values. */
+export interface Variant {
+  readonly now: number;
+  readonly shifted: readonly Sequence[];
+}
+
+/** One search. `nodes` are those of the operations. */
+export interface Derivation {
+  readonly kind: "serial" | "pair" | "retry";
+  readonly nodes: readonly string[];
+  /** Whether the search belongs to a retry, in which the user's faults and the final read have no part. */
+  readonly isForRetry: boolean;
+  readonly variant?: Variant;
+  readonly saved?: SavedFailure | undefined;
+  readonly judge: Staging["judge"];
+}
+
+const noFaults = { crash: 0, fail: 0, late: 0 };
+const noConditions = ["always", "atEnd", "atUntil", "as"].map((name) => [name, undefined]);
+
+export class DerivedSystems {
+  readonly #input: ExplorationInput;
+  readonly #given: GivenOperations;
+  readonly #operationNodes: OperationNodes;
+  readonly #nodes: Settings["nodes"];
+
+  constructor(input: ExplorationInput, given: GivenOperations) {
+    const { stores, nodes } = input.settings;
+    this.#given = given;
+    this.#operationNodes = new OperationNodes(given, [...stores.keys(), ...nodes.keys()]);
+    this.#nodes = new Map([...nodes, ...Object.entries(this.#operationNodes.nodesOf(given))]);
+    const { scenario } = input.source;
+    const addedNodes = (copy: object) => this.#operationNodes.nodesOf(copy as GivenOperations);
+    this.#input = { ...input, source: { ...input.source, scenario: scenario && { ...scenario, addedNodes } } };
+  }
+
+  /** For each operation, the name of the node that runs it beside itself. */
+  get twins(): ReadonlyMap<string, string> {
+    return this.#operationNodes.twins;
+  }
+
+  /** An operation that is turned away only tries again, so in a retry, refusals matter only between several services. */
+  get hasOneService(): boolean {
+    return this.#input.settings.nodes.size < 2;
+  }
+
+  /** The outcome names only the nodes that take part. */
+  async explore(derivation: Derivation): Promise<Explored> {
+    const { kind, saved } = derivation;
+    const staging = this.#stagingOf(derivation);
+    const settings = { ...this.#input.settings, nodes: this.#nodes, staging, ...this.#overridesOf(derivation) };
+    this.#operationNodes.roles = this.#rolesOf(derivation, settings);
+    const machine = kind === "serial" ? undefined : this.#input.machine;
+    const { outcome, thrown } = await exploreAsyncCode({ ...this.#input, settings, saved, machine });
+    return { outcome: { ...outcome, nodes: outcome.nodes.filter((name) => !staging.absent.includes(name)) }, thrown };
+  }
+
+  #stagingOf({ kind, nodes, isForRetry, variant, judge }: Derivation): Staging {
+    const stages = [
+      ...(this.#given.prepare ? [[prepareNode]] : []),
+      ...(variant?.shifted.length ? [[shiftNode]] : []),
+      ...(kind === "pair" ? [nodes] : nodes.map((name) => [name])),
+    ];
+    const last = this.#given.finalRead && !isForRetry ? finalReadNode : undefined;
+    const present = [...this.#input.settings.nodes.keys(), ...stages.flat(), last];
+    const absent = [...this.#nodes.keys()].filter((name) => !present.includes(name));
+    return {
+      stages,
+      last,
+      absent,
+      operations: nodes,
+      isRetry: kind === "retry",
+      isSerial: kind === "serial",
+      seed: variant ? 1 : 0,
+      judge,
+    };
+  }
+
+  #rolesOf({ kind, nodes, variant }: Derivation, { until, refusals }: Settings): Roles {
+    return {
+      followers: kind === "serial" && until >= serialGap ? nodes.slice(1) : [],
+      // The fault, each refusal of the restarting server, and the attempt that reaches it.
+      attempts: kind === "retry" ? refusals + 2 : 1,
+      shifted: variant?.shifted ?? [],
+    };
+  }
+
+  #overridesOf({ kind, isForRetry, variant, saved }: Derivation): Partial<Settings> {
+    const { seeds, delays, faults, nodes, refusals } = this.#input.settings;
+    const mode = saved ? { delays: undefined, seeds: undefined } : { replay: undefined };
+    if (kind === "pair") return mode;
+    if (kind === "retry")
+      return {
+        ...mode,
+        faults: { crash: 1, fail: Math.min(1, nodes.size), late: 0 },
+        stalls: [],
+        refusals: this.hasOneService ? 0 : refusals,
+      };
+    return {
+      ...Object.fromEntries(noConditions),
+      strict: false,
+      seeds: undefined,
+      delays: seeds === undefined ? delays : 1,
+      faults: isForRetry || variant ? noFaults : faults,
+      ...(variant && { now: variant.now, delays: 0 }),
+      ...mode,
+    };
+  }
+}

@@ -1,0 +1,67 @@
+/** Turns what an operation returns or throws into plain data. This runs inside the operation's node. */
+import { STATUS_CODES } from "node:http";
+import { assertionIn, messageOf } from "../outcome/violations.ts";
+import { attempt, decode, encodeData } from "../runtime/index.ts";
+import type { OperationResult } from "./outcome.ts";
+
+const maxDetailLength = 200;
+
+const isStatus = (value: unknown): value is number =>
+  typeof value === "number" && value >= 200 && value in STATUS_CODES;
+
+function statusOf(value: unknown): { readonly status?: number } {
+  const { status, statusCode, response } = Object(value);
+  const found = [value, status, statusCode, response?.status].find(isStatus);
+  return found === undefined ? {} : { status: found };
+}
+
+export const isResponse = (value: unknown): value is Response =>
+  Object.prototype.toString.call(value) === "[object Response]";
+
+async function bodyOf(value: unknown): Promise<unknown> {
+  if (isResponse(value)) {
+    const isEndless = value.headers.get("content-type")?.startsWith("text/event-stream");
+    const text = value.bodyUsed || value.body?.locked || isEndless ? "" : await value.text();
+    const parsed = attempt((): unknown => JSON.parse(text));
+    return parsed.ok ? parsed.value : text || undefined;
+  }
+  const field = ["body", "data"].find((name) => name in Object(value));
+  return field && "status" in statusOf(value) ? Object(value)[field] : value;
+}
+
+/** An instance, such as a row of an ORM, is copied as its JSON. Throws if that fails too. */
+function copyOf(value: unknown): unknown {
+  const data = encodeData(value);
+  return data === undefined ? JSON.parse(JSON.stringify(value) ?? "null") : decode(data);
+}
+
+/** A body that cannot be copied is left out, unless it `isCompared`. */
+export async function resultOf(value: unknown, isCompared: boolean): Promise<OperationResult> {
+  const given = await bodyOf(value);
+  const body = attempt(() => copyOf(given));
+  if (!body.ok && isCompared)
+    throw new Error(`the result cannot be compared; return plain data (${messageOf(body.error).split("\n")[0]})`);
+  return { ...statusOf(value), ...(body.ok && body.value !== undefined && { body: body.value }) };
+}
+
+/** Rejects only for a failed assertion, or a result that cannot be compared. */
+export async function settle(run: () => unknown, comparesBody: boolean): Promise<OperationResult> {
+  let value: unknown;
+  try {
+    value = await run();
+    // Reading a response can fail like its request.
+    if (isResponse(value)) return await resultOf(value, comparesBody);
+  } catch (error) {
+    if (assertionIn("", error)) throw error;
+    return { ...statusOf(error), error: messageOf(error) };
+  }
+  return resultOf(value, comparesBody);
+}
+
+/** Completes a sentence about an operation that has failed. Undefined if it has succeeded. */
+export function failureOf({ status = 200, error, body }: OperationResult): string | undefined {
+  if (error === undefined && status < 400) return undefined;
+  const detail = error ?? (typeof body === "object" ? JSON.stringify(body) : body === status ? "" : String(body ?? ""));
+  const text = `${error === undefined ? `returns ${status}` : "throws"} ${detail}`.replace(/\s+/g, " ").trim();
+  return text.length > maxDetailLength ? `${text.slice(0, maxDetailLength)}…` : text;
+}

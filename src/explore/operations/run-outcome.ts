@@ -1,0 +1,169 @@
+/** Reads the outcome of a run from its last state: the data in all stores, and how each operation has ended. */
+import { cached } from "../../base/source/index.ts";
+import { type ServerKind, serverOf } from "../databases/index.ts";
+import type { RunEnd } from "../scenario/staging.ts";
+import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
+import { finalReadNode, type GivenOperations } from "./options.ts";
+import type { OperationResult } from "./outcome.ts";
+import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";
+
+/** A row, a key, an item of a list, a field of a store, or a part of an operation's result. */
+export interface Entry {
+  /** The store or the node. */
+  readonly owner: string;
+  /** The table, or the keys that lead to the value. */
+  readonly keys: readonly string[];
+  readonly value: Tree;
+  /** `row` and `item` are one of several under the same keys. */
+  readonly kind: "row" | "item" | "expiry" | "value" | "status";
+  /** Set if the entry may be a copy in a cache. It may then be absent, and its `expiry` with it. */
+  readonly cacheHint?: CacheHint;
+  /** Equal for entries with the same data. */
+  readonly key: string;
+}
+
+export interface RunOutcome {
+  /** The nodes of the operations, in the order of a serial run. */
+  readonly order: readonly string[];
+  readonly entries: readonly Entry[];
+  /** By node. Undefined for one that has not ended by `until`. */
+  readonly results: ReadonlyMap<string, OperationResult | undefined>;
+  readonly time: number;
+  readonly hasFaults: boolean;
+}
+
+/** The entry as a part of its owner. */
+export const treeOfEntry = ({ keys, value }: Pick<Entry, "keys" | "value">): Tree =>
+  keys.reduceRight((inner: Tree, key) => new Map([[key, inner]]), value);
+
+const entryOf = (owner: string, keys: readonly string[], value: Tree, kind: Entry["kind"]): Entry => ({
+  owner,
+  keys,
+  value,
+  kind,
+  key: keyOf(treeOfEntry({ keys: [owner, ...keys], value })),
+});
+
+const expiryField = "(expiry)";
+
+const patternOf = (glob: string): RegExp =>
+  new RegExp(`^${glob.replace(/[^\w*]/g, "\\$&").replaceAll("*", ".*")}$`, "s");
+
+/** The id of a stream's entry is a time and a position. */
+function treeOfRedis(value: unknown): Tree {
+  if (Array.isArray(value))
+    return new List(
+      Array.from(value, (item) => treeOfRedis(item.fields ?? item)),
+      false,
+    );
+  if (typeof value === "object") return new Map(Object.entries(value!).map(([key, part]) => [key, treeOfRedis(part)]));
+  return treeOfJson(value);
+}
+
+const statusOf = (result: OperationResult | undefined): Tree =>
+  result?.error === undefined ? (result ? (result.status ?? "returns") : "unfinished") : (result.status ?? "throws");
+
+export class OutcomeReader {
+  /** The entries of `ignore` that have matched, and the parts of stores that could not be read. */
+  readonly usedIgnores = new Set<string>();
+  readonly unreadable = new Set<string>();
+  readonly #kinds: ReadonlyMap<string, ServerKind | undefined>;
+  readonly #given: GivenOperations;
+  readonly #twins: ReadonlyMap<string, string>;
+  readonly #ignores: readonly (readonly [string, RegExp])[];
+  readonly #isIgnored = new Map<string, boolean>();
+  #initial: readonly Entry[] | undefined;
+
+  constructor(stores: ReadonlyMap<string, object>, given: GivenOperations, twins: ReadonlyMap<string, string>) {
+    this.#kinds = new Map(Array.from(stores, ([name, store]) => [name, serverOf(store)?.kind]));
+    this.#given = given;
+    this.#twins = twins;
+    this.#ignores = (given.ignore ?? []).map((glob) => [glob, patternOf(glob)]);
+  }
+
+  /** The data before the first operation. It is known once an outcome has been read. */
+  get initial(): readonly Entry[] {
+    return this.#initial!;
+  }
+
+  /** The name of a store or a node in the option `ignore`. */
+  nameOf(owner: string): string {
+    return [...this.#twins].find(([, twin]) => twin === owner)?.[0] ?? owner;
+  }
+
+  /** `order` are the nodes of the operations. Unless `hasResults`, only the stores are compared. */
+  read(end: RunEnd, order: readonly string[], hasResults: boolean): RunOutcome {
+    const stores = [...this.#kinds.keys()];
+    this.#initial ??= stores.flatMap((name) => this.#entriesOf(name, end.initialValueOf(name), end));
+    const nodes = [...order, ...(hasResults && this.#given.finalRead ? [finalReadNode] : [])];
+    const results = new Map(nodes.map((name) => [name, end.valueOf(name) as OperationResult | undefined]));
+    const entries = [
+      ...stores.flatMap((name) => this.#entriesOf(name, end.valueOf(name), end)),
+      ...stores.flatMap((name) => this.#expiriesOf(name, end)),
+      ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
+    ];
+    return { order, entries, results, time: end.time, hasFaults: end.hasFaults };
+  }
+
+  #expiriesOf(store: string, end: RunEnd): readonly Entry[] {
+    return [...end.expiriesOf(store)]
+      .filter(([key]) => !this.#ignoresPath(`${store}.${key}`) && !this.#ignoresPath(`${store}.${key}.${expiryField}`))
+      .map(([key, time]) => entryOf(store, [key, expiryField], time, "expiry"));
+  }
+
+  #resultEntriesOf(node: string, result: OperationResult | undefined, end: RunEnd): readonly Entry[] {
+    const hasBody = (node === finalReadNode || this.#given.bodies) && result?.body !== undefined;
+    const parts = hasBody ? this.#pruned(this.#treeOf({ body: result.body }, node, end), this.nameOf(node)) : undefined;
+    const body = isFields(parts) ? parts.get("body") : undefined;
+    return [
+      entryOf(node, [], statusOf(result), "status"),
+      ...(body === undefined ? [] : [entryOf(node, ["body"], body, "value")]),
+    ];
+  }
+
+  #treeOf(value: unknown, name: string, { runtime }: RunEnd): Tree {
+    return treeOfValue(value, name, runtime, (path) => this.#ignoresPath(path) || this.unreadable.add(path));
+  }
+
+  #entriesOf(store: string, value: unknown, end: RunEnd): readonly Entry[] {
+    const kind = this.#kinds.get(store);
+    const convert = kind === "redis" ? treeOfRedis : treeOfJson;
+    const tree = this.#pruned(kind ? convert(value) : this.#treeOf(value, store, end), store);
+    // The fields of an object store are often maps.
+    const depth = kind || Object.prototype.toString.call(value) === "[object Map]" ? 1 : 2;
+    const expiring = end.expiriesOf(store);
+    const hasOriginals = this.#kinds.size > 1 || (isFields(tree) && [...tree.keys()].some((key) => !expiring.has(key)));
+    const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {
+      if (part instanceof List && kind === "postgres")
+        return part.items.map((item) => entryOf(store, keys, item, "row"));
+      if (isFields(part) && keys.length < depth) return [...part].flatMap(([key, one]) => split(one, [...keys, key]));
+      const cacheHint = cacheHintOf({ store, keys, hasExpiry: expiring.has(keys[0]!), hasOriginals });
+      if (part instanceof List && !part.isOrdered)
+        return part.items.map((item) => ({ ...entryOf(store, keys, item, "item"), cacheHint }));
+      return [{ ...entryOf(store, keys, part, "value"), cacheHint }];
+    };
+    return tree === undefined ? [] : split(tree, []);
+  }
+
+  #ignoresPath(path: string): boolean {
+    return cached(this.#isIgnored, path, () => {
+      const matching = this.#ignores.filter(([, pattern]) => pattern.test(path));
+      for (const [glob] of matching) this.usedIgnores.add(glob);
+      return matching.length > 0;
+    });
+  }
+
+  /** Leaves out what the option `ignore` names. The items of a list have the path of the list. */
+  #pruned(tree: Tree, path: string): Tree | undefined {
+    if (this.#ignores.length === 0) return tree;
+    if (this.#ignoresPath(path)) return undefined;
+    if (tree instanceof List)
+      return new List(
+        tree.items.map((item) => this.#pruned(item, path) as Tree),
+        tree.isOrdered,
+      );
+    if (!isFields(tree)) return tree;
+    const parts = Array.from(tree, ([key, part]) => [key, this.#pruned(part, `${path}.${key}`)] as const);
+    return new Map(parts.filter((pair): pair is [string, Tree] => pair[1] !== undefined));
+  }
+}

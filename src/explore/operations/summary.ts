@@ -1,0 +1,142 @@
+/** Sums up the cases of a system with `operations` as one outcome. */
+import type { ExploreOutcome, ExploreStatistics } from "../outcome/outcome.ts";
+import { distinct, groupBy } from "./lists.ts";
+import { casesOf, type GivenOperations } from "./options.ts";
+import type { CaseSubject, IgnoredData, OperationCase, OperationsOutcome, SystemOutcome } from "./outcome.ts";
+
+export const ignoredKeyOf = ({ path, reason }: IgnoredData): string => `${path} ${reason}`;
+
+const preparationAssumption = "before the first operation, steps happen in one order and without faults";
+
+/** The kinds of ignored data that can hide a harmful race, and that a pass therefore states as assumptions. */
+const riskWordings = {
+  absent: (paths: string) =>
+    `${paths} can be lost in a race, which is harmless only in a cache; check other data with \`finalRead\` or \`atEnd\``,
+  expired: (paths: string) =>
+    `keys that the operations left in ${paths} expired before the run ended, and were not compared; set \`until\` below their time to live`,
+} as const;
+
+const riskAssumptions = (ignored: readonly IgnoredData[]): readonly string[] =>
+  Object.entries(riskWordings).flatMap(([reason, wording]) => {
+    const paths = ignored.flatMap((one) => (one.reason === reason ? one.path : []));
+    return paths.length > 0 ? wording(paths.join(", ")) : [];
+  });
+
+/** These warnings are about a search that has not reached something, which another case may have. */
+const unreached =
+  /^`faults\.\w+` had no effect|^the stand-in for .* was not used|^every request (?:was rejected|failed)/;
+
+/** Whether a case is undecided only because it has not reached the model or a store. */
+const isIdle = ({ outcome, serialOrder }: OperationCase): boolean =>
+  !serialOrder && "cause" in outcome && (outcome.cause === "projectionNeverChanges" || outcome.cause === "allRejected");
+
+function passingIfIdle(found: OperationCase): OperationCase {
+  if (found.outcome.verdict !== "inconclusive" || !isIdle(found)) return found;
+  const { cause: _cause, reason: _reason, advice: _advice, ...rest } = found.outcome;
+  return { ...found, outcome: { ...rest, verdict: "holds" } };
+}
+
+function totalOf(all: readonly ExploreStatistics[]): ExploreStatistics {
+  const total: Record<string, number> = {};
+  for (const [name, count] of all.flatMap((statistics) => Object.entries(statistics)))
+    total[name] = name === "depth" ? Math.max(total[name] ?? 0, count) : (total[name] ?? 0) + count;
+  return total as object as ExploreStatistics;
+}
+
+/** An operation may need another one before it, so all of its pairs must be known. */
+function neverSucceeding(given: GivenOperations, cases: readonly OperationCase[]): OperationsOutcome["neverSucceed"] {
+  const open = casesOf(given).filter(({ name }) => !cases.some((found) => found.name === name && !found.serialOrder));
+  const isExcused = (operation: string) =>
+    open.some(({ kind, operations }) => kind === "pair" && operations.includes(operation)) ||
+    given.accept?.some((names) => String(names) === operation);
+  const results = groupBy(
+    cases.flatMap(({ serialResults }) => serialResults),
+    ({ operation }) => operation,
+  );
+  return [...results].flatMap(([operation, all]) =>
+    all.every(({ failure }) => failure) && !isExcused(operation) ? { operation, failure: all[0]!.failure! } : [],
+  );
+}
+
+function warningsOf(given: GivenOperations, cases: readonly OperationCase[]): readonly string[] {
+  const isComplete = cases.length === casesOf(given).length && cases.every(({ serialOrder }) => !serialOrder);
+  const unused = (given.ignore ?? []).filter((path) => !cases.some(({ usedIgnores }) => usedIgnores.includes(path)));
+  const isGeneral = (text: string) =>
+    !unreached.test(text) || cases.every(({ kind, outcome }) => kind === "retry" || outcome.warnings.includes(text));
+  return [
+    ...new Set(cases.flatMap(({ outcome }) => outcome.warnings).filter(isGeneral)),
+    ...(isComplete ? unused : []).map((path) => `\`${path}\` in \`ignore\` has matched nothing`),
+  ];
+}
+
+/** The outcome whose verdict stands for all. */
+function worstOf({ cases, neverSucceed: [failing] }: OperationsOutcome): ExploreOutcome {
+  const outcomes = cases.map(({ outcome }) => outcome);
+  const [worst] = ["violated", "error", "inconclusive"].flatMap((verdict) =>
+    outcomes.filter((outcome) => outcome.verdict === verdict),
+  );
+  if (worst || !failing) return worst ?? outcomes[0]!;
+  return {
+    ...outcomes[0]!,
+    verdict: "inconclusive",
+    cause: "allRejected",
+    reason: `${failing.operation} never succeeds in a serial run: it ${failing.failure}`,
+    advice: `check its request, and create what it needs in \`prepare\` or \`setup\`; if it is meant to fail, add accept: [[${JSON.stringify(failing.operation)}]]`,
+  };
+}
+
+/** `explored` are the results for the first of `subjects`. There is at least one. */
+export function summaryOf(
+  given: GivenOperations,
+  subjects: readonly CaseSubject[],
+  explored: readonly OperationCase[],
+  seconds: number,
+): SystemOutcome {
+  const { ignore = [], accept = [], bodies = false } = given;
+  const cases = explored.every(isIdle) ? explored : explored.map(passingIfIdle);
+  const outcomes = cases.map(({ outcome }) => outcome);
+  const ignored = distinct(
+    cases.flatMap((found) => found.ignored),
+    ignoredKeyOf,
+  ).sort((one, other) => (one.path < other.path ? -1 : Number(one.path > other.path)));
+  const operations = {
+    cases,
+    unexplored: subjects.slice(cases.length),
+    neverSucceed: neverSucceeding(given, cases),
+    ignored,
+    ignore,
+    accept,
+    bodies,
+  };
+  const {
+    model: _model,
+    statuses: _statuses,
+    unusedServers = [],
+    omissions: _omissions,
+    ...worst
+  } = worstOf(operations);
+  const { mode, bounds, checked } = (cases.find(({ serialOrder }) => !serialOrder) ?? cases[0]!).outcome;
+  const statuses = [...new Set(outcomes.flatMap((outcome) => outcome.statuses ?? []))].sort();
+  const unused = unusedServers.filter((name) => outcomes.every((outcome) => outcome.unusedServers?.includes(name)));
+  const omissions = outcomes.flatMap((outcome) => outcome.omissions ?? []);
+  const firstOmissions = distinct(omissions, ({ kind }) => kind);
+  const isRepeated = (text: string) =>
+    [omissions, firstOmissions].filter((all) => all.some(({ message }) => message === text)).length === 1;
+  const assumptions = outcomes.flatMap((outcome) => outcome.assumptions).filter((text) => !isRepeated(text));
+  const isPrepared = given.prepare || outcomes[0]!.nodes.length > cases[0]!.operations.length;
+  return {
+    ...worst,
+    mode,
+    bounds,
+    checked,
+    nodes: [...new Set(outcomes.flatMap(({ nodes }) => nodes))],
+    ...(statuses.length > 0 && { statuses }),
+    ...(unused.length > 0 && { unusedServers: unused }),
+    assumptions: [...new Set(assumptions), ...riskAssumptions(ignored), ...(isPrepared ? [preparationAssumption] : [])],
+    ...(omissions.length > 0 && { omissions: firstOmissions }),
+    warnings: warningsOf(given, cases),
+    statistics: totalOf(outcomes.map(({ statistics }) => statistics)),
+    seconds,
+    operations,
+  };
+}

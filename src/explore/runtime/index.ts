@@ -1,0 +1,47 @@
+/** Runs one unchanged async node deterministically: as an instance that takes inputs, and as a table of its transitions. */
+
+export type { CallSite } from "../../instrumentation/interception/index.ts";
+export { atSite, NodeError, Restart } from "./errors/node-error.ts";
+export { errorSite, isOwn } from "./errors/source-lines.ts";
+export { noteFileRead, numberedFilesOf } from "./files/file-call.ts";
+export { hookedAddon } from "./globals/native-addons.ts";
+export { type AnyFunction, hookOf, isHook } from "./globals/patches.ts";
+export { epoch, setStartTime } from "./globals/readings.ts";
+export { refusingUnknownNames } from "./handles.ts";
+export { type EntryOrder, heapReader } from "./heap-contents.ts";
+export { connectionClosed, connectionRefused, connectionReset } from "./http/connection-errors.ts";
+export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
+export { bytesOf, replyOf } from "./http/messages.ts";
+export { isHttpApplication } from "./http/server-hooks.ts";
+export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData } from "./idle-key.ts";
+export { classifyMember, memberAt } from "./members.ts";
+export { NodeInstance } from "./node-instance.ts";
+export { NodeTable, type Transition } from "./node-table.ts";
+export { isCompiledImport, OuterScope } from "./outer-scope.ts";
+export { type Runtime, withRuntime } from "./runtime.ts";
+export { type Change, sharedPackageGlobals } from "./scope-changes.ts";
+export { testNodeInternals } from "./self-test.ts";
+export { partsOfConnection } from "./sockets/open-connections.ts";
+export type { StatementSite } from "./sockets/statement-lines.ts";
+export { type Attempt, attempt, clockReadCount, currentActivity, outsideActivity, restart } from "./step/activity.ts";
+export type { ConnectionAnswer, Route } from "./step/connections.ts";
+export type { NodeModules, NodeProcess } from "./step/node-process.ts";
+export {
+  abandoned,
+  type Directory,
+  immediate,
+  type Member,
+  type NodeCode,
+  type NodeEffect,
+  type NodeInput,
+  type NodeOptions,
+  type NodeState,
+  type PendingCall,
+  type StepResult,
+} from "./step/steps.ts";
+export { classNameOf, keyOfClass, prototypeOf } from "./values/classes.ts";
+export { decode } from "./values/decode.ts";
+export { describeArguments, describeValue } from "./values/describe.ts";
+export { type Encoded, encode, encodeData, encodeThrown, hasCallback } from "./values/encode.ts";
+export { heldValues } from "./values/held-values.ts";
+export { realmOf, userRealm } from "./values/realm.ts";

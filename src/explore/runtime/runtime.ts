@@ -1,0 +1,229 @@
+/** Installs the virtual globals for the duration of one search, and restores the real ones however it ends. */
+import { syncBuiltinESMExports } from "node:module";
+import { type CallSite, Inspector, syncImports } from "../../instrumentation/interception/index.ts";
+import { callerSite, forgetSites } from "./errors/source-lines.ts";
+import { hookFiles } from "./files/file-hooks.ts";
+import { AddonThread } from "./globals/addon-thread.ts";
+import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
+import { CryptoThread } from "./globals/crypto-thread.ts";
+import { hookAddons } from "./globals/native-addons.ts";
+import { hookOutput } from "./globals/output.ts";
+import { watchOutsidePromises } from "./globals/outside-promises.ts";
+import { Patches } from "./globals/patches.ts";
+import { hookProcess, type SignalListeners } from "./globals/process.ts";
+import { epoch, hookReadings, readingSubstitutes, setStartTime } from "./globals/readings.ts";
+import { realNow, yieldToEventLoop } from "./globals/real-functions.ts";
+import { hookRealIo } from "./globals/real-io.ts";
+import { hookResourceUsage } from "./globals/resource-usage.ts";
+import { hookThreadPool } from "./globals/thread-pool.ts";
+import { hookTimers } from "./globals/timers.ts";
+import { hookUnannouncedWork, unannouncedWork } from "./globals/unannounced-work.ts";
+import { hookHttpClients } from "./http/client-hooks.ts";
+import { hookErrorStacks } from "./http/error-stacks.ts";
+import { hookFetch, virtualFetch } from "./http/fetch.ts";
+import { HttpHosts } from "./http/hosts.ts";
+import { hookHttpServers } from "./http/server-hooks.ts";
+import { OuterScope, type ScopeOptions } from "./outer-scope.ts";
+import { hookTlsClients } from "./sockets/tls-clients.ts";
+import { hookSockets } from "./sockets/virtual-socket.ts";
+import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setActivity } from "./step/activity.ts";
+import { DiskSnapshot } from "./step/disk-snapshot.ts";
+import { RandomStream } from "./step/random-stream.ts";
+import { runTurn, terminatedTurn } from "./turn.ts";
+import { type Realm, realmOf, setUserRealm, userRealm } from "./values/realm.ts";
+
+export interface RuntimeOptions {
+  /** Whether to record `repeatedClockReads`, which costs a stack trace in each such step. */
+  readonly watchesClockReads?: boolean;
+  /** The real milliseconds after which a turn counts as an endless loop (default 10,000, and none under a debugger). */
+  readonly turnTimeout?: number;
+}
+
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs `work` with a runtime. The globals belong to the whole thread, so concurrent calls run one after the other. */
+export function withRuntime<Result>(
+  work: (runtime: Runtime) => Promise<Result>,
+  options: RuntimeOptions = {},
+): Promise<Result> {
+  const activity = currentActivity();
+  if (activity) throw activity.refuse("usage", "starts another search", "Start it from the test instead.");
+  const result = queue.then(async () => {
+    const runtime = new Runtime(options);
+    try {
+      runtime.prepare({});
+      return await work(runtime);
+    } finally {
+      runtime.close();
+    }
+  });
+  queue = result.catch(() => {});
+  return result;
+}
+
+export class Runtime {
+  /** Undefined where Node has no inspector. */
+  readonly inspector = Inspector.open();
+  readonly yieldToEventLoop = yieldToEventLoop;
+  readonly realNow = realNow;
+  readonly hosts = new HttpHosts();
+  readonly disk = new DiskSnapshot();
+  readonly signalListeners: SignalListeners = new Map();
+  readonly watchesClockReads: boolean;
+  /** For each file, the first line at which a step has read the clock again. Empty unless `watchesClockReads`. */
+  readonly repeatedClockReads = new Map<string | undefined, { readonly node: string; readonly site: CallSite }>();
+  /** What a pass assumes about listeners and state that the search does not control. */
+  readonly assumptions = new Set<string>();
+  /** In milliseconds. Undefined under a debugger. */
+  readonly turnTimeout: number | undefined;
+  readonly #resources = createResourceHook();
+  readonly #crypto = new CryptoThread();
+  readonly #addons = new AddonThread();
+  readonly #realms = new Set<Realm>([globalThis]);
+  readonly #prepared = new WeakSet<object>();
+  readonly #scopes: OuterScope[] = [];
+  readonly #packageScopes: OuterScope[] = [];
+  #patches: Patches | undefined;
+  #stopWatchingPromises: (() => void) | undefined;
+
+  constructor({ turnTimeout, watchesClockReads = false }: RuntimeOptions) {
+    this.watchesClockReads = watchesClockReads;
+    const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
+    this.turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
+    forgetSites();
+    setStartTime(epoch);
+    setUserRealm(globalThis);
+  }
+
+  noteRepeatedClockRead(node: string): void {
+    const site = outsideActivity(callerSite);
+    if (!this.repeatedClockReads.has(site.file)) this.repeatedClockReads.set(site.file, { node, site });
+  }
+
+  get outerScopes(): readonly OuterScope[] {
+    return this.#scopes;
+  }
+
+  /** All that is known to be shared between instances: the outer scopes, and the packages that were evaluated once. */
+  get sharedScopes(): readonly OuterScope[] {
+    return [...this.#scopes, ...this.#packageScopes];
+  }
+
+  addSharedScope(scope: OuterScope): void {
+    this.#packageScopes.push(scope);
+  }
+
+  /**
+   * Hooks the globals that the functions and objects in `roots` use, including those that their modules have captured. A plain
+   * object in `roots` stands for its values. One call for all roots is faster than one for each.
+   */
+  prepare(roots: Readonly<Record<string, unknown>>, options?: ScopeOptions): void {
+    const fresh = Object.entries(roots)
+      .flatMap(([name, root]) => [[name, root] as const, ...(isRecord(root) ? Object.entries(root) : [])])
+      .filter((entry): entry is [string, object] => Object(entry[1]) === entry[1])
+      .filter(([, root]) => !this.#prepared.has(root));
+    if (this.#patches && fresh.length === 0) return;
+    this.#uninstall();
+    for (const [, root] of fresh) {
+      this.#prepared.add(root);
+      const realm = typeof root === "function" ? realmOf(root) : globalThis;
+      if (realm === globalThis) continue;
+      this.#realms.add(realm);
+      setUserRealm(realm);
+    }
+    if (this.inspector && fresh.length > 0) this.#scopes.push(new OuterScope(this.inspector, namesOf(fresh), options));
+    this.#install();
+  }
+
+  /** Runs synchronous work in which nodes can take steps. It must be short: a turn that takes too long is terminated. */
+  turn<Result>(work: () => Result): Promise<Result> {
+    return runTurn(work, this.turnTimeout);
+  }
+
+  /** Calls synchronous user code at a virtual time. Returns what it throws, but throws a `NodeError` for timers and I/O. */
+  atTime<Value>(
+    now: number,
+    run: () => Value,
+    { who = "the code", seed = "" }: { readonly who?: string; readonly seed?: string } = {},
+  ): Attempt<Value> & { readonly readsClock: boolean } {
+    const activity = new Activity(who, now, new RandomStream(`${who} ${seed}`));
+    setActivity(activity);
+    const outcome = attempt(run);
+    activity.end();
+    if (activity.refusal) throw activity.refusal;
+    const { readsClock } = activity;
+    return outcome.ok
+      ? { ok: true, value: outcome.value, readsClock }
+      : { ok: false, error: outcome.error, readsClock };
+  }
+
+  close(): void {
+    setActivity(undefined);
+    this.#uninstall();
+    this.#crypto.close();
+    this.#addons.close();
+    this.inspector?.close();
+  }
+
+  #install(): void {
+    const patches = new Patches();
+    this.#patches = patches;
+    hookSockets(patches);
+    hookTlsClients(patches);
+    hookHttpServers(patches);
+    hookHttpClients(patches);
+    hookFiles(patches, this.disk);
+    hookRealIo(patches);
+    hookPlatformListeners(patches, this.assumptions);
+    hookThreadPool(patches, this.#crypto);
+    hookAddons(patches, this.#addons);
+    // Jest copies some globals into its context on first use, which must happen before they are hooked here.
+    for (const realm of [...this.#realms].reverse()) {
+      hookResourceUsage(patches, realm);
+      hookProcess(patches, realm, this.signalListeners, this.assumptions);
+      for (const hook of [hookReadings, hookTimers, hookFetch, hookOutput, hookUnannouncedWork, hookErrorStacks])
+        hook(patches, realm);
+    }
+    patches.replace(process, "emit", interceptingEmit(process.emit as Emit));
+    syncBuiltinESMExports();
+    const work = Object.fromEntries(unannouncedWork(userRealm()).map(({ name, substitute }) => [name, substitute]));
+    for (const scope of this.#scopes)
+      scope.hookCaptured(patches, { ...readingSubstitutes, ...work, fetch: virtualFetch });
+    this.#resources.enable();
+    this.#stopWatchingPromises = watchOutsidePromises(
+      this.#scopes.flatMap(({ reachable }) => [...reachable.references.keys()]),
+    );
+  }
+
+  #uninstall(): void {
+    if (!this.#patches) return;
+    this.#resources.disable();
+    this.#stopWatchingPromises?.();
+    this.#patches.restore();
+    this.#patches = undefined;
+    syncImports();
+  }
+}
+
+type Emit = (this: unknown, event: string | symbol, ...given: unknown[]) => boolean;
+
+/** Keeps a node's unhandled rejections from the test runner's listeners, which still get all others. */
+const interceptingEmit = (emit: Emit): Emit =>
+  function (event, ...given) {
+    if (given[0] === terminatedTurn) return true;
+    const node = currentActivity()?.node;
+    if (node?.process.events?.listenerCount(event)) return node.process.events.emit(event, ...given);
+    if (node && event === "unhandledRejection") node.threw("rejection", given[0]);
+    else if (!node || event !== "rejectionHandled") return outsideActivity(() => emit.call(this, event, ...given));
+    return true;
+  };
+
+const isRecord = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && value.constructor?.name === "Object";
+
+/** Keeps entries with the same name apart. */
+function namesOf(entries: readonly (readonly [string, object])[]): object {
+  const roots = new Map<string, object>();
+  for (const [name, root] of entries) roots.set(roots.has(name) ? `${name} (${roots.size})` : name, root);
+  return Object.fromEntries(roots);
+}

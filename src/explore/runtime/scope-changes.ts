@@ -1,0 +1,241 @@
+/** Finds the variables, objects and private fields that have changed since a traversal has read them. */
+import { types } from "node:util";
+import { cached } from "../../base/source/index.ts";
+import {
+  type Inspector,
+  isGlobalObject,
+  isModule,
+  type Reachable,
+  type Reference,
+  type Snapshot,
+  type Variable,
+  variablesIn,
+} from "../../instrumentation/interception/index.ts";
+import { factsOf } from "../../instrumentation/javascript/index.ts";
+import { type AnyFunction, isHook } from "./globals/patches.ts";
+
+export interface Change {
+  /** A path to what has changed, such as `pool.idle`. */
+  readonly name: string;
+  /** For a variable, its use by a function. For an object, the references to it. */
+  readonly references: readonly Reference[];
+  /** The object, unless a variable has changed. */
+  readonly object?: object;
+  /** The changed properties, if all of them are numbers and nothing else in the object has changed. */
+  readonly numbers?: readonly string[] | undefined;
+  /** Whether the object is an array, a map or a set that holds a function from during the search. */
+  readonly addsFunction?: boolean;
+  /** The old and new values. Undefined if the entries of a collection have changed. */
+  readonly assignments: readonly (readonly [before: unknown, now: unknown])[] | undefined;
+}
+
+/** A request to the inspector takes about as long as comparing this many properties. */
+const inspectorCost = 300;
+/** The same for listing the keys of the global object. */
+const globalKeysCost = 100;
+/** What `sample` may spend, in compared properties: at first, and for each further call. */
+const sampleBudget = { initial: 20_000, perCall: 30 };
+
+/** Hooks are no change of state. */
+const isSame = (before: unknown, now: unknown): boolean =>
+  Object.is(before, now) ||
+  (typeof before === "function" && (isHook(now as AnyFunction) || isHook(before as AnyFunction)));
+
+/**
+ * The objects that shared packages keep in global variables. During a search they replace those of the test's own copy of
+ * the package, which is no change by a node. `SharedPackages` watches their contents.
+ */
+export const sharedPackageGlobals = new WeakSet<object>();
+
+type Snapshots = Iterable<readonly [Snapshot, name: string]>;
+
+/** Whether an object is a function, a prototype or an export without data. A sample skips those. */
+const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
+  (typeof object === "function" || properties.has("constructor") || (only !== undefined && properties.size > 0)) &&
+  [...properties].every(
+    ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
+  );
+
+const functionsIn = ({ object, properties, entries }: Snapshot): readonly unknown[] =>
+  [...(Array.isArray(object) ? properties : entries)].flatMap(([, value]) =>
+    typeof value === "function" && !isHook(value as AnyFunction) ? value : [],
+  );
+
+/** What earlier searches have left in objects, by the tracked key if there is one, and in the variables of functions. */
+const leftObjects = new WeakMap<object, Map<string | symbol | undefined, Snapshot>>();
+const leftVariables = new WeakMap<object, Map<string, unknown>>();
+
+export class ScopeChanges {
+  readonly #inspector: Inspector;
+  readonly #reachable: Reachable;
+  /** The functions that assign to a variable of an enclosing scope. */
+  #writers: ReadonlyMap<AnyFunction, readonly Variable[]> | undefined;
+  #dataObjects: Snapshots | undefined;
+  #cost = 0;
+  #budget = sampleBudget.initial;
+  #calls = 0;
+
+  constructor(inspector: Inspector, reachable: Reachable) {
+    this.#inspector = inspector;
+    this.#reachable = reachable;
+  }
+
+  /** Whether the code uses anything outside itself that could change. Even a function can have properties. */
+  get canOccur(): boolean {
+    const { usesGlobals, variables } = this.#reachable;
+    return usesGlobals || [...variables.values()].some((used) => used.length > 0);
+  }
+
+  /** Looks for changes as often as a budget allows, which catches those that are undone before a search ends. */
+  sample(): readonly Change[] {
+    this.#budget += sampleBudget.perCall;
+    if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
+    const changes = this.findInData();
+    this.#budget = Math.max(this.#budget, 0) - this.#cost;
+    return changes;
+  }
+
+  /** Like `find`, but faster: it leaves out the properties of functions and prototypes that had no data. */
+  findInData(): readonly Change[] {
+    this.#trackNewGlobals();
+    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
+    return this.#changesOf(this.#findWriters(), this.#dataObjects);
+  }
+
+  find(): readonly Change[] {
+    this.#trackNewGlobals();
+    const writers = this.#findWriters();
+    const isData = ({ value }: Variable) => typeof value !== "function" && !isModule(value);
+    return this.#changesOf([...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData)));
+  }
+
+  /** Notes the current changes for `inherited`. */
+  remember(): void {
+    const changes = this.find();
+    const objects = new Set(changes.map(({ object }) => object));
+    for (const snapshot of this.#reachable.objects.keys())
+      if (objects.has(snapshot.object) && !(snapshot.only && snapshot.isCurrent()))
+        cached(leftObjects, snapshot.object, () => new Map()).set(snapshot.only?.[0], snapshot.retake());
+    for (const { name, object, references, assignments } of changes)
+      if (!object) cached(leftVariables, references[0]!.holder, () => new Map()).set(name, assignments![0]![1]);
+  }
+
+  /** The changes of earlier searches that were still in place at the start. Making them again would change nothing. */
+  *inherited(): Generator<Change> {
+    for (const [snapshot, name] of this.#reachable.objects) {
+      const { object, only } = snapshot;
+      if (leftObjects.get(object)?.get(only?.[0])?.equals(snapshot))
+        yield { name, object, references: this.#referencesTo(object, only), assignments: undefined };
+    }
+    for (const [holder, variables] of this.#reachable.variables)
+      for (const { name, value, isTopLevel } of variables) {
+        const left = leftVariables.get(holder);
+        if (left?.has(name) && Object.is(left.get(name), value))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: undefined };
+      }
+  }
+
+  #trackNewGlobals(): void {
+    if (this.#reachable.trackNewGlobals()) this.#dataObjects = undefined;
+  }
+
+  #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {
+    this.#writers ??= new Map(
+      [...this.#reachable.variables].filter(([fn, variables]) =>
+        variables.some(({ name }) => factsOf(fn).variables?.get(name)?.isAssigned ?? true),
+      ),
+    );
+    return this.#writers;
+  }
+
+  #changesOf(
+    functions: Iterable<readonly [AnyFunction, readonly Variable[]]>,
+    objects: Snapshots = this.#reachable.objects,
+  ): readonly Change[] {
+    this.#cost = globalKeysCost;
+    const changes = [...this.#changedVariables(functions), ...this.#changedObjects(objects), ...this.#changedFields()];
+    this.#inspector.releaseObjects();
+    return changes;
+  }
+
+  *#changedVariables(functions: Iterable<readonly [AnyFunction, readonly Variable[]]>): Generator<Change> {
+    for (const [holder, before] of functions) {
+      const { scopes } = this.#inspector.internalsOf(holder);
+      this.#cost += inspectorCost;
+      for (const { name, value, isTopLevel } of before) {
+        const now = variablesIn(scopes, [name])[0]?.value;
+        if (!isSame(value, now))
+          yield { name, references: [{ holder, variable: name, isTopLevel }], assignments: [[value, now]] };
+      }
+    }
+  }
+
+  *#changedObjects(objects: Snapshots): Generator<Change> {
+    for (const [before, name] of objects) {
+      const { object, only, properties } = before;
+      if (before.isWeak) yield* this.#changedWeakEntries(before, name);
+      // A search with a global pattern moves its `lastIndex`.
+      if (before.isWeak || types.isRegExp(object)) continue;
+      this.#cost += 5 + before.size;
+      if (before.isCurrent()) continue;
+      const now = before.retake();
+      const keys: (string | symbol)[] = [];
+      for (const [key, value] of now.properties)
+        if (
+          !isSame(properties.get(key), value) &&
+          !(sharedPackageGlobals.has(value as object) && isGlobalObject(object))
+        )
+          keys.push(key);
+      for (const key of properties.keys()) if (!now.properties.has(key)) keys.push(key);
+      // Async hooks and Lockstep attach their own properties under symbols.
+      const changed = keys.filter(
+        (key) => key !== Symbol.hasInstance && !(types.isPromise(object) && typeof key === "symbol"),
+      );
+      const hasSameContents = before.hasContentsOf(now);
+      if (changed.length === 0 && hasSameContents) continue;
+      const isNumber = (key: string | symbol) => typeof key === "string" && typeof properties.get(key) === "number";
+      yield {
+        name,
+        object,
+        references: this.#referencesTo(object, only),
+        addsFunction: functionsIn(now).some((fn) => !this.#reachable.references.has(fn)),
+        numbers: hasSameContents && !only && changed.every(isNumber) ? (changed as string[]) : undefined,
+        assignments: hasSameContents ? changed.map((key) => [properties.get(key), now.properties.get(key)]) : undefined,
+      };
+    }
+  }
+
+  /**
+   * An entry is shared state only if its key is shared too. It counts as a change of the key as well, since that is how
+   * compilers store `#private` fields.
+   */
+  *#changedWeakEntries({ object, entries }: Snapshot, name: string): Generator<Change> {
+    const [before, collection] = [new Map(entries), object as WeakMap<object, unknown>];
+    const { references, realms } = this.#reachable;
+    this.#cost += references.size / 10;
+    for (const key of [...references.keys(), ...realms] as object[]) {
+      if (!before.has(key) && !collection.has(key)) continue;
+      const now = types.isWeakMap(object) ? collection.get(key) : collection.has(key) ? key : undefined;
+      if (isSame(before.get(key), now)) continue;
+      const assignments = [[before.get(key), now]] as const;
+      yield { name, object, references: this.#referencesTo(object), assignments };
+      if (before.has(key)) yield { name, object: key, references: this.#referencesTo(key), assignments };
+    }
+  }
+
+  *#changedFields(): Generator<Change> {
+    const current = new Map<object, ReadonlyMap<string, unknown>>();
+    for (const { owner: object, key, name, value } of this.#reachable.privateFields) {
+      const fields = cached(current, object, () => new Map(this.#inspector.privateFieldsOf(object)));
+      if (isSame(value, fields.get(key))) continue;
+      const numbers = typeof value === "number" ? [key] : undefined;
+      yield { name, object, references: this.#referencesTo(object), numbers, assignments: [[value, fields.get(key)]] };
+    }
+    this.#cost += current.size * inspectorCost;
+  }
+
+  #referencesTo(object: object, only?: Snapshot["only"]): readonly Reference[] {
+    if (only && isGlobalObject(object)) return this.#reachable.referencesToGlobal(only[0]!);
+    return (this.#reachable.references.get(object) ?? []).filter(({ variable }) => !only || only.includes(variable!));
+  }
+}

@@ -1,0 +1,258 @@
+/** Turns a `net.Socket` that a node connects to a store's port into calls of that store. No real socket is opened. */
+import { Socket } from "node:net";
+import { Duplex } from "node:stream";
+import { type CallSite, destinationOf } from "../../../instrumentation/interception/index.ts";
+import type { Framer } from "../../databases/index.ts";
+import type { Patches } from "../globals/patches.ts";
+import { realNextTick, realQueueMicrotask } from "../globals/real-functions.ts";
+import { refuseIo } from "../globals/real-io.ts";
+import { currentActivity, type NodeServices } from "../step/activity.ts";
+import type { ConnectionAnswer, NodeConnection, NodeConnections, Route } from "../step/connections.ts";
+import type { VirtualTimer } from "../step/virtual-timers.ts";
+
+type Done = (error?: Error | null) => void;
+
+/** The answer to a request, or the place for it. `null` ends the stream. */
+interface Slot {
+  bytes?: string | null | undefined;
+}
+
+/** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
+export const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
+
+/** Node marks an error that it throws because an `error` event has no listener. Only a hint depends on this. */
+const isUnhandledEvent = (thrown: unknown): boolean =>
+  Object.getOwnPropertySymbols(Object(thrown)).some(
+    ({ description }) => description === "kEnhanceStackBeforeInspector",
+  );
+
+/** A driver also emits the error as an event. Its message alone would suggest that a `catch` is missing. */
+function explainIfUnhandled(socket: Socket, error?: Error): void {
+  const { emit } = socket;
+  socket.emit = (...given: unknown[]): boolean => {
+    try {
+      return Reflect.apply(emit, socket, given);
+    } catch (thrown) {
+      if (error ? thrown === error : isUnhandledEvent(thrown))
+        (thrown as Error).message +=
+          '. The client emits it as an event, which ends the process unless there is a listener: `client.on("error", …)`, and for a pool also `pool.on("error", …)`';
+      throw thrown;
+    }
+  };
+}
+
+const virtualSockets = new WeakSet<Socket>();
+
+export const isVirtual = (socket: Socket): boolean => virtualSockets.has(socket);
+
+class VirtualSocket {
+  readonly #socket: Socket;
+  readonly #node: NodeServices;
+  readonly #framer: Framer;
+  readonly #connection: NodeConnection;
+  /** In the order of the requests. */
+  readonly #slots: Slot[] = [];
+  /** What has been written and is not yet a request, and the line that began it. */
+  #written = "";
+  #site: CallSite = {};
+  #state: "connecting" | "open" | "ending" | "closed" = "open";
+  #isReceiving = false;
+  #idleTimer: VirtualTimer | undefined;
+
+  constructor(socket: Socket, node: NodeServices, route: Route) {
+    virtualSockets.add(socket);
+    this.#socket = socket;
+    this.#node = node;
+    this.#framer = route.createFramer();
+    this.#connection = node.connections!.open(route.target);
+  }
+
+  connect(port: number): void {
+    const socket = this.#socket;
+    if (socket.destroyed) (socket as Socket & { _undestroy(): void })._undestroy();
+    const { timeout } = socket;
+    socket.setTimeout(0);
+    const ignore = () => socket;
+    Object.assign(socket, {
+      connecting: true,
+      read: Duplex.prototype.read,
+      _read: ignore,
+      _writev: null,
+      _write: (chunk: string, encoding: BufferEncoding, done: Done) => done(this.#write(Buffer.from(chunk, encoding))),
+      _final: (done: Done) =>
+        this.#state === "connecting" ? socket.once("connect", () => done(this.#end())) : done(this.#end()),
+      _destroy: (error: Error | null, done: Done) => {
+        this.#close("close");
+        done(error);
+        soon(() => socket.emit("close", Boolean(error)));
+      },
+      setTimeout: (ms: number, listener?: () => void) => this.#setTimeout(ms, listener),
+      resetAndDestroy: () => socket.destroy(),
+      ref: ignore,
+      unref: ignore,
+    });
+    if (timeout) this.#setTimeout(timeout);
+    const attempt = this.#connection.connect((isAbrupt) => this.#onShutdown(isAbrupt));
+    if (attempt) {
+      this.#state = "connecting";
+      attempt.then(
+        () => realNextTick(() => this.#onConnect()),
+        (error: Error) => this.#onRefusal(error, port),
+      );
+    } else soon(() => this.#onConnect());
+  }
+
+  #onConnect(): void {
+    if (this.#state === "connecting") {
+      this.#state = "open";
+      soon(() => this.#sendRequests());
+    }
+    Object.assign(this.#socket, { connecting: false });
+    for (const event of ["connect", "ready"]) if (this.#state !== "closed") this.#socket.emit(event);
+  }
+
+  #onRefusal(error: Error, port: number): void {
+    const [code, address] = ["ECONNREFUSED", "127.0.0.1"];
+    Object.assign(error, {
+      message: `connect ${code} ${address}:${port}`,
+      errno: -111,
+      code,
+      syscall: "connect",
+      address,
+      port,
+    });
+    explainIfUnhandled(this.#socket, error);
+    Object.assign(this.#socket, { connecting: false }).destroy(error);
+  }
+
+  /** As on a real socket, the promise callbacks that the server's last message causes run before the stream ends. */
+  #onShutdown(isAbrupt: boolean): void {
+    const socket = this.#socket;
+    const { shutdownMessage } = this.#framer;
+    this.#close("reset");
+    explainIfUnhandled(socket);
+    if (shutdownMessage && !isAbrupt) socket.push(Buffer.from(shutdownMessage, "latin1"));
+    soon(() => socket.push(null));
+  }
+
+  #setTimeout(delay: number, listener?: () => void): Socket {
+    const callback = () => this.#socket.emit("timeout");
+    this.#idleTimer?.close();
+    this.#idleTimer =
+      delay > 0 && this.#state !== "closed"
+        ? this.#node.timers.create({ callback, delay, repeats: false }).unref()
+        : undefined;
+    if (listener) this.#socket[delay > 0 ? "once" : "off"]("timeout", listener);
+    return Object.assign(this.#socket, { timeout: delay });
+  }
+
+  #write(chunk: Buffer): undefined {
+    if (this.#written === "") this.#site = this.#node.connections!.site();
+    this.#written += chunk.toString("latin1");
+    this.#idleTimer?.refresh();
+    soon(() => this.#sendRequests());
+  }
+
+  #sendRequests(): void {
+    while (this.#state === "open") {
+      const frame = this.#framer.next(this.#written);
+      if (!frame) break;
+      if (frame.refusal) throw currentActivity()!.refuse("io", ...frame.refusal, this.#site);
+      const bytes = this.#written.slice(0, frame.length);
+      this.#written = this.#written.slice(frame.length);
+      const slot: Slot = { bytes: frame.reply };
+      this.#slots.push(slot, ...(frame.ends ? [{ bytes: null }] : []));
+      if (frame.ends) this.#state = "ending";
+      if (frame.reply !== undefined) realNextTick(() => this.#deliver());
+      else
+        this.#await(
+          this.#connection.call("send", [this.#framer.settings, bytes], this.#site),
+          (answer) => (slot.bytes = answer),
+        );
+    }
+  }
+
+  /** A failed call is a reset of the connection. As in Node, listeners run in a tick, where an exception is uncaught. */
+  #await(call: Promise<ConnectionAnswer>, onAnswer: (bytes: string) => unknown): void {
+    call.then(
+      ([bytes, listens]) => {
+        onAnswer(bytes);
+        if (listens && !this.#isReceiving) this.#receive();
+        realNextTick(() => this.#deliver());
+      },
+      (error: Error) => {
+        this.#close("reset");
+        explainIfUnhandled(this.#socket, error);
+        this.#socket.destroy(Object.assign(error, { message: "read ECONNRESET", errno: -104, syscall: "read" }));
+      },
+    );
+  }
+
+  #receive(): void {
+    this.#isReceiving = true;
+    this.#await(this.#connection.call("receive", [], this.#site), (bytes) => {
+      this.#isReceiving = false;
+      this.#slots.unshift({ bytes });
+    });
+  }
+
+  #deliver(): void {
+    while (this.#state !== "closed" && this.#slots[0]?.bytes !== undefined) {
+      const { bytes } = this.#slots.shift()!;
+      this.#idleTimer?.refresh();
+      if (bytes === null) this.#close("close");
+      if (bytes !== "") this.#socket.push(bytes && Buffer.from(bytes, "latin1"));
+    }
+  }
+
+  /** The server closes its side after the last answer, or earlier if it gives up a blocked request. */
+  #end(): undefined {
+    this.#sendRequests();
+    if (this.#state === "closed") return;
+    this.#state = "ending";
+    if (this.#slots.some(({ bytes }) => bytes === undefined))
+      this.#await(this.#connection.call("close", []), () => this.#slots.unshift({ bytes: null }));
+    this.#slots.push({ bytes: null });
+    soon(() => this.#deliver());
+  }
+
+  #close(method: "close" | "reset"): void {
+    this.#sendRequests();
+    this.#state = "closed";
+    this.#idleTimer?.close();
+    this.#connection.end(method);
+  }
+}
+
+/** A default port leads to the only store of its kind. */
+export function routeTo({ routes }: NodeConnections, localPort: number | undefined): Route | undefined {
+  const ofKind = [...routes.values()].filter(({ defaultPort }) => defaultPort === localPort);
+  return routes.get(localPort!) ?? (ofKind.length === 1 ? ofKind[0] : undefined);
+}
+
+/** Must precede the hooks that refuse I/O. */
+export function hookSockets(patches: Patches): void {
+  // node-redis resolves its host name itself.
+  patches.hook(process.getBuiltinModule("node:dns/promises"), "lookup", ({ activity, original }, host, options) =>
+    host === "localhost" && activity.node?.connections && !Object(options).all
+      ? Promise.resolve({ address: "127.0.0.1", family: 4 })
+      : original(),
+  );
+  patches.hook(Socket.prototype, "connect", ({ activity, self }, ...given: unknown[]) => {
+    const { node } = activity;
+    const socket = self as Socket;
+    const { localPort, text } = destinationOf(given);
+    if (!node?.connections) throw refuseIo(activity, "opens a network connection", `The address is ${text}.`);
+    const { routes } = node.connections;
+    const route = routeTo(node.connections, localPort);
+    const names = Array.from(routes.values(), ({ target }) => `\`${target}.url\``).join(" or ");
+    const advice = `That is not one of the \`stores\`. Give the client ${names}, for example through the option \`env\`.`;
+    if (!route) throw refuseIo(activity, `connects to ${text}`, advice);
+    if ("encrypted" in socket)
+      throw activity.refuse("io", "connects with TLS", "Use `tls.connect`, or turn TLS off for the search.");
+    const listener = given.flat().at(-1);
+    if (typeof listener === "function") socket.once("connect", listener as () => void);
+    new VirtualSocket(socket, node, route).connect(localPort!);
+    return socket;
+  });
+}

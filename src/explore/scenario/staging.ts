@@ -1,0 +1,47 @@
+/** How a system that was derived from `operations` differs from an ordinary one. `stages.ts` applies it to the search. */
+import type { Violation } from "../outcome/outcome.ts";
+import type { Runtime } from "../runtime/index.ts";
+
+/** A state in which nothing is left to do, or nothing before `until`. */
+export interface RunEnd {
+  readonly runtime: Runtime;
+  /** The virtual milliseconds since the start. */
+  readonly time: number;
+  readonly hasFaults: boolean;
+  /** The servers in which a key that the operations left has expired, and a later command has removed it. */
+  readonly serversWithExpiredKeys: readonly string[];
+  /**
+   * A store, or what a node has returned. A server has the data that its last command left, with the keys that have
+   * expired since. Otherwise a leftover timeout of 5 s would hide a lost update of a key that lives for 1 s.
+   */
+  valueOf(name: string): unknown;
+  /** A store just before the first operation. All searches of a case have that state, with the same random values. */
+  initialValueOf(store: string): unknown;
+  /** The keys of a server that have a time to live, and when each expires, in milliseconds since 1970. */
+  expiriesOf(store: string): ReadonlyMap<string, number>;
+}
+
+export interface Staging {
+  /** The nodes of a stage may start once those of the earlier stages have returned, and only time could pass. */
+  readonly stages: readonly (readonly string[])[];
+  /** A node that starts when the run would otherwise end. */
+  readonly last: string | undefined;
+  /** The nodes that never start. */
+  readonly absent: readonly string[];
+  /**
+   * The staged nodes that faults can affect. Until one of them starts, steps happen in one fixed order and without faults.
+   * No fault happens after `last` has started.
+   */
+  readonly operations: readonly string[];
+  /** Whether a run has at most one fault, which is a crash or a lost answer that makes an operation start again. */
+  readonly isRetry: boolean;
+  /**
+   * Whether the timers of packages wait for other work, unless a fault has happened. A pool sets many, and their orders
+   * would make a serial search as large as that of a pair.
+   */
+  readonly isSerial: boolean;
+  /** Selects the random values of a search. */
+  readonly seed: number;
+  /** Called once for each distinct end. What it throws ends the search. */
+  judge(end: RunEnd): Violation | undefined;
+}

@@ -1,0 +1,273 @@
+/** What the code did during a search, which decides whether a search without a violation is a pass and what it assumes. */
+
+import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
+import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
+import type { HttpHosts } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { UserCode } from "../scenario/user-code.ts";
+import type { CheckedSystem } from "../system/checked-system.ts";
+import { maxSpins } from "../system/event-loop.ts";
+import { idleRounds } from "../system/idle-timers.ts";
+import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
+import { type OmissionSite, omissionsOf } from "./omissions.ts";
+
+const shortList = (names: readonly string[]): string =>
+  names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
+
+const overlapAssumptions = {
+  commits: "a request was interrupted only at a lock and before its commit",
+  rows: "a request was interrupted only at a lock, around each row that it writes, and before its commit",
+  none: 'a request and its commit ran as one step, which PostgreSQL does not guarantee; remove `overlap: "none"` to find races within a statement',
+} as const;
+
+/** Random runs use one system after the other, and only this summary of them is kept. */
+export class ActivitySummary {
+  nodeStates = 0;
+  readonly #settings: Settings;
+  readonly #hosts: HttpHosts;
+  readonly #made = new Set<string>();
+  readonly #merged = new Set<string>();
+  readonly #reordered = new Set<string>();
+  readonly #mergedServers = new Set<string>();
+  readonly #idle = new Set<string>();
+  readonly #spinning = new Set<string>();
+  readonly #drawing = new Set<string>();
+  readonly #suspectErrors = new Map<string, unknown>();
+  /** For each function that has run, whether it has never read anything. */
+  readonly #isBlind = new Map<string, boolean>();
+  readonly #drawingServers = new Set<string>();
+  readonly #outlasted = new Map<string, string>();
+  readonly #awaitedHosts = new Set<string>();
+  readonly #statuses = new Set<number>();
+  readonly #usedStores = new Set<string>();
+  /** For each database server, whether a node other than the absent HTTP servers has used it. */
+  readonly #isReached = new Map<string, boolean>();
+  #hasRequestReachedStore = false;
+  #hasFailedRequest = false;
+  #hasSeenResult = false;
+  #hasReadClock = false;
+  #hasFoldedPolls = false;
+  #hasSkippedPolls = false;
+  #unfinished: Failure | undefined;
+  #cutDelay = Number.POSITIVE_INFINITY;
+
+  constructor(settings: Settings, hosts: HttpHosts) {
+    this.#settings = settings;
+    this.#hosts = hosts;
+  }
+
+  add({ system, observers, polling, unfinished }: CheckedSystem): void {
+    this.#hasFoldedPolls ||= polling.hasFolded;
+    this.#hasSkippedPolls ||= polling.hasSkipped;
+    this.#unfinished ??= unfinished;
+    for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
+    for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
+    for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
+      this.nodeStates += table.statistics.states;
+      this.#hasReadClock ||= hasReadClock;
+      if (table.statistics.mergedStates > 0) this.#merged.add(name);
+      if (table.statistics.mergedOrders > 0) this.#reordered.add(name);
+      if (hasSpun) this.#spinning.add(name);
+      if (hasDrawn) this.#drawing.add(name);
+    }
+    for (const server of system.servers) if (server?.isExact === false) this.#mergedServers.add(server.name);
+    for (const server of system.servers) if (server?.hasUsedRandom) this.#drawingServers.add(server.name);
+    for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
+    for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
+    for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
+    for (const status of system.traffic.statuses) this.#statuses.add(status);
+    for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
+    for (const { name } of system.servers.flatMap((server) => server ?? [])) {
+      const users = [...(system.traffic.storeUsers.get(name) ?? [])];
+      const isReached = users.some((node) => !this.#hosts.absentServers.includes(node));
+      this.#isReached.set(name, isReached || this.#isReached.get(name) === true);
+    }
+    this.#hasRequestReachedStore ||= system.traffic.hasRequestReachedStore;
+    this.#hasFailedRequest ||= system.traffic.hasFailedRequest;
+    this.#cutDelay = Math.min(this.#cutDelay, system.clock.cutDelay);
+    for (const { name, hasRun, isBlind, hasSeenResult } of observers) {
+      if (hasRun) this.#isBlind.set(name, isBlind && this.#isBlind.get(name) !== false);
+      this.#hasSeenResult ||= hasSeenResult;
+    }
+  }
+
+  /** The fields of an outcome that show what the requests have reached. An empty list is left out. */
+  traffic({ servers }: UserCode): Pick<ExploreOutcome, "statuses" | "unusedServers"> {
+    const unusedServers = [...servers.keys()].filter((name) => !this.#usedStores.has(name));
+    return {
+      ...(this.#statuses.size > 0 && { statuses: [...this.#statuses].sort() }),
+      ...(this.nodeStates > 0 && unusedServers.length > 0 && { unusedServers }),
+    };
+  }
+
+  /** Set if every HTTP request was rejected before it reached a store. A redirect, as to a login page, counts too. */
+  #rejection(): Inconclusive | undefined {
+    const statuses = [...this.#statuses].sort();
+    if (this.#hasRequestReachedStore) return undefined;
+    if (statuses.length === 0 && this.#hasFailedRequest)
+      return {
+        cause: "allRejected",
+        reason: "every request failed without a response before it reached a store",
+        advice: "check that the server listens on the port of the requests",
+      };
+    if (statuses.length === 0 || statuses[0]! < 300) return undefined;
+    return {
+      cause: "allRejected",
+      reason: `every request was rejected before it reached a store, with status ${statuses.join(" or ")}`,
+      advice:
+        "check the path, body and credentials of the requests, and that the server accepts its node's name as the host",
+    };
+  }
+
+  /** Set if `http` got the requests for a node. That is a mistake unless the node only shares its name with a host. */
+  #absence(): Inconclusive | undefined {
+    const nodes = this.#hosts.absentServers;
+    if (nodes.length === 0) return undefined;
+    return {
+      cause: "neverListened",
+      reason: `\`http\` got the requests for ${nodes.join(", ")}, which never listened`,
+      advice:
+        "if a server starts only as the entry point, use `load(path, { main: true })`; if the requests are meant for `http`, rename the node",
+    };
+  }
+
+  /** Why the requests have probably missed the code under test. */
+  #miss(): Inconclusive | undefined {
+    const hasMissedDatabase = [...this.#isReached.values()].includes(false);
+    return (hasMissedDatabase ? this.#absence() : undefined) ?? this.#rejection();
+  }
+
+  /** Why a search that found no violation has not decided anything. */
+  vacuity({ ends }: Counts): Inconclusive | undefined {
+    const { atEnd, until, strict, faults } = this.#settings;
+    if (!this.#made.has("arrive") && !this.#made.has("timer") && !this.#hasSeenResult)
+      return {
+        cause: "nothingHappened",
+        reason: "nothing happened: no call arrived and no timer fired, so there was no order to explore",
+        advice: "let a node call the stores or nodes that it receives as its argument, as in `({ db }) => run(db)`",
+      };
+    if (atEnd && ends === 0)
+      return {
+        cause: "noEnd",
+        reason: "no run came to an end, so `atEnd` was never checked",
+        advice:
+          until === Number.POSITIVE_INFINITY
+            ? "let the nodes finish their work, or check with `always`, or with `until` and `atUntil`"
+            : "check with `atUntil` what must be true by the time `until`, raise `until`, or let the code clear its timers",
+      };
+    if (this.#unfinished)
+      return {
+        cause: "unfinishedRun",
+        reason: `\`atEnd\` is not true in a run that \`until\` has cut (${this.#unfinished.message.split("\n")[0]})`,
+        advice: `if it must be true by then, rename it to \`atUntil\` to see that run; otherwise raise \`until\`${faults.pause ? ", and set a lower `maxPause`" : ""}`,
+      };
+    const [blind] = [...this.#isBlind].find(([, isBlind]) => isBlind) ?? [];
+    if (blind === undefined) return strict ? this.#miss() : undefined;
+    return {
+      cause: "checkReadsNothing",
+      reason: `\`${blind}\` never read a store or a node from its argument, so it has seen none of the explored states`,
+      advice:
+        "the search works on copies, and runs the code many times; read them from the argument, as in `({ db }) => …`",
+    };
+  }
+
+  omissions({ runtime, servers }: UserCode): Omission[] {
+    const sites: OmissionSite[] = [];
+    for (const { who, signal, site } of runtime.signalListeners.values())
+      sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
+    for (const { node, site } of runtime.repeatedClockReads.values())
+      sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
+    for (const [owner, { omissions }] of servers)
+      for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
+    for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
+    for (const host of this.#awaitedHosts) sites.push({ kind: "downtime", owner: host, subject: host });
+    return omissionsOf(sites, this.#settings);
+  }
+
+  assumptions({ runtime, modules, servers }: UserCode): string[] {
+    const { random, seeds, replay } = this.#settings;
+    const assumptions: string[] = [];
+    for (const [overlap, text] of Object.entries(overlapAssumptions)) {
+      const names = [...servers].flatMap(([name, { server }]) =>
+        server.kind === "postgres" && server.overlap === overlap ? name : [],
+      );
+      if (names.length > 0) assumptions.push(`in ${names.join(", ")}, ${text}`);
+    }
+    if (this.#mergedServers.size > 0)
+      assumptions.push(
+        `states of ${[...this.#mergedServers].join(", ")} were merged: a server's behaviour depends only on its data and on what its open sessions have done and seen; \`reduce: false\`, or \`exact: true\` for one store, runs every order`,
+      );
+    const redis = [...servers].flatMap(([name, { server }]) => (server.kind === "redis" ? name : []));
+    if (redis.length > 0)
+      assumptions.push(`in ${redis.join(", ")}, unordered replies are sorted, and a scan has one page`);
+    if (this.#drawingServers.size > 0 && seeds === undefined && replay === undefined)
+      assumptions.push(
+        `random values in ${[...this.#drawingServers].join(", ")} follow one fixed sequence; \`seeds\` tries others`,
+      );
+    if (this.#idle.size > 0)
+      assumptions.push(
+        `the timers of packages in ${[...this.#idle].join(", ")} stay idle after ${idleRounds} idle rounds`,
+      );
+    if (this.#hasFoldedPolls)
+      assumptions.push(
+        "a poll that repeats and changes only timestamps reacts to delays and faults like the first or the last one, and crashes that leave the same data are alike; `reduce: false` tries them all",
+      );
+    if (this.#hasSkippedPolls)
+      assumptions.push(
+        "long idle stretches were polled only about once a minute: the polls in between find nothing, and the code does not count them; `reduce: false` runs every poll",
+      );
+    if (this.#merged.size > 0)
+      assumptions.push(
+        `idle states of ${[...this.#merged].join(", ")} were merged (\`mergeIdle\`): an idle node's behaviour depends only on the data that its result can reach`,
+      );
+    if (this.#drawing.size > 0 && seeds === undefined && replay === undefined)
+      assumptions.push(
+        random
+          ? `Math.random returns only ${random.join(", ")}`
+          : `Math.random returns one fixed sequence in ${[...this.#drawing].join(", ")}; \`random: [0, 0.999]\` tries both extremes`,
+      );
+    if (this.#reordered.size > 0)
+      assumptions.push(
+        `orders of independent requests in ${[...this.#reordered].join(", ")} were merged: requests share only data that the inspector can read; \`reduce: false\` explores every order`,
+      );
+    if (modules?.packages.names.length)
+      assumptions.push(
+        `the nodes share one copy of ${shortList(modules.packages.names)}, in which no change of state was seen; \`reduce: false\` gives each its own`,
+      );
+    if (Number.isFinite(this.#cutDelay))
+      assumptions.push(
+        `a slow call ends within ${formatCount(this.#cutDelay)} ms while timers keep firing; with \`until\`, it may last until then`,
+      );
+    if (this.#spinning.size > 0)
+      assumptions.push(
+        `when ${[...this.#spinning].join(", ")} has yielded ${maxSpins} times in a row, only a late call is still pending`,
+      );
+    if (runtime.outerScopes.some(({ reachable }) => reachable.isPartial))
+      assumptions.push(
+        "the nodes reach too many functions to inspect; the rest keep no state, and no reference to a clock or a random function",
+      );
+    return assumptions;
+  }
+
+  warnings({ verdict, mode }: Pick<ExploreOutcome, "verdict" | "mode">): string[] {
+    const { faults, stalls } = this.#settings;
+    const warnings = Array.from(this.#suspectErrors, ([method, error]) => `${method} throws ${messageOf(error)}`);
+    const absence = verdict === "inconclusive" ? undefined : this.#absence();
+    if (absence) warnings.push(`${absence.reason}; ${absence.advice}`);
+    if (verdict !== "holds") return warnings;
+    const rejection = this.#rejection();
+    if (rejection) warnings.push(`${rejection.reason}; ${rejection.advice}`);
+    if (mode === "random" || mode === "replay") return warnings;
+    for (const [fault, why] of [
+      ["crash", "no node has work in progress"],
+      ["fail", "no node makes a call"],
+      ["late", "no timer runs while other work is pending"],
+      ["outage", "no node connects to a `postgres` or `redis` store"],
+      ["pause", "no node has work in progress"],
+    ] as const)
+      if (faults[fault] && !this.#made.has(fault)) warnings.push(`\`faults.${fault}\` had no effect, because ${why}`);
+    if (faults.late > 0 && !this.#made.has("late") && stalls.length === 0 && this.#hasReadClock)
+      warnings.push("the code reads the clock, which moves only to timers; `stalls: [1000]` lets it jump");
+    return warnings;
+  }
+}

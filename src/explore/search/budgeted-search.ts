@@ -1,0 +1,107 @@
+/**
+ * The exhaustive search, backed by random runs. A breadth-first search that cannot finish has seen only short runs, so part
+ * of its budget goes to long ones.
+ */
+import type { Pausable } from "../../base/row-search/index.ts";
+import type { CoveredBound } from "../outcome/outcome.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { CheckedSystem } from "../system/checked-system.ts";
+import type { Run } from "../trace/run.ts";
+import { type Counts, defaultMaxDepth, type Finding, type Search, type Violated } from "./findings.ts";
+import type { LongPolling } from "./long-polling.ts";
+import { RandomRuns } from "./random-runs.ts";
+
+/** The part of `maxTime` in which random runs take over. The search then goes on. */
+const timeShare = { from: 0.75, to: 0.95 };
+/** The number of random steps after a limit on states: for each explored state, and at most. */
+const stepBudget = { perState: 10, most: 50_000 };
+
+export class BudgetedSearch implements Search {
+  readonly #exhaustive: Search;
+  readonly #polling: LongPolling;
+  readonly #settings: Settings;
+  readonly #newSystem: (seed: number) => CheckedSystem;
+  readonly #seconds: () => number;
+  #runs: RandomRuns | undefined;
+  #active: Search;
+
+  /** `newSystem` creates a system without reductions, and `seconds` returns the time that has been used. */
+  constructor(
+    exhaustive: Search,
+    polling: LongPolling,
+    settings: Settings,
+    newSystem: (seed: number) => CheckedSystem,
+    seconds: () => number,
+  ) {
+    this.#exhaustive = exhaustive;
+    this.#active = exhaustive;
+    this.#polling = polling;
+    this.#settings = settings;
+    this.#newSystem = newSystem;
+    this.#seconds = seconds;
+  }
+
+  get counts(): Counts {
+    return this.#exhaustive.counts;
+  }
+
+  get covered(): CoveredBound | undefined {
+    return this.#exhaustive.covered;
+  }
+
+  get found(): Violated | undefined {
+    return this.#exhaustive.found ?? this.#runs?.found;
+  }
+
+  get refusal(): unknown {
+    return this.#exhaustive.refusal;
+  }
+
+  get priorityRuns(): number | undefined {
+    return this.#runs?.counts.runs;
+  }
+
+  *run(): Pausable<Finding | undefined> {
+    const { maxTime = Number.POSITIVE_INFINITY } = this.#settings;
+    const search = this.#exhaustive.run();
+    let next = search.next();
+    for (; !next.done; next = search.next()) {
+      yield* this.#polling.look(this.#exhaustive);
+      const isDue =
+        !this.#runs &&
+        Number.isFinite(maxTime) &&
+        !this.found &&
+        !this.refusal &&
+        this.#seconds() > timeShare.from * maxTime;
+      const found = isDue && (yield* this.#sample(Number.POSITIVE_INFINITY, timeShare.to * maxTime));
+      if (found) return found;
+      yield;
+    }
+    const finding = next.value;
+    if (finding) yield* this.#polling.look(this.#exhaustive, finding);
+    if (!finding || "failure" in finding || finding.cause !== "maxStates" || this.#runs) return finding;
+    return (
+      (yield* this.#sample(Math.min(stepBudget.perState * this.counts.states, stepBudget.most), maxTime)) ?? finding
+    );
+  }
+
+  current(): Pausable<Run | undefined> {
+    return this.#active.current();
+  }
+
+  *#sample(steps: number, endSeconds: number): Pausable<Violated | undefined> {
+    const { maxDepth = defaultMaxDepth, maxStates = maxDepth } = this.#settings;
+    const runs = new RandomRuns(this.#newSystem, {
+      ...this.#settings,
+      maxStates: steps,
+      maxDepth: Math.min(maxDepth, maxStates),
+    });
+    this.#runs = runs;
+    this.#active = runs;
+    const work = runs.runByPriority();
+    let next = work.next();
+    for (; !next.done && (runs.found || this.#seconds() < endSeconds); next = work.next()) yield;
+    this.#active = this.#exhaustive;
+    return next.done ? next.value : undefined;
+  }
+}

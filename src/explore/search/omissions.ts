@@ -1,0 +1,81 @@
+/**
+ * What a search leaves out although the code depends on it, such as a signal for which a node listens. Each kind becomes
+ * one line of the verdict's assumptions, however often the code touches it, with the first place and what to do.
+ */
+import { relative } from "node:path";
+import type { ServerOmission } from "../databases/index.ts";
+import type { Omission, SourceLine } from "../outcome/outcome.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { ServerSearch } from "../servers/index.ts";
+
+/** A place at which the code touches something that the search leaves out. */
+export interface OmissionSite {
+  readonly kind: ServerOmission | "signal" | "clockInStep" | "longOutage" | "downtime";
+  /** The store, or a description of the code, such as `node shop`. */
+  readonly owner: string;
+  /** The statement, the signal or the node. */
+  readonly subject: string;
+  readonly source?: SourceLine;
+}
+
+/** Returns the line of the verdict, or undefined if the settings cover that kind. `subject` is quoted and shortened. */
+type Wording = (owner: string, subject: string, settings: Settings) => string | undefined;
+
+const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
+  signal: (owner, subject) =>
+    `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
+  clockInStep: (_, subject) =>
+    `the clock never jumps within a step, although ${subject} reads it twice in one; if something can expire between the readings, read it only once`,
+  severalRows: (owner, subject) =>
+    `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
+  oldSnapshot: (owner, subject) =>
+    `in ${owner}, nothing committed between the snapshot and the first write of ${subject} or of a concurrent statement; \`postgres({ overlap: "rows" })\` pauses there`,
+  severalReads: (owner, subject) =>
+    `in ${owner}, commits between the reads within ${subject} and its functions were not explored; if those reads must agree, use one statement, a lock or REPEATABLE READ`,
+  repeatedConflict: (owner, subject) =>
+    `in ${owner}, ${subject} can get error 40001 sooner and more often than was explored, while a SERIALIZABLE commit is in progress; retry the transaction several times, with a wait`,
+  queryLocks: (owner, subject) =>
+    `in ${owner}, no request ran while ${subject} was taking its locks; check that it runs in a transaction, and locks rows in a fixed order`,
+  sessionLock: (owner, subject, { faults }) =>
+    faults.outage
+      ? undefined
+      : `${owner} never ends an idle session, which would release the lock of ${subject} under its holder; \`faults: { outage: 1 }\` tries that`,
+  longOutage: (owner, subject, { refusals }) =>
+    `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
+  tie: (owner, subject) =>
+    `${owner} does not try each order of the rows that tie in ${subject}; if it matters, add a unique column to ORDER BY`,
+  collation: (owner, subject) =>
+    `${owner} sorts text by its bytes in ${subject}; set the store's \`collation\` to that of production, such as "en_US.UTF-8"`,
+  statistics: (owner, subject) =>
+    `the statistics of ${owner} show no counts, ages or idle sessions to ${subject}; test the code that reacts to them separately`,
+  clientTime: (owner, subject) =>
+    `${subject} compares with the client's time, but clock skew with ${owner} and mixed request speeds were not explored; if the other value comes from now(), compare with now()`,
+  downtime: (_, subject, { refusals }) =>
+    `after a crash, ${subject} listens again before a client gives up; raise \`refusals\` from ${refusals} for slower restarts`,
+};
+
+const maxSubjectLength = 60;
+
+function subjectText({ subject, source }: Pick<OmissionSite, "subject" | "source">): string {
+  const text = subject.length > maxSubjectLength ? `${subject.slice(0, maxSubjectLength - 1)}…` : subject;
+  return `\`${text}\`${source ? ` at ${relative(".", source.file)}:${source.line}` : ""}`;
+}
+
+/** A hint for a failure whose cause may be the microseconds of a timestamp, which are easy to overlook in a trace. */
+export function clientTimeWarnings({ name, omissions, takesTime, hasCoarseClock }: ServerSearch): string[] {
+  const subject = omissions.get("clientTime");
+  if (subject === undefined || takesTime || hasCoarseClock) return [];
+  return [
+    `${subjectText({ subject })} gets a time without microseconds, which is before a now() of ${name} from the same millisecond; if that causes the failure, compare with now(), or keep the timestamp as text`,
+  ];
+}
+
+/** One omission for each kind among `sites`, in a fixed order. A line of the user's is preferred to one of a package. */
+export function omissionsOf(sites: readonly OmissionSite[], settings: Settings): Omission[] {
+  return Object.entries(wordings).flatMap(([kind, wording]) => {
+    const all = sites.filter((site) => site.kind === kind);
+    const site = all.find(({ source }) => !source?.file.includes("node_modules")) ?? all[0];
+    const message = site && wording(site.owner, subjectText(site), settings);
+    return message ? { kind, subject: site.subject, ...(site.source && { source: site.source }), message } : [];
+  });
+}

@@ -1,0 +1,56 @@
+/** Takes the steps of a saved failure again. */
+import type { Pausable } from "../../base/row-search/index.ts";
+import type { CheckedSystem } from "../system/checked-system.ts";
+import { Run } from "../trace/run.ts";
+import { Counts, type Finding, type Search } from "./findings.ts";
+
+/** After the saved steps, a run continues without faults for at most this many, so that `atEnd` is checked too. */
+const maxFurtherSteps = 1000;
+
+export class Replay implements Search {
+  readonly counts = new Counts();
+  readonly #run: Run;
+  readonly #labels: readonly string[];
+  readonly #isFirstFormat: boolean;
+
+  constructor(checked: CheckedSystem, labels: readonly string[], isFirstFormat = false) {
+    this.#isFirstFormat = isFirstFormat;
+    this.#run = new Run(checked);
+    this.#labels = labels;
+  }
+
+  *run(): Pausable<Finding | undefined> {
+    const { counts } = this;
+    const run = this.#run;
+    for (let at = 0; ; at++) {
+      Object.assign(counts, { states: at + 1, transitions: at, depth: at });
+      const failure = run.examine();
+      if (failure) return { failure, run };
+      counts.addProgress(run.checked);
+      const label = this.#labels[at];
+      if (label !== undefined) {
+        if (!run.takeLabelled(this.#isFirstFormat ? run.upgradeLabel(label) : label)) return this.#stale(at, label);
+      } else if (run.regularCount > 0 && at < this.#labels.length + maxFurtherSteps) run.take(run.moves[0]!);
+      else return undefined;
+      yield;
+    }
+  }
+
+  *current(): Pausable<Run> {
+    yield;
+    return this.#run;
+  }
+
+  #stale(at: number, label: string): Finding {
+    const possible = this.#run.moves.map((move) => `"${this.#run.labelOf(move)}"`);
+    const instead =
+      possible.length === 0
+        ? "the run has ended"
+        : `possible are ${possible.slice(0, 6).join(", ")}${possible.length > 6 ? ", …" : ""}`;
+    return {
+      cause: "staleReplay",
+      reason: `the saved failure no longer fits the code or the options: step ${at + 1}, "${label}", cannot be taken; ${instead}`,
+      advice: "run the search without `replay`, and delete the saved failure if it passes",
+    };
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Watches the state that nodes share because they did not get it from `load`, such as the variables of a test file. It
+ * survives crashes and schedules, so a verdict means nothing if the nodes both write and read it.
+ */
+
+import type { GlobalKey } from "../../instrumentation/interception/index.ts";
+import type { Change, OuterScope, Runtime } from "../runtime/index.ts";
+import { ChangedVariables } from "./changed-variables.ts";
+
+export interface SharedVariables {
+  /** The user's variables that have changed, and those of them that are read too. */
+  readonly written: readonly string[];
+  readonly read: readonly string[];
+  /** Like `written`, with the variables in which no use is visible, such as an export behind `module[key]`. */
+  readonly changed: readonly string[];
+  /** The collections to which a function has been added that background work may call. */
+  readonly callbackLists: readonly string[];
+  /** The variables that lead to state in which no change can be seen. */
+  readonly opaque: readonly string[];
+  /** The packages whose own state has changed. */
+  readonly packages: readonly string[];
+}
+
+export const sharedWithCheck = (check: string, variable: string): string =>
+  `\`${check}\` and a node share the variable \`${variable}\`, which has changed. The search runs the nodes many times, so it cannot show that variable to \`${check}\`. Keep it in a store, or return it from the node, and read it from the argument of the condition`;
+
+export class SharedState {
+  /** The global variables of which nodes have their own copies. A condition cannot see those copies. */
+  readonly nodeGlobals = new Set<GlobalKey>();
+  readonly #runtime: Runtime;
+  /** For each scope: the code whose reads count, and the changes that have been seen, by name. */
+  readonly #watched = new Map<
+    OuterScope,
+    { readonly roots: readonly unknown[]; readonly changes: Map<string, Change[]> }
+  >();
+
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
+  }
+
+  watch(scope: OuterScope, roots: readonly unknown[]): void {
+    const known = this.#watched.get(scope);
+    this.#watched.set(scope, { roots: [...(known?.roots ?? []), ...roots], changes: known?.changes ?? new Map() });
+  }
+
+  /** Looks for changes. A sample is cheap enough to take after every step. */
+  look(how: "sample" | "find" | "inherited"): void {
+    for (const [scope, { changes }] of this.#watched) {
+      const found = [...scope.changes[how]()];
+      for (const { name } of found) changes.set(name, []);
+      for (const change of found) changes.get(change.name)!.push(change);
+    }
+  }
+
+  /** Lets later searches in this process find the same changes. */
+  remember(): void {
+    for (const { changes } of this.#watched.keys()) changes.remember();
+  }
+
+  /** The changes that have been seen, as far as they concern the watched code, or else `reader`. */
+  variables(reader?: object): SharedVariables {
+    const all = [...this.#watched].map(([{ reachable }, { roots, changes }]) => {
+      const found = [...changes.values()].flat();
+      for (const key of reader ? this.nodeGlobals : [])
+        found.push({ name: String(key), references: reachable.referencesToGlobal(key), assignments: undefined });
+      const readers = reader ? [reader] : [...roots, ...reachable.realms];
+      return new ChangedVariables(this.#runtime.inspector!, reachable, readers, found);
+    });
+    const union = (key: keyof ChangedVariables) => [...new Set(all.flatMap((one) => [...one[key]]))];
+    return {
+      written: union("written"),
+      read: [...union("read"), ...(reader ? [] : union("unwatched"))],
+      changed: union("changed"),
+      callbackLists: union("callbackLists"),
+      opaque: reader ? [] : union("opaque"),
+      packages: union("packages"),
+    };
+  }
+}

@@ -1,0 +1,117 @@
+/** A system together with what is checked of it. The exhaustive search, random runs and replays all step through this. */
+
+import type { ModelFollower } from "../model/follower.ts";
+import type { Observation } from "../model/projections.ts";
+import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
+import { describeArguments, errorSite } from "../runtime/index.ts";
+import { Condition } from "../scenario/conditions.ts";
+import type { ConditionName, Settings } from "../scenario/options.ts";
+import type { SearchPlan } from "../scenario/search-plan.ts";
+import { awaitedStatement } from "../servers/index.ts";
+import { UnexplorableError } from "../stores/index.ts";
+import type { Progress } from "./enabled-moves.ts";
+import type { NodeMove } from "./node-column.ts";
+import { Observer } from "./observer.ts";
+import { columns, type Row } from "./rows.ts";
+import { System, type SystemOptions } from "./system.ts";
+
+export class CheckedSystem {
+  readonly system: System;
+  readonly seed: number;
+  readonly plan: SearchPlan;
+  /** What the searches have seen of idle polls, and what they have left out (see `idle-rounds.ts`). */
+  readonly polling = { mostIdleRounds: 0, hasFolded: false, hasSkipped: false, hasSkippedUserPolls: false };
+  /** The first failure of `atEnd` in a row that `until` has cut. */
+  unfinished: Failure | undefined;
+  readonly observers: readonly Observer<unknown>[];
+  /** The progress of the row that `examine` saw last. */
+  progress: Progress = "running";
+  readonly #always: Observer<Failure | null> | undefined;
+  readonly #atEnd: Observer<Failure | null> | undefined;
+  readonly #atUntil: Observer<Failure | null> | undefined;
+  readonly #until: number;
+  readonly #projection: Observer<Observation> | undefined;
+  readonly #follower: ModelFollower | undefined;
+
+  constructor(settings: Settings, options: SystemOptions, follower: ModelFollower | undefined) {
+    const system = new System(settings, options);
+    const check = (kind: ConditionName) => {
+      const fn = settings[kind];
+      const condition = fn && new Condition(kind, fn, settings.strict, options.plan);
+      return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
+    };
+    this.system = system;
+    this.seed = options.seed;
+    this.plan = options.plan;
+    this.#always = check("always");
+    this.#atEnd = check("atEnd");
+    this.#atUntil = check("atUntil");
+    this.#until = settings.until;
+    this.#follower = follower;
+    this.#projection =
+      follower &&
+      new Observer("as", settings.as!, system, options, (settled) => {
+        if (settled.ok) return follower.observationOf(settled.value);
+        throw new UnexplorableError(`\`as\` throws ${messageOf(settled.error)}`, errorSite(settled.error));
+      });
+    this.observers = [this.#always, this.#atEnd, this.#atUntil, this.#projection].filter(
+      (observer) => observer !== undefined,
+    );
+  }
+
+  initialRow(): Row {
+    const row = this.system.newRow();
+    if (this.#projection) this.#follow(row);
+    return row;
+  }
+
+  /** Checks a row, and lists its moves unless it has a violation. */
+  examine(row: Row): Failure | undefined {
+    const { system } = this;
+    if (row[columns.violation] !== 0) return system.failureOf(row);
+    const failure = this.#always?.of(row);
+    if (failure) return failure;
+    this.progress = system.enabled.list(row);
+    if (this.progress === "running") return undefined;
+    if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
+    const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;
+    // Nothing happens between this row and `until`, except that keys expire.
+    return atEnd ?? this.#atUntil?.of(system.clock.rowAt(row, this.#until)) ?? system.stages?.judge(row);
+  }
+
+  /** Like `System.apply`, and the model follows the step. */
+  apply(row: Row, move: NodeMove, branch: number, target: Row): number {
+    const branches = this.system.apply(row, move, branch, target);
+    if (this.#projection && target[columns.violation] === 0) this.#follow(target);
+    return branches;
+  }
+
+  #follow(row: Row): void {
+    const next = this.#follower!.after(row[columns.model]!, this.#projection!.of(row));
+    if (typeof next === "number") row[columns.model] = next;
+    else row[columns.violation] = this.system.violations.idOf(next);
+  }
+
+  #deadlockIn(row: Row): Failure | undefined {
+    const { system } = this;
+    const nodes = system.stages?.startedIn(row) ?? system.nodes;
+    const waiting = nodes.filter((node) => system.valueOf(row, node).state.status !== "returned");
+    if (waiting.length === 0) return undefined;
+    const lines = waiting.map((node) => {
+      const { calls, timers } = system.valueOf(row, node).state;
+      if (calls.length === 0 && timers.some(({ site }) => !site.isInPackage))
+        return `${node.name} waits for a promise, but all of its timers are unref'ed, so Node would exit`;
+      const statements = calls.flatMap((call) => {
+        const at = system.names.indexOf(call.target);
+        return call.connection ? awaitedStatement(system.servers[at]!, row[columns.actors + at]!, call) : [];
+      });
+      if (statements.length > 0) return `${node.name} waits for ${statements.join(", and for ")}`;
+      const awaited = calls.map(({ target, method, args }) => `${target}.${method}(${describeArguments(args, 60)})`);
+      return calls.length > 0
+        ? `${node.name} waits for the answer to ${awaited.join(", ")}`
+        : `${node.name} waits for a promise that nothing can settle: it has no call in flight and no timer`;
+    });
+    const site = waiting.flatMap((node) => system.valueOf(row, node).state.calls)[0]?.site;
+    return { kind: "deadlock", node: waiting[0]!.name, message: lines.join("\n"), ...sourceOf(site) };
+  }
+}

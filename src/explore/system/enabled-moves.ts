@@ -1,0 +1,185 @@
+/** Decides which moves a row enables: the pending work, the passing of time, and the faults that have budget left. */
+
+import { httpMethodOf } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { Clock } from "./clock.ts";
+import { emptyLoop } from "./event-loop.ts";
+import type { HttpFailures } from "./http-failures.ts";
+import { Move } from "./moves.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import type { Outages } from "./outages.ts";
+import type { Pauses } from "./pauses.ts";
+import { columns, type Row } from "./rows.ts";
+import type { ServerScheduling } from "./server-scheduling.ts";
+
+/** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
+export type Progress = "running" | "end" | "cut";
+
+/** The parts of a `System` that have moves. */
+export interface SystemParts {
+  readonly nodes: readonly NodeColumn[];
+  readonly clock: Clock;
+  readonly outages: Outages;
+  readonly pauses: Pauses;
+  readonly http: HttpFailures;
+  readonly scheduling: ServerScheduling | undefined;
+  valueOf(row: Row, node: NodeColumn): ColumnValue;
+  nodeAt(index: number): NodeColumn | undefined;
+}
+
+export class EnabledMoves {
+  /** The moves that `list` found last: `moveCount` of them, of which the first `regularCount` are not faults. */
+  readonly moves: NodeMove[] = [];
+  moveCount = 0;
+  regularCount = 0;
+  readonly #system: SystemParts;
+  readonly #settings: Settings;
+  readonly #stalls: readonly NodeMove[];
+
+  constructor(system: SystemParts, settings: Settings) {
+    this.#system = system;
+    this.#settings = settings;
+    this.#stalls = settings.stalls.map((ms) => new Move<NodeColumn>("stall", undefined, undefined, ms));
+  }
+
+  /** Fills `moves`. Only `nodes` may move. */
+  list(row: Row, nodes = this.#system.nodes): Progress {
+    const { pauses } = this.#system;
+    const hasPause = row[columns.paused] !== 0;
+    const { faults } = this.#settings;
+    const now = this.#system.clock.timeOf(row);
+    let due = this.#serverDue(row);
+    let promptDue = Number.POSITIVE_INFINITY;
+    let promptCount = 0;
+    this.moveCount = 0;
+    for (let at = 0; at < nodes.length; at++) {
+      const value = this.#system.valueOf(row, nodes[at]!);
+      const { regular, timer, immediate, mayBeHeld } = nodes[at]!.movesOf(value);
+      this.#enable(mayBeHeld ? regular.filter((move) => this.#isDeliverable(row, move)) : regular);
+      if (value.loop === emptyLoop || (hasPause && pauses.startOf(row, nodes[at]!.index) !== undefined)) continue;
+      if (value.timerAt <= now) this.#enable(timer);
+      if (value.loop.resumesAt <= now) this.#enable(immediate);
+      due = Math.min(due, value.due);
+      if (value.timerAt > Number.NEGATIVE_INFINITY) continue;
+      promptCount++;
+      promptDue = Math.min(promptDue, value.loop.timers[0]!.due);
+    }
+    if (hasPause) {
+      this.#removeHeld(row, 0);
+      due = this.dueInPause(row);
+    }
+    if (this.#system.scheduling && this.#keepOnlyInvisibleClose(row)) return "running";
+    if (this.#system.scheduling?.isTakingTime(row, now) && this.#system.clock.mayElapse(row)) {
+      [this.moves[0], this.moveCount, this.regularCount] = [this.#system.clock.elapse, 1, 1];
+      return "running";
+    }
+    const isBusy = this.moveCount > 0;
+    const hasWork = this.moveCount > promptCount;
+    const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
+    const progress = isBusy || hasPause ? "running" : this.#wait(row, due);
+    if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
+    if (hasPause) this.#enable(pauses.resumesIn(row, now));
+    this.regularCount = this.moveCount;
+    if (now > this.#settings.faultsUntil) return progress;
+    const mayFail = row[columns.fail]! < faults.fail;
+    const mayCrash = row[columns.crash]! < faults.crash;
+    for (let at = 0; mayFail && at < nodes.length; at++)
+      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
+    if (isBusy && faults.late > 0) {
+      const expiry = this.#system.scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
+      const latest = Math.min(this.#settings.until, this.#settings.faultsUntil);
+      const mayExpire = expiry < due && expiry <= promptDue && expiry <= latest;
+      this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayExpire && hasWork);
+    }
+    for (let at = 0; mayCrash && at < nodes.length; at++)
+      this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
+    if (row[columns.outage]! < (faults.outage ?? 0)) this.#enable(this.#system.outages.movesIn(row));
+    if (row[columns.pause]! < (faults.pause ?? 0))
+      this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
+    if (hasPause) this.#removeHeld(row, this.regularCount);
+    return progress;
+  }
+
+  /** The next time at which something happens while a node is paused. The pause may end at each such time. */
+  dueInPause(row: Row): number {
+    const { clock, pauses, scheduling } = this.#system;
+    const now = clock.timeOf(row);
+    const expiry = scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
+    return Math.min(pauses.dueAfter(row, now), this.#serverDue(row), expiry);
+  }
+
+  /** Removes the moves from this index on that wait for a paused node. */
+  #removeHeld(row: Row, start: number): void {
+    const free = this.moves.slice(start, this.moveCount).filter((move) => !this.#system.pauses.isHeld(row, move));
+    this.moveCount = start;
+    this.#enable(free);
+  }
+
+  #enable(moves: readonly NodeMove[]): void {
+    for (let at = 0; at < moves.length; at++) this.moves[this.moveCount++] = moves[at]!;
+  }
+
+  #keepOnlyInvisibleClose(row: Row): boolean {
+    const close = this.moves
+      .slice(0, this.moveCount)
+      .find((move) => this.#system.scheduling!.isInvisibleClose(row, move));
+    if (close) [this.moves[0], this.moveCount, this.regularCount] = [close, 1, 1];
+    return close !== undefined;
+  }
+
+  #serverDue(row: Row): number {
+    return this.#system.scheduling?.dueAfter(row, this.#system.clock.timeOf(row)) ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** With nothing else to do, time moves to the next timer. */
+  #wait(row: Row, due: number): Progress {
+    if (due === Number.POSITIVE_INFINITY) return "end";
+    if (
+      !Number.isFinite(this.#serverDue(row)) &&
+      (!this.#isKeptAlive(row) || this.#system.scheduling?.hasOnlyIdleTimers(row))
+    )
+      return "end";
+    return due > this.#settings.until ? "cut" : "running";
+  }
+
+  #enableLateness(row: Row, mayAdvance: boolean, mayExpire: boolean): void {
+    const { clock } = this.#system;
+    const { until, faults } = this.#settings;
+    const hasBudget = row[columns.late]! < faults.late;
+    // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
+    const isDelayed = ({ kind, call, owner }: NodeMove) =>
+      !owner || kind === "timer" || (call ?? this.#system.valueOf(row, owner)).delay > 0;
+    const isFree =
+      (mayAdvance || mayExpire) && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row);
+    if (!isFree && !hasBudget) return;
+    if (mayAdvance) this.#enable([isFree ? clock.furtherAdvance : clock.lateAdvance]);
+    if (mayExpire) this.#enable([isFree ? clock.furtherExpiry : clock.lateExpiry]);
+    if (hasBudget)
+      this.#enable(this.#stalls.filter(({ argument }) => this.#system.clock.timeOf(row) + argument <= until));
+  }
+
+  /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */
+  #isDeliverable(row: Row, move: NodeMove): boolean {
+    const { kind, call } = move;
+    if (kind === "refuse") return this.#system.outages.mayRefuse(row, move, this.#system.clock.timeOf(row));
+    if (move.ending?.refusalLimit !== undefined) {
+      const { refused } = this.#system.valueOf(row, this.#system.nodeAt(call!.target)!);
+      return this.#system.http.mayRefuse(move.ending.refusalLimit, move.owner!.index, call!.target, refused);
+    }
+    if (kind !== "arrive") return true;
+    if (call!.request.connection) return this.#system.scheduling!.accepts(row, move, this.#system.clock.timeOf(row));
+    const node = this.#system.nodeAt(call!.target);
+    if (!node) return true;
+    const { state, loop } = this.#system.valueOf(row, node);
+    const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
+    return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
+  }
+
+  /** The `unref`ed timers of a service fire only while some node has work left. */
+  #isKeptAlive(row: Row): boolean {
+    return this.#system.nodes.some((node) => {
+      const { calls, timers } = this.#system.valueOf(row, node).state;
+      return calls.length > 0 || timers.some(({ hasRef }) => hasRef);
+    });
+  }
+}

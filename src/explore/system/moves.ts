@@ -1,0 +1,113 @@
+/** The choices of the search, and what it remembers about where they lead. */
+
+import type { Failure } from "../outcome/violations.ts";
+import type { NodeEffect } from "../runtime/index.ts";
+import type { Ending } from "./http-failures.ts";
+import type { PendingCall, PendingCalls } from "./pending-calls.ts";
+
+export type MoveKind =
+  | "start"
+  | "arrive"
+  | "answer"
+  | "fail"
+  | "lose"
+  | "timer"
+  | "immediate"
+  | "task"
+  | "crash"
+  | "outage"
+  | "connect"
+  | "refuse"
+  | "disconnect"
+  | "advance"
+  | "expire"
+  | "elapse"
+  | "stall"
+  | "freeze"
+  | "resume"
+  | "skip";
+
+/** Postpones a timer that is due at the time `due`. `node` is an index among the stores and nodes. */
+export interface TimerShift {
+  readonly node: number;
+  readonly timer: number;
+  readonly due: number;
+  readonly by: number;
+}
+
+/** The complete effect of a move that changes only its owner's column and its key column. */
+export interface Shortcut {
+  readonly ownerColumn: number;
+  readonly ownerValue: number;
+  readonly keyValue: number;
+  /** The id of the time at which it holds, or -1 for any. */
+  readonly time: number;
+}
+
+/** A choice of the search. */
+export class Move<Owner> {
+  readonly kind: MoveKind;
+  /** The node whose column enables it: for a call, the caller. Absent if time passes, and for an outage, a pause or a skip. */
+  readonly owner: Owner | undefined;
+  readonly call: PendingCall | undefined;
+  /**
+   * The length of a stall, the index of the store that has an outage or of the node that pauses, or the node's number for a
+   * timer, an immediate, a task or an ended connection.
+   */
+  readonly argument: number;
+  /** The error that a move of the kind `answer` or `fail` gives to an HTTP request. */
+  readonly ending: Ending | undefined;
+  /** The timers that a move of the kind `skip` postpones. */
+  shifts: readonly TimerShift[] | undefined = undefined;
+  /** The owner's value after a move in which the owner does not run, by the id of the answer or else under -1. */
+  next: Map<number, number> | undefined = undefined;
+  /** The owner's steps, if it runs. */
+  steps: StepCache | undefined = undefined;
+  /** The one column besides the owner's and the time that the move reads, and its effect for each value of that column. */
+  keyColumn = 0;
+  shortcuts: Map<number, Shortcut> | undefined = undefined;
+
+  constructor(kind: MoveKind, owner?: Owner, call?: PendingCall, argument = 0, ending?: Ending) {
+    this.kind = kind;
+    this.owner = owner;
+    this.call = call;
+    this.argument = argument;
+    this.ending = ending;
+  }
+}
+
+export const skipMove = <Owner>(shifts: readonly TimerShift[]): Move<Owner> =>
+  Object.assign(new Move<Owner>("skip"), { shifts });
+
+/** A change that a node's step or crash makes to the calls that others have made to it. */
+export interface CallerEdit {
+  readonly id: number;
+  apply(calls: PendingCalls): PendingCalls;
+}
+
+/** One outcome of giving a node an input. */
+export interface NodeStep {
+  /** The node's next value. */
+  readonly value: number;
+  readonly edits: readonly CallerEdit[];
+  readonly effects: readonly NodeEffect[];
+  readonly failure: Failure | undefined;
+  readonly dependsOnTime: boolean;
+  /** The results of `Math.random` that the search chose. */
+  readonly random: readonly number[];
+}
+
+/** The outcomes of one input in one value. They are kept by time only if they depend on it. */
+export class StepCache {
+  #always: readonly NodeStep[] | undefined;
+  #byTime: Map<number, readonly NodeStep[]> | undefined;
+
+  get(now: number): readonly NodeStep[] | undefined {
+    return this.#always ?? this.#byTime?.get(now);
+  }
+
+  set(now: number | undefined, steps: readonly NodeStep[]): void {
+    if (now === undefined) this.#always = steps;
+    else this.#byTime = (this.#byTime ?? new Map()).set(now, steps);
+  }
+}

@@ -1,0 +1,24 @@
+/**
+ * A state of the search is a row of integers:
+ *
+ *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model |
+ *       one column per store | one column per node ]
+ */
+import { faultNames } from "../scenario/options.ts";
+
+export type Row = Int32Array;
+
+export const columns = {
+  time: 0,
+  crash: 1,
+  fail: 2,
+  late: 3,
+  outage: 4,
+  pause: 5,
+  paused: 6,
+  violation: 7,
+  model: 8,
+  actors: 9,
+} as const;
+
+export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);

@@ -1,0 +1,70 @@
+/** How servers affect the moves of a row: which calls can arrive, when a wait times out, and when a run is over. */
+
+import { abandoned } from "../runtime/index.ts";
+import { isClose, type ServerTable } from "../servers/index.ts";
+import { IdleTimers } from "./idle-timers.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import { followsRequest } from "./pending-calls.ts";
+import { columns, type Row } from "./rows.ts";
+
+const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
+
+export class ServerScheduling {
+  readonly idleTimers: IdleTimers;
+  readonly #servers: readonly (ServerTable | undefined)[];
+  readonly #nodes: readonly NodeColumn[];
+
+  /** `servers` has an item for each store. */
+  constructor(servers: readonly (ServerTable | undefined)[], nodes: readonly NodeColumn[], until: number) {
+    this.idleTimers = new IdleTimers(until);
+    this.#servers = servers;
+    this.#nodes = nodes;
+  }
+
+  /** The move must be the arrival of a call at a server. */
+  accepts(row: Row, { call, owner }: NodeMove, now: number): boolean {
+    const { target, request } = call!;
+    const isBehind = followsRequest(valueIn(row, owner!).calls, call!);
+    return this.#servers[target]!.accepts(row[columns.actors + target]!, request, isBehind, now);
+  }
+
+  /** If nothing can notice that a connection ends, the order of that step does not matter, and it is taken at once. */
+  isInvisibleClose(row: Row, { call, owner }: NodeMove): boolean {
+    if (call?.call !== abandoned || !call.request.connection || !isClose(call.request)) return false;
+    const session = this.#servers[call.target]!.sessionOf(row[columns.actors + call.target]!, call.request.connection);
+    return session?.closing !== "visible" && !followsRequest(valueIn(row, owner!).calls, call);
+  }
+
+  /** Whether a request that takes time has ended in this millisecond. */
+  isTakingTime(row: Row, now: number): boolean {
+    return this.#servers.some((server, at) => server?.stampTimeIn(row[columns.actors + at]!) === now);
+  }
+
+  /** The next time at which a blocked request times out. */
+  dueAfter(row: Row, now: number): number {
+    return this.#servers.reduce(
+      (due, server, at) => Math.min(due, server?.dueAfter(row[columns.actors + at]!, now) ?? due),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** The next time at which a key expires. */
+  expiryAfter(row: Row, now: number): number {
+    return this.#servers.reduce(
+      (first, server, at) => Math.min(first, server?.expiryAfter(row[columns.actors + at]!, now) ?? first),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** Whether time would only let pools close connections for which no request waits. */
+  hasOnlyIdleTimers(row: Row): boolean {
+    if (this.#nodes.some((node) => this.idleTimers.isKnownToPoll(node, valueIn(row, node)))) return false;
+    const isBlocked = this.#servers.some((server, at) =>
+      server?.stateOf(row[columns.actors + at]!).sessions.some(({ waitsFor }) => waitsFor.length > 0),
+    );
+    return this.#nodes.every((node) => {
+      const outlook = this.idleTimers.outlookOf(node, valueIn(row, node));
+      return outlook === "nothing" || (outlook === "closes" && !isBlocked);
+    });
+  }
+}

@@ -1,0 +1,150 @@
+/** Lets the nodes of a system start in the stages of a `Staging`, confines its faults, and has its ends judged. */
+import { cached } from "../../base/source/index.ts";
+import type { Violation } from "../outcome/outcome.ts";
+import type { Runtime } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { Staging } from "../scenario/staging.ts";
+import type { ServerTable } from "../servers/index.ts";
+import { EnabledMoves, type Progress, type SystemParts } from "./enabled-moves.ts";
+import { LeftExpiries } from "./left-expiries.ts";
+import type { NodeColumn, NodeMove } from "./node-column.ts";
+import { columns, faultsIn, type Row } from "./rows.ts";
+import { isPackageTimer } from "./timer-keys.ts";
+
+interface StagedSystem extends SystemParts {
+  readonly names: readonly string[];
+  readonly servers: readonly (ServerTable | undefined)[];
+  newRow(): Row;
+  timeOf(row: Row): number;
+  viewOf(row: Row, index: number): unknown;
+  viewIdOf(row: Row, index: number): number;
+}
+
+const hasFaults = (row: Row): boolean => faultsIn(row) > 0;
+
+export class Stages extends EnabledMoves {
+  readonly #system: StagedSystem;
+  readonly #staging: Staging;
+  readonly #runtime: Runtime;
+  /** Includes the last node, as a stage of its own. */
+  readonly #stages: readonly (readonly NodeColumn[])[];
+  readonly #operations: readonly NodeColumn[];
+  readonly #last: NodeColumn | undefined;
+  /** For each node that does not start at once, the nodes that may start with it. */
+  readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
+  readonly #verdicts = new Map<string, Violation | null>();
+  readonly #leftExpiries: LeftExpiries;
+  /** The last row before the first operation. */
+  #prepared: Row;
+
+  constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
+    super(system, settings);
+    const nodesOf = (names: readonly string[]) => system.nodes.filter(({ name }) => names.includes(name));
+    this.#system = system;
+    this.#staging = staging;
+    this.#runtime = runtime;
+    this.#prepared = system.newRow();
+    this.#leftExpiries = new LeftExpiries(system.servers);
+    this.#last = system.nodes.find(({ name }) => name === staging.last);
+    this.#stages = [...staging.stages.map(nodesOf), ...(this.#last ? [[this.#last]] : [])];
+    this.#operations = nodesOf(staging.operations);
+    for (const stage of this.#stages) for (const node of stage) this.#peers.set(node, stage);
+    for (const node of nodesOf(staging.absent)) this.#peers.set(node, []);
+  }
+
+  /** The nodes whose stage has begun, and those that have none. */
+  startedIn(row: Row): readonly NodeColumn[] {
+    return this.#system.nodes.filter(
+      (node) => this.#peers.get(node)?.some((peer) => this.#hasStarted(row, peer)) ?? true,
+    );
+  }
+
+  override list(row: Row): Progress {
+    if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
+      this.#leftExpiries.record(row);
+    const started = this.startedIn(row);
+    const progress = super.list(row, started);
+    const regular = this.moves.slice(0, this.regularCount);
+    const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
+    const isQuiet =
+      next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
+    // All searches of a case must reach the same state before their first operation.
+    const isPreparing = !this.#operations.some((node) => this.#hasStarted(row, node));
+    if (isQuiet && row[columns.paused] === 0 && next.some((node) => !started.includes(node))) {
+      if (isPreparing && next.some((node) => this.#operations.includes(node))) this.#prepared = row.slice();
+      this.#replace(
+        next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
+        [],
+      );
+      return "running";
+    }
+    const faults = this.moves.slice(this.regularCount, this.moveCount);
+    const own = regular.filter(
+      ({ kind, owner, argument }) => kind !== "timer" || !isPackageTimer(this.#system.valueOf(row, owner!), argument),
+    );
+    const defersTimers = this.#staging.isSerial && !hasFaults(row) && own.some(({ owner }) => owner);
+    if (isPreparing) this.#replace(regular.slice(0, 1), []);
+    else
+      this.#replace(
+        defersTimers ? own : regular,
+        faults.filter((move) => this.#allows(row, move)),
+      );
+    return progress;
+  }
+
+  /** The violation of a row in which the run is over. */
+  judge(row: Row): Violation | undefined {
+    const system = this.#system;
+    const time = system.timeOf(row);
+    const views = system.names.flatMap((_, index) => {
+      const node = system.nodeAt(index);
+      return !node || node === this.#last || this.#operations.includes(node) ? system.viewIdOf(row, index) : [];
+    });
+    const indexOf = (name: string) => system.names.indexOf(name);
+    const idOf = (store: string) => row[columns.actors + indexOf(store)]!;
+    const expiriesOf = (store: string) => {
+      const server = system.servers[indexOf(store)];
+      const entries = server?.search.entries(server.stateOf(idOf(store)), 0) ?? [];
+      return new Map(entries.flatMap(({ name, expiresAt }) => (expiresAt === undefined ? [] : [[name, expiresAt]])));
+    };
+    const judge = () =>
+      this.#staging.judge({
+        runtime: this.#runtime,
+        time,
+        hasFaults: hasFaults(row),
+        serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
+        valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
+        initialValueOf: (store) => system.viewOf(this.#prepared, indexOf(store)),
+        expiriesOf,
+      }) ?? null;
+    return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;
+  }
+
+  #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {
+    this.moves.splice(0, this.moves.length, ...regular, ...faults);
+    this.regularCount = regular.length;
+    this.moveCount = this.moves.length;
+  }
+
+  #hasStarted(row: Row, node: NodeColumn): boolean {
+    const { state, incarnation } = this.#system.valueOf(row, node);
+    return state.status !== "new" || incarnation > 0;
+  }
+
+  #hasReturned(row: Row, node: NodeColumn): boolean {
+    return this.#system.valueOf(row, node).state.status === "returned";
+  }
+
+  #allows(row: Row, { kind, owner, call }: NodeMove): boolean {
+    const isOperation = owner !== undefined && this.#operations.includes(owner);
+    const isAuxiliary = (node: NodeColumn | undefined) => node && this.#peers.has(node);
+    const target = call && this.#system.nodeAt(call.target);
+    if ((isAuxiliary(owner) && !isOperation) || isAuxiliary(target)) return false;
+    if (this.#last && this.#hasStarted(row, this.#last)) return false;
+    if (!this.#staging.isRetry) return true;
+    if (hasFaults(row) || this.#operations.every((node) => this.#hasReturned(row, node))) return false;
+    if (kind === "fail") return isOperation && target !== undefined;
+    // The crash of a client that only waits for other nodes is like a lost answer.
+    return !isOperation || this.#system.valueOf(row, owner).calls.some((one) => !this.#system.nodeAt(one.target));
+  }
+}

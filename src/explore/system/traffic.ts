@@ -1,0 +1,80 @@
+/** Records what the requests of a search have reached, to notice a scenario that tests nothing. */
+import { cached } from "../../base/source/index.ts";
+import { abandoned, decode, httpMethod, type NodeEffect, type NodeState } from "../runtime/index.ts";
+import { isConnect } from "../servers/index.ts";
+import type { Answer } from "../stores/index.ts";
+import type { Move } from "./moves.ts";
+
+const workKeyOf = (work: { readonly call: number } | { readonly timer: number }): string =>
+  "call" in work ? `call ${work.call}` : `timer ${work.timer}`;
+
+export class Traffic {
+  /** For each store that has been sent a call, the nodes that have sent one. */
+  readonly storeUsers = new Map<string, Set<string>>();
+  /** Whether an HTTP request to a node has ended with an error instead of a response. */
+  hasFailedRequest = false;
+  readonly #responses = new Set<Answer>();
+  readonly #stores: ReadonlySet<string>;
+  /** For each state, the pending calls and timers that follow from the arrival of a request. */
+  readonly #requestWork = new WeakMap<NodeState, readonly string[]>();
+  #hasRequestCalledStore = false;
+  /** For each other call of a store, whether a request was open every time. */
+  readonly #backgroundCalls = new Map<string, boolean>();
+
+  constructor(stores: Iterable<string>) {
+    this.#stores = new Set(stores);
+  }
+
+  /** The statuses of the HTTP responses that nodes have received from nodes that listen. */
+  get statuses(): readonly number[] {
+    return [...this.#responses].flatMap(({ value }) => (decode(value) as { status?: number }).status ?? []);
+  }
+
+  /**
+   * Whether a node has called a store for a request. Background work counts only for a call that it never makes without
+   * an open request: a timer that writes a batch for the waiting requests counts, and a query at start-up does not.
+   */
+  get hasRequestReachedStore(): boolean {
+    return this.#hasRequestCalledStore || [...this.#backgroundCalls.values()].includes(true);
+  }
+
+  /** Call it for each distinct step of a node, with the node's states before and after that step. */
+  add(node: string, state: NodeState, move: Move<unknown>, effects: readonly NodeEffect[], next: NodeState): void {
+    const { kind, call } = move;
+    if (kind === "answer" && call!.request.method === httpMethod) {
+      if (call!.answer?.ok) this.#responses.add(call!.answer);
+      else this.hasFailedRequest = true;
+    }
+    const isForRequest = this.#hasRequestCalledStore || this.#followRequests(state, move, effects, next);
+    for (const effect of effects) {
+      if (effect.kind !== "call" || effect.call === abandoned || !this.#stores.has(effect.target)) continue;
+      if (isConnect(effect)) continue;
+      cached(this.storeUsers, effect.target, () => new Set()).add(node);
+      this.#hasRequestCalledStore ||= isForRequest;
+      if (isForRequest) continue;
+      const key = `${effect.target} ${effect.method} ${effect.args}`;
+      this.#backgroundCalls.set(key, state.requests.length > 0 && this.#backgroundCalls.get(key) !== false);
+    }
+  }
+
+  /** Returns whether a step follows from a request, in which case so do the calls and timers that it starts. */
+  #followRequests(
+    state: NodeState,
+    { kind, call, argument }: Move<unknown>,
+    effects: readonly NodeEffect[],
+    next: NodeState,
+  ): boolean {
+    const before = this.#requestWork.get(state) ?? [];
+    if (kind !== "arrive" && before.length === 0) return false;
+    const cause = workKeyOf(call ?? { timer: argument });
+    const isForRequest =
+      kind === "arrive" || (kind !== "disconnect" && call?.phase !== "closing" && before.includes(cause));
+    const started = effects.flatMap((one) => (one.kind === "call" || one.kind === "setTimer" ? workKeyOf(one) : []));
+    const pending = [...next.calls, ...next.timers].map(workKeyOf);
+    this.#requestWork.set(
+      next,
+      pending.filter((key) => (started.includes(key) ? isForRequest : before.includes(key))),
+    );
+    return isForRequest;
+  }
+}

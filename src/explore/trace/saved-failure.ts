@@ -1,0 +1,84 @@
+/** The format of a failure that `replay` runs again. Its steps are the labels of `run.ts`. */
+
+import type { SavedFailure } from "../outcome/outcome.ts";
+import { conditionNames } from "../scenario/options.ts";
+import type { TimerShift } from "../system/moves.ts";
+
+/** Increase it when the labels change, and keep reading the older ones. */
+const version = 3;
+const format = `lockstep/explore/${version}`;
+
+/** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
+export const isFirstFormat = (saved: SavedFailure | undefined): boolean => saved?.format === "lockstep/explore/1";
+
+/** Whether a label runs a request to a server only until its next pause. Format 3 adds these labels. */
+export const isPause = (label: string): boolean => label.startsWith("pause ");
+
+/** The label that runs the same request without a pause. Any other label is returned as it is. */
+export const arrivalOf = (label: string): string => label.replace(/^pause /, "arrive ");
+
+/** The millisecond that a request takes. A replay lets requests take time only if its steps have this label. */
+export const elapseLabel = "elapse 1 ms";
+
+/** For example, `skip timer 0 of "worker" from 8000 by 56000`. The shifts of several timers are joined with commas. */
+export const skipLabel = (shifts: readonly TimerShift[], names: readonly string[]): string =>
+  `skip ${shifts.map(({ node, timer, due, by }) => `timer ${timer} of ${JSON.stringify(names[node])} from ${due} by ${by}`).join(", ")}`;
+
+/** The inverse of `skipLabel`. Undefined for any other label. */
+export function shiftsIn(label: string, names: readonly string[]): readonly TimerShift[] | undefined {
+  const quoted = names.map((name) => JSON.stringify(name));
+  const shifts = Array.from(
+    label.matchAll(/timer (\d+) of ("(?:[^"\\]|\\.)*") from ([\d.]+) by ([\d.]+)/g),
+    ([, timer, name, due, by]) => ({
+      node: quoted.indexOf(name!),
+      timer: Number(timer),
+      due: Number(due),
+      by: Number(by),
+    }),
+  );
+  return shifts.length > 0 && skipLabel(shifts, names) === label ? shifts : undefined;
+}
+
+const isHttp = (label: string): boolean => / > (?:http\.|.*\.http:)fetch #/.test(label);
+
+/** Whether the steps have HTTP requests that are calls like any other, as they are before format 3. */
+export const hasPlainHttpCalls = (saved: SavedFailure | undefined): boolean =>
+  saved !== undefined && /\/[12]$/.test(saved.format) && saved.steps.some(isHttp);
+
+/** Format 3 also adds the steps of outages, expiries, elapsed time, paused nodes and skipped polls, and changes those of HTTP. */
+const needsThirdFormat = (label: string): boolean =>
+  isPause(label) ||
+  isHttp(label) ||
+  /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
+
+type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "case">>;
+
+export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
+  // The oldest format that can hold the steps, so that more versions can read it.
+  format: steps.some(needsThirdFormat) || extras.predicates?.includes("atUntil") ? format : "lockstep/explore/2",
+  ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
+  ...(seed === 0 ? {} : { seed }),
+  steps,
+});
+
+/** `name` says where the data comes from. */
+export function readSavedFailure(data: unknown, name: string): SavedFailure | { readonly problem: string } {
+  const { format: given, steps, seed = 0, now, dataTime, predicates, case: where } = Object(data);
+  const givenVersion = /^lockstep\/explore\/([1-9]\d*)$/.exec(String(given))?.[1];
+  if (givenVersion === undefined)
+    return { problem: `${name} is not a saved failure of \`explore\`: its \`format\` is not "${format}"` };
+  if (Number(givenVersion) > version)
+    return {
+      problem: `${name} was saved in the format \`${given}\` by a newer version of Lockstep, and this version reads \`${format}\`; upgrade Lockstep, or save the failure again`,
+    };
+  if (!Array.isArray(steps) || steps.some((step) => typeof step !== "string") || !Number.isSafeInteger(seed))
+    return { problem: `${name} is damaged: \`steps\` must be a list of strings, and \`seed\` an integer` };
+  if ([now, dataTime].some((time) => time !== undefined && !Number.isFinite(time)))
+    return { problem: `${name} is damaged: \`now\` and \`dataTime\` must be numbers` };
+  if (
+    predicates !== undefined &&
+    !(Array.isArray(predicates) && predicates.every((one) => conditionNames.includes(one)))
+  )
+    return { problem: `${name} is damaged: \`predicates\` must list \`always\`, \`atEnd\` or \`atUntil\`` };
+  return savedFailureOf(steps, seed, { format: given, now, dataTime, predicates, case: where });
+}

@@ -1,0 +1,107 @@
+/**
+ * Prevents two searches or nodes from using one folder. A process announces itself with an empty file whose name
+ * identifies it, and only then looks for others. Of two concurrent processes at least one sees the other, so they never
+ * both proceed. The name includes the start time of the process, which exposes a reused process id.
+ *
+ * Nodes up to release e7064343 know only PID files: `lock.PID` while they look for others, and then `lock`. These are
+ * honoured.
+ */
+import { randomBytes, randomInt } from "node:crypto";
+import { readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { bootTime, couldBeNode, isRunning, machineIds, startOf } from "./process-identity.ts";
+import { codeOf } from "./system-errors.ts";
+
+/** `lock.PID.START.MACHINE.RANDOM`. MACHINE is `SCOPE_INSTALLATION_BOOT`, or `SCOPE` in release e7064343. */
+const lockName = /^lock\.([1-9]\d{0,8})\.(\w+)\.(\w+)\.\w+$/;
+/** Together about a second, in which a killed process can finish exiting, or a competitor can withdraw. */
+const retries = { attempts: 20, maxMilliseconds: 100 };
+/** The types in statfs(2) of NFS, SMB, SMB2, CIFS, Ceph, 9P, FUSE and Lustre. */
+const networkFileSystems = [0x6969, 0x517b, 0xfe534d42, 0xff534d42, 0xc36400, 0x1021997, 0x65735546, 0xbd00bd0];
+
+export interface LockHolder {
+  readonly pid: number;
+  readonly path: string;
+  /** Whether it is on another machine or in another container, where its process id cannot be checked. */
+  readonly isRemote: boolean;
+}
+
+export const holderText = ({ pid, isRemote }: LockHolder): string =>
+  `process ${pid}${isRemote ? " on another machine or in another container" : ""}`;
+
+/** Locks the folder of a search. Resolves to a function that unlocks it, or to the holder of the lock. */
+export async function lockSearchFolder(folder: string): Promise<(() => void) | LockHolder> {
+  for (let attempt = 1; ; attempt++) {
+    const lock = tryLock(folder);
+    if (typeof lock === "function" || attempt === retries.attempts) return lock;
+    await sleep(randomInt(retries.maxMilliseconds));
+  }
+}
+
+/** Makes one attempt. Returns a function that unlocks the folder, or the holder of the lock. */
+export function tryLock(folder: string): (() => void) | LockHolder {
+  const name = ["lock", process.pid, startOf(process.pid), machineIds().join("_"), randomBytes(4).toString("hex")].join(
+    ".",
+  );
+  const unlock = () => rmSync(join(folder, name), { force: true });
+  try {
+    writeFileSync(join(folder, name), "", { flag: "wx" });
+    const holder = otherHolder(folder, name);
+    if (holder) unlock();
+    return holder ?? unlock;
+  } catch (error) {
+    unlock();
+    throw error;
+  }
+}
+
+/** Returns a live holder other than `own`, and removes the locks of dead processes. */
+function otherHolder(folder: string, own: string): LockHolder | undefined {
+  const names = readdirSync(folder);
+  const deadPids = new Set<number>();
+  for (const name of names) {
+    const [, pid, start, machine] = lockName.exec(name) ?? [];
+    if (name === own || machine === undefined) continue;
+    const path = join(folder, name);
+    const holder = { pid: Number(pid), path, isRemote: !isFromThisMachine(machine, folder, path) };
+    if (holder.isRemote || isRunning(holder.pid, start)) return holder;
+    deadPids.add(holder.pid);
+    rmSync(path, { force: true });
+  }
+  // `lock` comes last, so that a file that is being renamed is seen under one of its names.
+  for (const name of [...names.filter((one) => /^lock\.\d+$/.test(one)), "lock"]) {
+    const path = join(folder, name);
+    const pid = pidIn(path);
+    if (pid === undefined || pid === process.pid) continue;
+    if (!deadPids.has(pid) && isRunning(pid) && couldBeNode(pid, writeTimeOf(path)))
+      return { pid, path, isRemote: false };
+    if (name !== "lock") rmSync(path, { force: true });
+  }
+  return undefined;
+}
+
+function isFromThisMachine(machine: string, folder: string, path: string): boolean {
+  const [scope, installation, boot] = machine.split("_");
+  const [ownScope, ownInstallation, ownBoot] = machineIds();
+  if (scope !== ownScope) return false;
+  if (boot === undefined || boot === ownBoot) return true;
+  // Either this machine has rebooted, or another one has the same name.
+  return (
+    installation === ownInstallation &&
+    writeTimeOf(path) < bootTime() &&
+    !networkFileSystems.includes(statfsSync(folder).type)
+  );
+}
+
+const writeTimeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+function pidIn(path: string): number | undefined {
+  try {
+    const pid = Number(readFileSync(path, "utf8"));
+    return Number.isSafeInteger(pid) && pid > 0 ? pid : undefined;
+  } catch (error) {
+    if (codeOf(error) === "ENOENT") return undefined;
+    throw error;
+  }
+}

@@ -1,5 +1,0 @@
-/** The standard sample of `real-http.suite.ts`. */
-import { standardSample } from "../../../sample.ts";
-import { realHttpTests } from "./real-http.suite.ts";
-
-realHttpTests(standardSample);

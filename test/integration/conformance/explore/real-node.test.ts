@@ -1,4 +1,0 @@
-import { standardSample } from "../../../sample.ts";
-import { realNodeTests } from "./real-node.suite.ts";
-
-realNodeTests(standardSample);

@@ -1,4 +1,0 @@
-import { standardSample } from "../../../sample.ts";
-import { respellingTests } from "./respelling.suite.ts";
-
-respellingTests(standardSample);

@@ -1,0 +1,73 @@
+/** What `explore` needs a process of its own for: coverage, Node's own loader, and its flags. */
+import { spawnSync } from "node:child_process";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, it } from "vitest";
+import { project } from "../../unit/explore/project.ts";
+
+const cli = path.resolve("dist/cli.js");
+const node = (...words: string[]) =>
+  spawnSync(process.execPath, words, { encoding: "utf8", env: {}, timeout: 120_000 });
+
+it.each(["mjs", "ts"])("`--coverage` lists the branches of a .%s file that no schedule takes", (extension) => {
+  const file = project({
+    "system.mjs": `export default {
+      stores: { db: new Set(["open"]) },
+      nodes: Object.fromEntries(["a", "b"].map((name) => [name, ({ db, load }) => load("./shop.${extension}").pay(db)])),
+    };`,
+    [`shop.${extension}`]: `import assert from "node:assert";
+      export async function pay(db) {
+        if (await db.has("paid")) return;
+        if (await db.has("open")) assert(db);
+        if (await db.has("blocked")) return;
+        try { await db.add("paid"); } catch { return; }
+      }
+      export function refund() {}`,
+  });
+  const { status, stdout } = node(cli, "explore", "--coverage", file, "--json");
+  expect(status).toBe(0);
+  expect(JSON.parse(stdout).coverage.gaps.map(({ line, kind }) => `${line} ${kind}`)).toEqual([
+    "4 never false",
+    "5 never true",
+    "6 never entered",
+    "8 never called",
+  ]);
+});
+
+it("Node's own `import()` works in a node, and no deprecation is reported", () => {
+  const file = project({
+    "main.mjs": `import { explore } from "${pathToFileURL("dist/index.js")}";
+      const app = async ({ db }) => db.add((await import("./late.mjs")).value);
+      await explore({ stores: { db: new Set() }, nodes: { app }, atEnd: ({ db }) => db.has(7) });`,
+    "late.mjs": "export const value = 7;",
+  });
+  expect(node("--pending-deprecation", "--throw-deprecation", file)).toMatchObject({ status: 0, stderr: "" });
+});
+
+it("the self-test notices internals that have stopped working", () => {
+  const file = project({ "system.mjs": "process._tickCallback = () => {}; export default { nodes: { app() {} } };" });
+  expect(node(cli, "explore", file)).toMatchObject({
+    status: 150,
+    stdout: expect.stringContaining("`process._tickCallback`"),
+  });
+});
+
+it("the command exits although the file has started an interval", () => {
+  const file = project({
+    "system.mjs": "setInterval(() => {}, 10); export default { nodes: { app() {} }, until: 30 };",
+  });
+  expect(node(cli, "explore", file).status).toBe(0);
+});
+
+it("the file of `new service` starts the server, and reports that its operations must be filled in", () => {
+  const cwd = path.dirname(
+    project({
+      "package.json": '{ "scripts": { "start": "node app.js" } }',
+      "app.js": `const server = require("node:http").createServer((_, response) => response.writeHead(404).end());
+        if (require.main === module) server.listen(3000);`,
+    }),
+  );
+  const run = (...words: string[]) => spawnSync(process.execPath, [cli, ...words], { cwd, encoding: "utf8", env: {} });
+  expect(run("new", "service").status).toBe(0);
+  expect(run("explore", "races.mjs")).toMatchObject({ status: 3, stdout: expect.stringContaining("? first succeeds") });
+});

@@ -1,0 +1,163 @@
+/** The fault `outage`, and `late` at the expiry of a key, in every kind of search. */
+import { afterAll, describe, expect, it } from "vitest";
+import { counterexampleOf, endsOf, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
+import { systemOf as redisSystemOf } from "./redis-scripts.ts";
+import { outcomesOf, systemOf } from "./scripts.ts";
+import { clientFile, startPostgres, startRedis } from "./servers.ts";
+
+const db = await startPostgres("create table item (id int primary key)");
+const cache = await startRedis();
+afterAll(() => Promise.all([db.close(), cache.close()]));
+
+const faults = { outage: 1 };
+const searches = [{}, { delays: 1 }, { seeds: 300 }, { reduce: false }];
+const kindsOf = ({ omissions = [] }) => omissions.map(({ kind }) => kind);
+const attempt =
+  (lines) =>
+  ({ script }) =>
+    script(lines).catch(({ code }) => [code]);
+
+async function expectReplayedFailure(system, search) {
+  const { replay, steps } = await counterexampleOf({ ...system, ...search });
+  expect(replay.format).toBe("lockstep/explore/3");
+  expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
+  return steps.map(({ event }) => event.status ?? event.kind);
+}
+
+describe("outage", () => {
+  const leader = attempt(["select pg_try_advisory_lock(1)", 1000]);
+  const leaders = systemOf(db, [leader, leader], { atEnd: ({ a, b }) => a[0] !== true || b[0] !== true });
+
+  it.each(searches)("releases a session lock under its holder: %j", async (search) => {
+    const events = await expectReplayedFailure({ ...leaders, faults }, search);
+    expect(events).toEqual(expect.arrayContaining(["outage", "recovered", "ended"]));
+  });
+
+  it("is suggested for a session lock, and for no other lock", async () => {
+    expect((await outcomeOf(leaders)).assumptions[0]).toMatch(/`select pg_try_advisory_lock\(1\)`.*outage: 1/);
+    expect(kindsOf(await outcomeOf(systemOf(db, [leader], { faults })))).toEqual([]);
+    expect(kindsOf(await outcomeOf(systemOf(db, [["begin", "select pg_advisory_xact_lock(1)"]])))).toEqual([]);
+  });
+
+  it("reaches the idle pool of a node that has returned", async () => {
+    const pool =
+      (event) =>
+      async ({ createPool }) =>
+        void (await createPool({ idleTimeoutMillis: 0 })
+          .on(event, () => {})
+          .query("select 1")
+          .catch(() => {}));
+    const { violation } = await counterexampleOf(systemOf(db, [pool("connect")], { faults }));
+    expect(violation.message).toMatch(/administrator command.*listener/);
+    expect(await outcomeOf(systemOf(db, [pool("error")], { faults }))).toMatchObject({
+      verdict: "holds",
+      warnings: [],
+    });
+  });
+
+  const insert = attempt(["insert into item values (1) returning id"]);
+
+  it("keeps what has committed, whose answer may be lost", async () => {
+    const ends = await endsOf(systemOf(db, [insert], { faults }), ({ a, db }) => [db.item.length, ...a]);
+    expect(ends).toEqual(['[0,"57P01"]', '[0,"ECONNREFUSED"]', "[1,1]", "[1,null]"]);
+  });
+
+  it("rolls back paused and waiting statements, with and without merging", async () => {
+    const merged = await outcomesOf(db, [insert, insert], { faults });
+    expect(merged).toEqual(await outcomesOf(db, [insert, insert], { faults, reduce: false }));
+    expect(merged.filter(({ a, b }) => `${a}${b}` === "57P0157P01").map(({ db }) => db.item)).toEqual([[]]);
+  });
+
+  const retry =
+    (ms: number) =>
+    async ({ script }) => {
+      let refusals = 0;
+      for (; (await script([]).catch(({ code }) => code)) === "ECONNREFUSED"; refusals++) if (ms) await sleep(ms);
+      return refusals;
+    };
+
+  it.each([
+    [3, 100, {}],
+    [12, 100, { refusals: 12 }],
+    [0, 100, { refusals: 0 }],
+    [10, 0, {}],
+  ])("refuses up to %i attempts that are %i ms apart with %j, and says so", async (most, ms, options) => {
+    const system = systemOf(db, [retry(ms)], { faults, ...options });
+    expect(await endsOf(system, ({ a }) => a)).toEqual(Array.from({ length: most + 1 }, (_, at) => `${at}`).sort());
+    expect(kindsOf(await outcomeOf(system))).toEqual(["longOutage"]);
+  });
+
+  it.each(["crash", "fail", "late", "outage"])("combines with %s, while ioredis reconnects", async (fault) => {
+    const file = clientFile("redis/ioredis.js");
+    const a = ({ load }) => load(file).client.incr("count");
+    const system = { stores: { cache }, env: { REDIS_URL: cache.url }, nodes: { a }, refusals: 1 };
+    const both = fault === "outage" ? { outage: 2 } : { ...faults, [fault]: 1 };
+    const counts = await endsOf({ ...system, faults: both }, ({ cache }) => Number(cache.count));
+    expect(counts).toEqual(fault === "late" ? ["1", "2"] : ["1", "2", "3"]);
+  });
+
+  it("warns if there is no server", async () => {
+    const { warnings } = await outcomeOf({
+      stores: { db: { connect() {} } },
+      nodes: { a: ({ db }) => db.connect() },
+      faults,
+    });
+    expect(warnings).toEqual([expect.stringContaining("`faults.outage` had no effect")]);
+  });
+});
+
+describe("late", () => {
+  const lock = ["SET lock 1 NX PX 5000"];
+  const locks = redisSystemOf(cache, [lock, lock], { faults: { late: 1 }, atEnd: ({ a, b }) => a[0] !== b[0] });
+
+  it.each(searches)("lets a key expire although no timer runs: %j", async (search) => {
+    expect(await expectReplayedFailure(locks, search)).toContain("time");
+  });
+
+  it.each([{ faults: {} }, { until: 4999 }])("reaches no expiry with %j", async (options) => {
+    expect(await outcomeOf({ ...locks, ...options })).toMatchObject({ verdict: "holds" });
+  });
+
+  // The expected values were recorded with a release in which `late` reached only timers.
+  it("keeps the seeds and the saved failures of earlier releases", async () => {
+    const scripts = [
+      ["SET k 0 PX 50", "INCR k", "INCR k", "INCR k"],
+      ["INCR k", 100],
+    ];
+    const system = redisSystemOf(cache, scripts, { faults: { late: 1 } });
+    for (const [at, position] of [13, 8, 13, 6, 13, 9, 13, 13, 13, 5, 13, 6, 13, 7, 4, 9].entries()) {
+      const { steps } = (await counterexampleOf({ ...system, seeds: [at + 1], atEnd: ({ a }) => !a })).replay;
+      expect(steps.indexOf("advance to the next timer"), `seed ${at + 1}`).toBe(position);
+    }
+    const replay = {
+      format: "lockstep/explore/2",
+      steps: [
+        "start a",
+        "arrive a > cache.send #1",
+        "answer a > cache.send #1",
+        "arrive a > cache.send #2",
+        "answer a > cache.send #2",
+        "arrive a > cache.send #3",
+        "answer a > cache.send #3",
+        "start b",
+        "arrive b > cache.send #1",
+        "answer b > cache.send #1",
+        "advance to the next timer",
+        "arrive a > cache.send #4",
+        "answer a > cache.send #4",
+        "arrive a > cache.close #1",
+        "timer b",
+        "arrive b > cache.close #1",
+      ],
+    };
+    expect((await counterexampleOf({ ...system, replay, atEnd: ({ a }) => a[3] !== ":1\r\n" })).replay).toEqual(replay);
+  });
+
+  it("stops at each expiry before a timer, for one fault", async () => {
+    const lines = ["MULTI\r\nSET p 1 PX 10\r\nSET q 1 PX 20\r\nSET r 1 PX 30\r\nEXEC", "EXISTS p q r"];
+    const ends = await endsOf(redisSystemOf(cache, [lines, [100]], { faults: { late: 1 } }), ({ a }) =>
+      Number(a.at(-1)[1]),
+    );
+    expect(ends).toEqual(["0", "1", "2", "3"]);
+  });
+});

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { realNodeTests } from "./real-node.suite.ts";
+
+realNodeTests(standardSample);

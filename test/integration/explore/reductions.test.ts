@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { reductionTests } from "./reductions.suite.ts";
+
+reductionTests(standardSample);

@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { exploreReferenceTests } from "./reference.suite.ts";
+
+exploreReferenceTests(standardSample);

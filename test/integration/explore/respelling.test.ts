@@ -1,0 +1,4 @@
+import { standardSample } from "../../sample.ts";
+import { respellingTests } from "./respelling.suite.ts";
+
+respellingTests(standardSample);

@@ -1,0 +1,208 @@
+/** TypeScript in a node does what the output of `tsc` does in Node, with each compiler and with none. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { cached } from "../../../src/base/source/index.ts";
+import { counterexampleOf, endsOf, Log } from "../../unit/explore/outcomes.ts";
+import { project } from "../../unit/explore/project.ts";
+
+const compilers = {
+  5: path.resolve("test/clients/node_modules/typescript-5"),
+  6: path.resolve("node_modules/typescript"),
+  7: path.resolve("test/clients/node_modules/typescript-7"),
+};
+
+function install(files: object, compilerOptions: object, version: string): string {
+  const file = project({
+    ...files,
+    "base.json": JSON.stringify({ compilerOptions: { module: "commonjs", strict: true, ...compilerOptions } }),
+    "tsconfig.json": '{ /* comment */ "extends": "./base", "compilerOptions": { "incremental": true }, }',
+  });
+  const packages = path.join(path.dirname(file), "node_modules");
+  mkdirSync(packages, { recursive: true });
+  if (compilers[version]) symlinkSync(compilers[version], path.join(packages, "typescript"));
+  return file;
+}
+
+const scenario = (file: string) => ({
+  stores: { log: new Log() },
+  nodes: { app: async ({ load, log }) => void (await load(file).run(log)) },
+});
+
+const references = new Map<string, string>();
+
+/** What `main.ts` logs when it is built with TypeScript 7 and run by Node. */
+const referenceOf = (files: object, options: object): string =>
+  cached(references, JSON.stringify([files, options]), () => {
+    const cwd = path.dirname(install(files, options, "7"));
+    spawnSync(process.execPath, [`${compilers[7]}/bin/tsc`, "--noCheck"], { cwd });
+    const script = 'require("./main.js").run({ add: (value) => console.log(JSON.stringify(value)) })';
+    return execFileSync(process.execPath, ["-e", script], { cwd, encoding: "utf8" }).trim();
+  });
+
+async function compare(files: object, options: object, version: string): Promise<string> {
+  const file = install(files, options, version);
+  const before = readdirSync(path.dirname(file));
+  expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([referenceOf(files, options)]);
+  expect(readdirSync(path.dirname(file))).toEqual(before);
+  return file;
+}
+
+const support = `
+  export const seen: unknown[] = [];
+  const nameOf = (type: any): unknown => (Array.isArray(type) ? type.map(nameOf) : type?.name);
+  (Reflect as any).metadata = (key: string, type: unknown) => () => void seen.push([key, nameOf(type)]);
+  export const note = (label: string): any => (target: any, key: any, third: any) => void seen.push([label, typeof target, key, typeof third]);
+  export enum Role { Admin = "admin" }
+  export enum Level { Low }
+  export interface Shape {}
+  export type Status = "open" | "closed";`;
+
+const entities = {
+  "main.ts": `import { Level, note, Role, seen, Shape } from "./support";
+    import Post from "./post";
+    class Base { id = 1; set tag(value: string) { seen.push(value) } }
+    @note("first") @note("second")
+    export class User extends Base {
+      @note("static") static count = 2;
+      constructor(@note("parameter") private post: Post, @note("default") public size: number = 3) { super() }
+      @note("method") async save(@note("argument") log: any, shape?: Shape) {
+        const all = [seen, Object.entries(this), User.count,
+          this.#secret];
+        await log.add(
+          all,
+        );
+      }
+      @note("id") id!: number;
+      @note("role") role: Role = Role.Admin;
+      @note("level") level?: Level;
+      @note("union") name: string | null = null;
+      @note("list") dates: Date[] = [];
+      @note("getter") get when(): Date { return new Date(0) }
+      tag = "assigned";
+      #secret = this.role;
+    }
+    export const run = (log: any) => new User(new Post()).save(log);`,
+  "post.ts": `import { note, seen } from "./support"; import { User } from "./main";
+    export default class Post { @note("circular") author?: User }
+    seen.length = 0;`,
+  "support.ts": support,
+};
+const legacy = { experimentalDecorators: true, emitDecoratorMetadata: true, target: "es2021" };
+
+describe("decorators, metadata and fields", () => {
+  it.each([
+    ["5", "es2021"],
+    ["6", "es2022"],
+    ["7", "es2021"],
+    ["none", "es2021"],
+    ["none", "es2022"],
+  ])("match, and keep their lines, with compiler %s and target %s", async (version, target) => {
+    const file = await compare(entities, { ...legacy, target }, version);
+    const { steps } = await counterexampleOf({ ...scenario(file), atEnd: ({ log }) => log.entries.length === 0 });
+    expect(JSON.stringify(steps[0])).toContain('main.ts","line":11');
+  });
+});
+
+it("gives metadata the types of other files", async () => {
+  const main = `import { note, seen, Status } from "./support";
+    class Order { @note("status") status!: Status }
+    export const run = (log: any) => log.add(seen);`;
+  await compare({ "main.ts": main, "support.ts": support }, legacy, "7");
+});
+
+it("runs standard decorators, or asks for a compiler", async () => {
+  const main = `const twice = (_: unknown, { kind }: any) => (value: number) => kind + 2 * value;
+    export const run = (log: any) => log.add(new (class { @twice size = 4 })().size);`;
+  await compare({ "main.ts": main }, { target: "es2022" }, "7");
+  await expect(compare({ "main.ts": main }, {}, "none")).rejects.toThrow(/npm\s+install/);
+  for (const decorator of ["(method) => () => 2 * method()", "(_, context) => context.addInitializer(() => {})"]) {
+    const file = install({ "main.ts": `const wrap = ${decorator}; class Shop { @wrap size() {} }` }, {}, "none");
+    await expect(endsOf(scenario(file), () => 0)).rejects.toThrow(/npm\s+install/);
+  }
+});
+
+it.each(["none", "7"])("runs experimental decorators without their option, with compiler %s", async (version) => {
+  const main = `import { note, seen } from "./support";
+    @note("class") class Shop { constructor(@note("parameter") size: number) {} }
+    export const run = (log: any) => log.add(seen);`;
+  const files = { "main.ts": main, "support.ts": support };
+  expect(await endsOf(scenario(install(files, {}, version)), ({ log }) => log.entries[0])).toEqual([
+    referenceOf(files, legacy),
+  ]);
+});
+
+it("follows `esModuleInterop` and `verbatimModuleSyntax`", async () => {
+  const files = {
+    "main.ts": 'import * as f from "f"; import { unused } from "./b"; export const run = (log) => log.add(f())',
+    "b.ts": 'import * as f from "f"; export const unused = f()',
+    "node_modules/f/index.js": "let calls = 0; module.exports = () => ++calls",
+  };
+  const resultWith = (options) => endsOf(scenario(install(files, options, "none")), ({ log }) => log.entries[0]);
+  expect([await resultWith({}), await resultWith({ verbatimModuleSyntax: true })]).toEqual([["1"], ["2"]]);
+  await expect(resultWith({ esModuleInterop: true })).rejects.toThrow("is not a function");
+});
+
+it("imports the CommonJS build of a package without `esModuleInterop`", async () => {
+  const files = {
+    "main.ts": 'import * as f from "f"; export const run = (log) => log.add(f())',
+    "node_modules/f/package.json": '{ "exports": { "import": "./a.mjs", "require": "./a.js" } }',
+    "node_modules/f/a.mjs": 'export { default } from "./a.js"',
+    "node_modules/f/a.js": "module.exports = () => 1",
+  };
+  expect(await endsOf(scenario(install(files, {}, "none")), ({ log }) => log.entries[0])).toEqual(["1"]);
+});
+
+it("loads files that mix imports with `module` and `export =`", async () => {
+  const imports = 'import path from "node:path"; import one from "./one";';
+  const files = {
+    "main.ts": `import a from "./a"; import { b } from "./b"; import * as c from "./c";
+      export const run = (log) => log.add([a, b, c.c, require("./a"), require.main === module, module.hot ?? 0])`,
+    "one.ts": "export default 1",
+    "a.ts": `${imports} export = { a: path.sep + one }`,
+    "b.ts": `${imports} export interface B {} module.exports = { b: path.sep + one }`,
+    "c.ts": `${imports} exports.c = one`,
+  };
+  await compare(files, { esModuleInterop: true }, "none");
+});
+
+it.each(["none", "7"])("runs the code above an import first in CommonJS, with compiler %s", async (version) => {
+  const main = `import { note, seen } from "./support";
+    seen.push("configured");
+    import {
+      count } from "./app";
+    @note("class") class Shop {}
+    export * from "./last";
+    export const run = (log: any) => log.add([count, seen]);`;
+  const app = 'import { seen } from "./support"; export const count = seen.push("loaded");';
+  await compare({ "main.ts": main, "app.ts": app, "last.ts": app, "support.ts": support }, legacy, version);
+});
+
+it("hoists imports for code that uses a name above its import", async () => {
+  const main = 'const early = one; import { one } from "./one"; export const run = (log: any) => log.add(early);';
+  const file = install({ "main.ts": main, "one.ts": "export const one = 1;" }, {}, "none");
+  expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual(["1"]);
+});
+
+it.each(["limit.ts", "limit.d.ts"])("compiles an unchanged file again after a constant in %s changes", async (name) => {
+  const main = `import { Limit } from "./limit"; class Shop { seats = Limit.Seats }
+    export const run = (log: any) => log.add(new Shop().seats);`;
+  const file = install({ "main.ts": main }, legacy, "7");
+  for (const seats of ["1", "2"]) {
+    writeFileSync(path.join(path.dirname(file), name), `export const enum Limit { Seats = ${seats} }`);
+    expect(await endsOf(scenario(file), ({ log }) => log.entries[0])).toEqual([seats]);
+  }
+});
+
+it.each([
+  "namespace N { export let a = 1 } namespace N { export const b = a + 1 } const result = N;",
+  'import { Role } from "./support"; enum Staff { Boss = Role.Admin } const result = Staff;',
+  "declare const enum Limit { Seats = 2 } const result = Limit.Seats;",
+])("uses the compiler for %s", async (code) => {
+  await compare(
+    { "main.ts": `${code} export const run = (log: any) => log.add(result);`, "support.ts": support },
+    {},
+    "7",
+  );
+});

@@ -1,0 +1,31 @@
+/** Runs `explore` for its outcome, whether it resolves or rejects. */
+import { expect } from "vitest";
+import { explore } from "../../../src/index.ts";
+
+export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+export const outcomeOf = (options: object) =>
+  explore(options as never).catch((error) => {
+    if (!error.outcome) throw error;
+    return error.outcome;
+  });
+
+export async function counterexampleOf(options: object) {
+  const outcome = await outcomeOf(options);
+  expect(outcome).toMatchObject({ verdict: "violated" });
+  return outcome.counterexample;
+}
+
+/** Every value that `project` has at the end of a run, as sorted JSON texts. */
+export async function endsOf(options: object, project: (world: never) => unknown): Promise<string[]> {
+  const ends = new Set<string>();
+  await explore({ ...options, atEnd: (world) => void ends.add(JSON.stringify(project(world))) } as never);
+  return [...ends].sort();
+}
+
+export class Log {
+  entries: unknown[] = [];
+  add(entry: unknown) {
+    return this.entries.push(entry);
+  }
+}
