@@ -1,7 +1,7 @@
 /** The `conform` function: checks logs against a model from programs and tests. */
 
 import { fileURLToPath } from "node:url";
-import { isRecord } from "../base/source/index.ts";
+import { isRecord } from "../base/support/index.ts";
 import { parseSettings, Supervisor, settingTexts } from "../checker/driver/index.ts";
 import { type KeyFailures, type KeyTotals, type LogReport, logSummary } from "../output/report/conformance/index.ts";
 import {

@@ -1,5 +1,5 @@
 /** Reads and describes the errors of the operating system. */
-import { errorMessage } from "../base/source/index.ts";
+import { errorMessage } from "../base/support/index.ts";
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file or folder",

@@ -1,7 +1,7 @@
 /** Lends jiti's resolver and TypeScript compiler to the loader that gives each node of `explore` its own modules. */
 import { pathToFileURL } from "node:url";
 import { createJiti } from "jiti";
-import { cached } from "../base/source/index.ts";
+import { cached } from "../base/support/index.ts";
 import type { ModuleTools } from "../explore/index.ts";
 import { ownLibrary } from "./own-modules.ts";
 import { keepModuleSyntax, TypeScriptCompiler } from "./typescript/index.ts";

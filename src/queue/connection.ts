@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { Redis } from "ioredis";
-import { errorMessage } from "../base/source/index.ts";
+import { errorMessage } from "../base/support/index.ts";
 import { parseAddress, passwordVariables, type QueueAddress } from "./address.ts";
 import { queueError } from "./job-queue.ts";
 import { loadQueuePackages, type QueuePackages } from "./packages.ts";

@@ -1,7 +1,7 @@
 /** The main loop of a runner process: passes each job from the worker to the executor, and sends back its answer. */
 
 import { on } from "node:events";
-import { errorMessage } from "../base/source/index.ts";
+import { errorMessage } from "../base/support/index.ts";
 import type { JobAnswer, JobExecutor } from "./job-queue.ts";
 import type { RunnerAnswer, RunnerMessage, RunnerRequest } from "./runner.ts";
 

@@ -27,16 +27,17 @@ const layersBefore = (layer: string): readonly string[] => layers.slice(0, layer
 
 /**
  * Each module, with the modules and packages that it may import. A folder such as `base` stands for all modules in it.
- * `node:` stands for Node's built-in modules.
+ * `node:` stands for Node's built-in modules. All but the protocols may also import `base/support`.
  */
 const allowedImports: Readonly<Record<string, readonly string[]>> = {
+  "base/support": [],
   "base/source": [],
   "base/log": [],
   "base/random": [],
   "base/tuples": [],
   "base/options": ["base/source"],
   "base/row-search": ["base/tuples"],
-  files: ["base/source", "node:"],
+  files: ["node:"],
   "language/syntax": ["base/source", "chevrotain"],
   "language/ir": ["base/source", "language/syntax", "immutable"],
   "checker/interpreter": ["base/source", "language/ir", "immutable"],
@@ -260,7 +261,7 @@ describe("the modules of src", () => {
 
   it("import only what the table allows", () => {
     const wrong = imports.filter(({ from, to, external }) => {
-      const allowed = allowedImports[moduleOf(from)] ?? [];
+      const allowed = ["base/support", ...(allowedImports[moduleOf(from)] ?? [])];
       if (!external)
         return (
           ![moduleOf(to), moduleOf(to).split("/")[0]].some((one) => allowed.includes(one!)) &&

@@ -4,7 +4,7 @@
  */
 
 import type { CommandListener } from "../../api/internal/listener.ts";
-import { errorMessage, unreachable } from "../../base/source/index.ts";
+import { errorMessage, unreachable } from "../../base/support/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../checker/driver/index.ts";
 import { packagePathsNote } from "../../host/display-paths.ts";
 import type { Host } from "../../host/host.ts";

@@ -1,7 +1,5 @@
 /** Source text, spans and diagnostics. Any other module may import this one. */
 
-export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
-export { cached } from "./cached.ts";
 export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./confusables.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
 export { applyEdits, type Fix, replace, type SourceEdit, spanAfter, spanBefore, withLineEndingsOf } from "./fix.ts";
@@ -24,4 +22,3 @@ export {
   spanText,
   wordsOfText,
 } from "./text.ts";
-export { errorMessage, isRecord } from "./unknown-values.ts";

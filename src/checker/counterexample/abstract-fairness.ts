@@ -4,7 +4,7 @@
  * one.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { Fairness, Property, TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine, State, Step } from "../interpreter/index.ts";
 import { endsInStuttering, loopStart } from "./behaviours/behaviour.ts";

@@ -3,7 +3,7 @@
  * each step with its parameters, picks and message, and ends with an `expect` for each variable that the trace changed.
  */
 
-import { unreachable } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import type { Type } from "../../language/ir/index.ts";
 import { type Envelope, is, type Label, type Machine, type State, type Value } from "../interpreter/index.ts";
 import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";

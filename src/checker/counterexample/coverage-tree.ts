@@ -5,7 +5,8 @@
  * counted.
  */
 
-import { type Span, unreachable } from "../../base/source/index.ts";
+import type { Span } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import {
   type Action,
   type Connective,

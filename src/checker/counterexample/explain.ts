@@ -4,7 +4,8 @@
  * result is a list of facts, each a true statement about the state.
  */
 
-import { type Span, spanText, unreachable } from "../../base/source/index.ts";
+import { type Span, spanText } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import {
   type Binder,
   boundBy,

@@ -3,7 +3,8 @@
  * and the failing expression of a model error with its values. Reports only lay this data out.
  */
 
-import { type Span, spanText, unreachable } from "../../base/source/index.ts";
+import { type Span, spanText } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import { type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";

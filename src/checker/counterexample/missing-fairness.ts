@@ -1,5 +1,5 @@
 /** Finds the steps that the loop of a liveness counterexample could take but never does, and the `fair` line for each. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { canBeFair, valuesOf } from "../../language/ir/index.ts";
 import type { Label, Machine } from "../interpreter/index.ts";
 import { loopChoices } from "./behaviours/behaviour.ts";

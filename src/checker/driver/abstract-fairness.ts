@@ -4,7 +4,7 @@
  * searches for a fair behaviour that does not meet it.
  */
 
-import { InternalError } from "../../base/source/index.ts";
+import { InternalError } from "../../base/support/index.ts";
 import {
   type Fairness,
   type Model,

@@ -1,6 +1,6 @@
 /** Checks all properties of a model: safety first, then temporal properties. */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { stepClasses } from "../../language/ir/index.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";

@@ -2,7 +2,7 @@
  * Checks a verdict against the `expect` clause of its configuration, such as
  * `expect holds, states 288, transitions 1146`.
  */
-import { unreachable } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import type { ExpectedOutcome } from "../../language/syntax/tree.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 

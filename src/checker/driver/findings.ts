@@ -1,6 +1,6 @@
 /** Converts the violations that a search reports into findings, each with its property and a trace. */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { type Finding, reorder, type Trace } from "../counterexample/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";

@@ -3,7 +3,7 @@
  * code that the graph needs.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { type Expr, type Model, type Property, type StepClasses, TrackedMembers } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import {

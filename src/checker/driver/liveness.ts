@@ -3,7 +3,7 @@
  * a violating behaviour into a trace that the interpreter validates independently.
  */
 
-import { InternalError } from "../../base/source/index.ts";
+import { InternalError } from "../../base/support/index.ts";
 import type { Model, StepClasses } from "../../language/ir/index.ts";
 import {
   AbstractMachine,

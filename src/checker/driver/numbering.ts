@@ -3,7 +3,7 @@
  * turned into a trace.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import {
   labelKey,
   type Model,

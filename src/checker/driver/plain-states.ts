@@ -3,7 +3,7 @@
  * reached. The common form uses plain values, which are neither Immutable collections nor engine cells.
  */
 
-import { assert, unreachable } from "../../base/source/index.ts";
+import { assert, unreachable } from "../../base/support/index.ts";
 import type { Model, Type } from "../../language/ir/index.ts";
 import type { Layout, PlainCase, PlainState, PlainValue } from "../engine/index.ts";
 import {

@@ -2,7 +2,9 @@
  * Identifies a search by everything that determines its result. Limits and the number of workers are left out, so they
  * may change when a search is resumed.
  */
-import { assert, spanText } from "../../base/source/index.ts";
+
+import { spanText } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { settingName } from "../../language/ir/index.ts";
 import { withoutCounts } from "./expectation.ts";
 import type { JobRequest } from "./request.ts";

@@ -1,6 +1,7 @@
 /** The diagnostics for a run that hit a time or memory limit, or was interrupted, before reaching any verdict. */
 
-import { type Diagnostic, isOutOfMemoryError } from "../../base/source/index.ts";
+import type { Diagnostic } from "../../base/source/index.ts";
+import { isOutOfMemoryError } from "../../base/support/index.ts";
 import { hasWebAssembly } from "../engine/index.ts";
 import { Cancelled } from "../search/index.ts";
 

@@ -4,7 +4,8 @@
  * is left undecided.
  */
 
-import { assert, InternalError, type Span } from "../../base/source/index.ts";
+import type { Span } from "../../base/source/index.ts";
+import { assert, InternalError } from "../../base/support/index.ts";
 import { symmetricSwaps, type TemporalProperty } from "../../language/ir/index.ts";
 import {
   conditionsOf,

@@ -3,7 +3,7 @@
  * module and the metadata needed to run it.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { type Model, stepClasses } from "../../language/ir/index.ts";
 import type { Runtime } from "./code/compiled-model.ts";
 import { compile } from "./compile.ts";

@@ -1,6 +1,6 @@
 /** Generates the code that a state graph needs besides successors: step labels, and a state's atoms as bits. */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { type Action, bool, type Expr, type Property } from "../../language/ir/index.ts";
 import type { StepLabels } from "./code/compiled-model.ts";
 import { holds } from "./code/evaluate.ts";

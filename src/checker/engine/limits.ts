@@ -3,7 +3,8 @@
  * enumerate. The interpreter handles both, but slowly.
  */
 
-import { cached, type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
+import { type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Code,
   type CodeHolder,

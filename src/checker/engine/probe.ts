@@ -8,7 +8,7 @@
  *     | hash keys (with `sorts`) |
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import {
   type DeadData,
   randomCount,

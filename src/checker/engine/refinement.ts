@@ -4,7 +4,7 @@
  * such a step. A direct-mapped cache of recently checked pairs avoids asking twice.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import type { ImageBuffer } from "./code/compiled-model.ts";
 import { evaluate } from "./code/evaluate.ts";

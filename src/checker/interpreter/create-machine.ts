@@ -1,6 +1,6 @@
 /** Creates the `Machine` of a model, which is the interface through which other modules use the interpreter. */
 import { is, type List } from "immutable";
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { Expr, Model, Property } from "../../language/ir/index.ts";
 import { blockedIn, expand } from "./actions/expand.ts";
 import { take } from "./actions/take.ts";

@@ -4,7 +4,8 @@
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { assert, InternalError, spanText, unreachable } from "../../base/source/index.ts";
+import { spanText } from "../../base/source/index.ts";
+import { assert, InternalError, unreachable } from "../../base/support/index.ts";
 import type { Expr } from "../../language/ir/index.ts";
 import { someCompletes, someUrgent } from "./actions/enabled.ts";
 import { chooseWitness, fold, integersOf, quantify, tabulate, total } from "./expressions/bind.ts";

@@ -3,7 +3,7 @@
  * The results are the same as those of `Machine.property`. The implementation is in `incremental/`.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { Model, Property } from "../../language/ir/index.ts";
 import { evaluatorOf } from "./evaluate.ts";
 import type { Evaluator } from "./expressions/scope.ts";

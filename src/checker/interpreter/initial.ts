@@ -1,6 +1,7 @@
 /** Enumerates the initial states of a model: every combination of initial values that satisfies `initially`. */
 
-import { assert, type Span, spanText } from "../../base/source/index.ts";
+import { type Span, spanText } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { allCodeIn, conjunctsOf, type Expr, type Model, type Variable } from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";

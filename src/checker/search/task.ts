@@ -1,5 +1,5 @@
 /** The job that a worker thread is started with. */
-import { unreachable } from "../../base/source/index.ts";
+import { unreachable } from "../../base/support/index.ts";
 import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
 import { createSearchHandler } from "./compiled/search-worker.ts";
 import { type ChunkRequest, createExpanderHandler, type ExpanderTask } from "./disk/expander.ts";

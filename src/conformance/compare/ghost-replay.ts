@@ -2,7 +2,7 @@
  * Replays the model steps of lock-step on the model with its ghosts. The search runs without them, so this is how a
  * claim that reads a ghost is evaluated in a product state.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Machine, State, Step } from "../../checker/interpreter/index.ts";
 import { retake } from "./model/retake.ts";
 import type { ModelSide } from "./product/model-side.ts";

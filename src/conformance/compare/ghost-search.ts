@@ -5,7 +5,7 @@
  */
 
 import type { Pausable } from "../../base/row-search/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { GhostReplay, GhostState } from "./ghost-replay.ts";
 import type { ExploredStates } from "./product/explored-states.ts";
 import type { Successor } from "./product/outcome.ts";

@@ -3,7 +3,7 @@
  * merging, and summarizes both for the verdict.
  */
 
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { MergedStates } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import type { CodeNode, Input } from "./code/node.ts";

@@ -1,5 +1,5 @@
 /** Finds the model steps that come closest to a step of the code that the model does not allow. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import { type Blame, blameMessage, blameVariable } from "./blame.ts";
 import { comparedFields } from "./code/compared-fields.ts";

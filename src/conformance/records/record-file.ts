@@ -1,5 +1,5 @@
 /** What the decoders of all formats receive, return and throw. */
-import { errorMessage } from "../../base/source/index.ts";
+import { errorMessage } from "../../base/support/index.ts";
 import type { FileRecord, RecordOptions } from "../protocol/definition/index.ts";
 
 type Format = RecordOptions["format"];

@@ -1,7 +1,7 @@
 /** Checks the client history of a run for linearizability against the object that the protocol declares. */
 
 import type { OperationLine } from "../../base/log/index.ts";
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import {
   checkHistory,
   type HistoryResult,

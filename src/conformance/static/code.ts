@@ -3,7 +3,8 @@
  * only within the given files; types from packages stay unknown, and the packages need not be installed.
  */
 import { type Node, Project, ts } from "ts-morph";
-import { assert, type Source, type Span } from "../../base/source/index.ts";
+import type { Source, Span } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 
 export interface CodeFile {
   readonly source: Source;

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { promiseHooks } from "node:v8";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Step } from "../../conformance/protocol/definition/index.ts";
 import type { TypedData } from "../../conformance/protocol/runtime/index.ts";
 import { type DataKey, dataKeyOf, type NodeInstance } from "../runtime/index.ts";

@@ -3,7 +3,7 @@
  * service's disk calls, messages and timers into the effects of a process.
  */
 import { basename } from "node:path";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { NodeContext, Step } from "../../conformance/protocol/definition/index.ts";
 import { isRecord, serviceEventType, type TypedData } from "../../conformance/protocol/runtime/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** Calls the thread that talks to the servers. The search is synchronous, so it blocks until that thread has answered. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { InternalError } from "../../base/source/index.ts";
+import { InternalError } from "../../base/support/index.ts";
 import { ServerError, UnmergeableError } from "./core/server.ts";
 import type { operations } from "./operations.ts";
 

@@ -10,7 +10,7 @@
  */
 import { pathToFileURL } from "node:url";
 import { runInThisContext } from "node:vm";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { packageOf } from "../../instrumentation/interception/index.ts";
 import { assignedGlobals, Syntax } from "../../instrumentation/javascript/index.ts";
 import { attempt, userRealm } from "../runtime/index.ts";

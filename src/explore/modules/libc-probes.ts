@@ -3,7 +3,7 @@
  * only print a constant of the machine, so each runs once, outside the search.
  */
 import { spawnSync } from "node:child_process";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { outsideActivity } from "../runtime/index.ts";
 
 const probes = new Set(["getconf GNU_LIBC_VERSION", "ldd --version"]);

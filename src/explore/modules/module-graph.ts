@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { packageOf, shortPath } from "../../instrumentation/interception/index.ts";
 import { attempt, isOwn, Restart } from "../runtime/index.ts";
 import { CompiledFile } from "./compiled-file.ts";

@@ -1,6 +1,6 @@
 /** The object that CommonJS code knows as `module`, and the handlers of `require.extensions`, which fill it. */
 import path from "node:path";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { heldValues, userRealm } from "../runtime/index.ts";
 import type { ModuleRecord } from "./module-record.ts";
 

@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { GlobalKey } from "../../instrumentation/interception/index.ts";
 import {
   atSite,

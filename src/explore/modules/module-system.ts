@@ -2,7 +2,7 @@
 import { createRequire, isBuiltin } from "node:module";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type GlobalKey, isPlatformGlobal } from "../../instrumentation/interception/index.ts";
 import { attempt, hookedAddon, isOwn, noteFileRead, type Runtime, restart, userRealm } from "../runtime/index.ts";
 import { ModuleGraph, type ModuleTools } from "./module-graph.ts";

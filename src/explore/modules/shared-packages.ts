@@ -6,7 +6,7 @@
  * compares their data after every new step. If one changes in any way, the search starts again without sharing it, or any
  * package that imports it.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { PropertyPatches } from "../../instrumentation/interception/index.ts";
 import {
   attempt,

@@ -1,7 +1,7 @@
 /** Decides which imports get a stand-in: those that the option `standIns` names, and those of `companions.ts`. */
 import { isBuiltin } from "node:module";
 import path from "node:path";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { attempt, currentActivity } from "../runtime/index.ts";
 import { companions } from "./companions.ts";
 import type { ModuleRecord } from "./module-record.ts";

@@ -2,7 +2,7 @@
  * Compares two outcomes up to a renaming of their generated values. A value is named after the entries in which it occurs,
  * in several rounds, so that a reference is compared by the row that it refers to.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { accessorOf } from "../outcome/value-changes.ts";
 import { hasOwnToken } from "./cache-entries.ts";
 import { type GeneratedValues, type Label, type MaskedEntry, markers } from "./generated-values.ts";

@@ -1,5 +1,5 @@
 /** Knows where generated ids, tokens and times occur, and replaces them with labels that two outcomes can have in common. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { GeneratedColumn } from "../databases/index.ts";
 import type { IgnoredData } from "./outcome.ts";
 import { type Entry, type RunOutcome, treeOfEntry } from "./run-outcome.ts";

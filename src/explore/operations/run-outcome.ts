@@ -1,5 +1,5 @@
 /** Reads the outcome of a run from its last state: the data in all stores, and how each operation has ended. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
 import type { RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";

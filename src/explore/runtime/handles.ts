@@ -1,6 +1,7 @@
 /** The argument of a node's function: a handle for each store and node, and `load`. It reports names that do not exist. */
 import { readFileSync } from "node:fs";
-import { cached, closest } from "../../base/source/index.ts";
+import { closest } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type CallSite, packageOf } from "../../instrumentation/interception/index.ts";
 import { isOptionalProperty, parseFile } from "../../instrumentation/javascript/index.ts";
 import { callerFile, callerSite } from "./errors/source-lines.ts";

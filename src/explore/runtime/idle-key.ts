@@ -3,7 +3,7 @@
  * the same history side by side: what they have in common belongs to a shared module, and is not the node's state.
  */
 import { createHash } from "node:crypto";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { arrowsWithHiddenThis } from "../../instrumentation/interception/index.ts";
 import { type EntryOrder, heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";
 import type { NodeInstance } from "./node-instance.ts";

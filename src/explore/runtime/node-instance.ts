@@ -2,7 +2,7 @@
 
 import { AsyncResource } from "node:async_hooks";
 import { inspect } from "node:util";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { CallSite } from "../../instrumentation/interception/index.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { callerSite, errorSite, timerSite } from "./errors/source-lines.ts";

@@ -2,7 +2,7 @@
  * A node as a transition table, filled on demand. A state is the history of inputs that led to it, which is exact. A missing
  * transition is computed on an instance that is still in that state, or on a new one that is given the history again.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type Difference, differenceOf, type Observation } from "./difference.ts";
 import { NodeError } from "./errors/node-error.ts";
 import { awaitsNothing, idleKeyOf } from "./idle-key.ts";

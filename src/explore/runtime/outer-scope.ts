@@ -3,7 +3,7 @@
  * it. It may hold a clock that was read at load time (`const now = Date.now`), or state that makes a replay differ.
  */
 import { types } from "node:util";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { protocolFunctions } from "../../conformance/protocol/definition/index.ts";
 import {
   type Capture,

@@ -8,7 +8,7 @@
  *     base   the last step that changed the common data
  *     lanes  lane → the number of its sequence of steps; lanes that may share other data have the same number
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { arrowsWithHiddenThis, arrowsWithThis } from "../../instrumentation/interception/index.ts";
 import { isNative, sourceOf } from "../../instrumentation/javascript/index.ts";
 import { heapReader, maxHeapObjects, suspendedLabel } from "./heap-contents.ts";

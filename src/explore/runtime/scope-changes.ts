@@ -1,6 +1,6 @@
 /** Finds the variables, objects and private fields that have changed since a traversal has read them. */
 import { types } from "node:util";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Inspector,
   isGlobalObject,

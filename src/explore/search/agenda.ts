@@ -1,5 +1,5 @@
 /** The schedules that a delay-bounded search has yet to run, in the order in which it runs them. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { StatementSite } from "../runtime/index.ts";
 import type { System } from "../system/system.ts";
 import { userStatementsAmong } from "../trace/statement-owners.ts";

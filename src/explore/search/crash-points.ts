@@ -3,7 +3,7 @@
  * on the data, on the other nodes, and on the calls that are still on their way. Equal rows would merge by themselves, but
  * each statement moves the timestamps of later ones, and in code that polls each further schedule is a long one.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { bytesOf, type ServerTable } from "../servers/index.ts";
 import { withoutTimes } from "../stores/index.ts";
 import type { NodeMove } from "../system/node-column.ts";

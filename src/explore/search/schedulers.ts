@@ -4,7 +4,7 @@
  * the order of its draws, changes what those tests run.
  */
 import { sfc32 } from "../../base/random/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import type { Run } from "../trace/run.ts";
 

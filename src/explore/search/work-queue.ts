@@ -2,7 +2,7 @@
  * The scheduler of the delay-bounded search. Pending work forms a queue, and the first item that is enabled runs. A delay
  * sends that item to the back instead.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { abandoned, httpMethodOf } from "../runtime/index.ts";
 import type { NodeMove } from "../system/node-column.ts";
 import type { PendingCall } from "../system/pending-calls.ts";

@@ -1,6 +1,6 @@
 /** One search's use of a server. It remembers every step that the server has taken, across attempts and random runs. */
 import { isSafeNumber, parse } from "lossless-json";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   defaultPorts,
   type Entry,

@@ -4,7 +4,7 @@
  */
 
 import { Interner } from "../../base/row-search/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type Reply, type StateFacts, wireProtocols } from "../databases/index.ts";
 import { type ConnectionAnswer, decode, encode, type Runtime } from "../runtime/index.ts";
 import { type Request, type StoreStep, timesIn } from "../stores/index.ts";

@@ -1,6 +1,6 @@
 /** Traces changes outside the nodes back to variables of the user's that some code reads, or else to packages. */
 import { types } from "node:util";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   arrowsWithHiddenThis,
   hidesState,

@@ -3,7 +3,7 @@
  * imported between two attempts of the search, and the node then gets it without waiting. All nodes share it.
  */
 import { createRequire, isBuiltin, Module } from "node:module";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { isRequire, type PropertyPatches, packageOf, shortPath } from "../../instrumentation/interception/index.ts";
 import { factsOf } from "../../instrumentation/javascript/index.ts";
 import {

@@ -2,7 +2,7 @@
  * The classes that stores and conditions use. A node has its own copy of each class, so the two must be connected for
  * `instanceof` to hold.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { PropertyPatches } from "../../instrumentation/interception/index.ts";
 import { factsOf } from "../../instrumentation/javascript/index.ts";
 import { classNameOf, keyOfClass, type OuterScope, prototypeOf } from "../runtime/index.ts";

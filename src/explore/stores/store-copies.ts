@@ -1,6 +1,6 @@
 /** Copies and compares a store that keeps all of its state in fields, and refuses one that does not. */
 import { types } from "node:util";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { factsOf, isNative } from "../../instrumentation/javascript/index.ts";
 import type { EntryOrder } from "../runtime/index.ts";
 import type { StoreScope } from "./store-scope.ts";

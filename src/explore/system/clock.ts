@@ -6,7 +6,7 @@
  */
 
 import { Interner } from "../../base/row-search/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { Move } from "./moves.ts";
 import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
 import { columns, type Row } from "./rows.ts";

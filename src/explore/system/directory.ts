@@ -1,5 +1,5 @@
 /** Knows the members of stores, and checks the members that nodes have read from their handles. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { atSite, type CallSite, classifyMember, type Directory, type Member } from "../runtime/index.ts";
 import { type StoreTable, UnexplorableError } from "../stores/index.ts";
 

@@ -4,7 +4,7 @@
  * A server is down from its crash until it listens again. A request that it was serving finds its connection closed. One that
  * was on its way is refused, reset or closed, or reaches the new process. A later one is refused, or reaches the new process.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   abandoned,
   attempt,

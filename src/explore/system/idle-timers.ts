@@ -2,7 +2,7 @@
  * Recognizes the timers with which a connection pool closes idle connections. Waiting for them would let every key expire
  * before `atEnd`, and some never stop. They are known by what they do: a node's timers are fired ahead of time.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { abandoned } from "../runtime/index.ts";
 import type { ColumnValue, NodeColumn } from "./node-column.ts";
 import { timerKey } from "./timer-keys.ts";

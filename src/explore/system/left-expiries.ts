@@ -1,5 +1,5 @@
 /** Notices that a key which the operations left in a server has expired and was dropped, so that no outcome shows it. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { ServerTable } from "../servers/index.ts";
 import { columns, type Row } from "./rows.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { Interner } from "../../base/row-search/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { assertionIn, type Failure, thrownBy } from "../outcome/violations.ts";
 import {
   abandoned,

@@ -1,5 +1,5 @@
 /** Lets the nodes of a system start in the stages of a `Staging`, confines its faults, and has its ends judged. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";

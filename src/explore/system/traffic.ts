@@ -1,5 +1,5 @@
 /** Records what the requests of a search have reached, to notice a scenario that tests nothing. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { abandoned, decode, httpMethod, type NodeEffect, type NodeState } from "../runtime/index.ts";
 import { isConnect } from "../servers/index.ts";
 import type { Answer } from "../stores/index.ts";

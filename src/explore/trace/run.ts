@@ -2,7 +2,7 @@
  * One schedule, taken step by step. It gives each call an identity across its events, and each move a label that does
  * not depend on the tables, so that the schedule can be saved and taken again.
  */
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { TraceAnswer, TraceCall, TraceEffect, TraceEvent, TraceStep } from "../outcome/outcome.ts";
 import { type Failure, sourceOf } from "../outcome/violations.ts";
 import {

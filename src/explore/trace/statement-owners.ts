@@ -2,7 +2,7 @@
  * Distinguishes the user's statements from a package's own. A package's statement has a line of the user's too, such as that of
  * `queue.start()`. But that line has run once and has led to many statements, while a query leads to a few.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { packageOf } from "../../instrumentation/interception/index.ts";
 import type { StatementSite } from "../runtime/index.ts";
 

@@ -1,7 +1,7 @@
 /** Gives a trace with servers one step for each statement, and leaves out the steps of drivers and pools in between. */
 
 import type { Pausable } from "../../base/row-search/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { StatementText } from "../databases/index.ts";
 import type { TraceCall, TraceStatement, TraceStep } from "../outcome/outcome.ts";
 import { type PendingCall, partsOfConnection, type StatementSite } from "../runtime/index.ts";

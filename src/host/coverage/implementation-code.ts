@@ -2,7 +2,8 @@
 import type { Debugger } from "node:inspector";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { cached, type Source } from "../../base/source/index.ts";
+import type { Source } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { contains, parseFile, type Range, type Syntax } from "../../instrumentation/javascript/index.ts";
 import type { CoveredFile, Hits } from "../../output/report/conformance/index.ts";
 import { isOwnProtocolSource, isOwnSource } from "../own-modules.ts";

@@ -18,7 +18,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import type { DiskUse, JobStorage } from "../../checker/driver/index.ts";
 import { StorageError } from "../../checker/search/index.ts";
 import { codeOf, makeFolder, reasonOf, syncFolder } from "../../files/index.ts";

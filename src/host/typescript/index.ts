@@ -3,7 +3,7 @@
  * files only lose their types. The others go through the project's own compiler, or else through `class-lowering.ts`.
  */
 import type { Jiti, TransformOptions } from "jiti";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { type Node, parseFile } from "../../instrumentation/javascript/index.ts";
 import type { BabelPlugin } from "./babel.ts";
 import { lowerClasses, standardAdvice } from "./class-lowering.ts";

@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSyn
 import type { SourceMapPayload } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { cachedCompilation } from "./compiler-cache.ts";
 import type { ProjectConfig } from "./project-config.ts";
 

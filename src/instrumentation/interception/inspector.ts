@@ -3,7 +3,7 @@
  * fields.
  */
 import type { Debugger, Runtime, Session } from "node:inspector";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { builtin } from "./builtins.ts";
 import type { AnyFunction } from "./interception.ts";
 

@@ -5,7 +5,7 @@
  * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
  */
 
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
 import { type IoFunction, ioFunctions, isSourceRead, isStandardOutput } from "./io-functions.ts";

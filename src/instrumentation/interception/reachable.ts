@@ -4,7 +4,7 @@
  * limits cut off large libraries rather than the user's code.
  */
 
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { factsOf, globalObjectNames, isNative, mentions, sourceOf } from "../javascript/index.ts";
 import { builtin } from "./builtins.ts";
 import { packageOf } from "./call-site.ts";

@@ -1,6 +1,6 @@
 /** Summarizes what the text of a function says about it. If the text cannot be analysed, the summary allows everything. */
 import type { Node } from "@babel/types";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { isFunction, type ParsedFunction, parseFunction } from "./syntax.ts";
 import { argumentsOf, keyOf, stringOf } from "./tree.ts";
 

@@ -1,7 +1,7 @@
 /** Parses JavaScript and TypeScript, and resolves each use of a variable to the scope that declares it. */
 import { type ParserOptions, type ParserPlugin, parse } from "@babel/parser";
 import type { Function as FunctionNode, Node, Program } from "@babel/types";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   childrenOf,
   isMember,

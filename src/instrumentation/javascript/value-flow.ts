@@ -6,7 +6,7 @@
  * an assumption.
  */
 import type { Node } from "@babel/types";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { mentions, sourceOf } from "./function-facts.ts";
 import { isFunction, type ParsedFunction, parseFunction } from "./syntax.ts";
 import { argumentsOf, isMember, isObjectOfMember, keyOf, nameOf, type Path } from "./tree.ts";

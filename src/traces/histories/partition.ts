@@ -3,7 +3,7 @@
  * found, the search state is released.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import { type Anomaly, anomalyOf } from "./anomaly.ts";
 import type { Datum } from "./datum.ts";
 import type { IsolationAnomaly } from "./isolation-levels.ts";

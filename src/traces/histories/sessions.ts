@@ -2,7 +2,7 @@
  * A session is the sequence of one client's successful operations. As in Elle, an operation that failed or timed out
  * belongs to no session.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Operation } from "./operation.ts";
 
 /** Groups items by the session of their operation. Each group is in the order of the invocations. */

@@ -5,7 +5,7 @@
 
 import { parse as parseLossless, splitNumber } from "lossless-json";
 import type { Json } from "../../base/log/index.ts";
-import { isRecord } from "../../base/source/index.ts";
+import { isRecord } from "../../base/support/index.ts";
 import { inputLimits } from "./limits.ts";
 import { exactInteger } from "./numbers.ts";
 

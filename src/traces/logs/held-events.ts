@@ -2,7 +2,7 @@
  * Matches an event of a node that holds messages. The event may handle any of them, in any order with the node's other
  * actions.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Envelope, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { findMatches, findNearMisses, type MatchProblem, NodeActions, type Path } from "../matching/index.ts";

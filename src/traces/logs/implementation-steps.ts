@@ -5,7 +5,7 @@
  */
 
 import type { EventLine } from "../../base/log/index.ts";
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
 import {

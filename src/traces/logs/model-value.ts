@@ -4,7 +4,8 @@
  * names refer to. Sizes and ranges are not checked: an out-of-range value simply equals no value in the model.
  */
 
-import { closest, isRecord, unreachable } from "../../base/source/index.ts";
+import { closest } from "../../base/source/index.ts";
+import { isRecord, unreachable } from "../../base/support/index.ts";
 import {
   bagValue,
   ImmutableMap,

@@ -2,7 +2,7 @@
  * Matches an event that names its model actions but leaves their parameters open. The parameters come from the logged
  * messages, and independent repetitions of an action are tried in one order only.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Attempt, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
 import {

@@ -3,7 +3,7 @@
  * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
  */
 
-import { assert } from "../../base/source/index.ts";
+import { assert } from "../../base/support/index.ts";
 import {
   type Envelope,
   equal,

@@ -1,5 +1,5 @@
 /** Summarizes what an action may read, write and send, and what it does on every path, from its text alone. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Action,
   conjunctsOf,

@@ -1,5 +1,5 @@
 /** Turns the solutions for one step into the values that the interpreter tries for each choice. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Constraints,
   type Failure,

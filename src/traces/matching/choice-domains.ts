@@ -1,5 +1,5 @@
 /** Finds the choices of an action that can be solved, and those that are too large to enumerate at every step. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Label, StepFilter } from "../../checker/interpreter/index.ts";
 import { type Action, type Binder, cardinality, type Expr, eachStatement, type Type } from "../../language/ir/index.ts";
 

@@ -1,6 +1,6 @@
 /** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
 
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Attempt,
   type Envelope,

@@ -2,7 +2,7 @@
  * The actions that may be part of one step of a node's code, and how they depend on each other. It selects the actions
  * that can still help to explain a step.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import type { Action, Message, Model, Variable } from "../../language/ir/index.ts";
 import { type ActionSummary, excludesSelf, summaryOf } from "./action-summary.ts";
 import { combined, type Trend } from "./trends.ts";

@@ -3,7 +3,9 @@
  * enumerating their domains. `conform`, `compare` and `explore` all take their steps here. The solver only proposes
  * values; the interpreter takes every step, so a wrong proposal cannot make wrong code pass.
  */
-import { cached, positionAt, type Span } from "../../base/source/index.ts";
+
+import { positionAt, type Span } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   type Attempt,
   ChoiceSolver,

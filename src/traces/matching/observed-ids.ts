@@ -1,5 +1,5 @@
 /** Takes the choice of an id from the observed variable that stores it, instead of trying every member of its type. */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   ImmutableSet,
   isCollection,

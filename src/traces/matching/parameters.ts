@@ -3,7 +3,7 @@
  * always sends a message, that message must be one of the code's. Fields that are a parameter, possibly inside a record
  * or with an offset, determine it. Any other field filters the values of a parameter as soon as it can be evaluated.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   equal,
   type ImmutableMap,

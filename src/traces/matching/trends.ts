@@ -3,7 +3,7 @@
  * the code gave it, no further action can bring it back. Integers and booleans are ordered as usual, sets by inclusion,
  * sequences by prefix, and maps and records component by component.
  */
-import { cached } from "../../base/source/index.ts";
+import { cached } from "../../base/support/index.ts";
 import {
   commonPrefix,
   type ImmutableMap,

@@ -3,7 +3,7 @@
  * an explicit sequence, once per permutation.
  */
 
-import { assert } from "../../../src/base/source/index.ts";
+import { assert } from "../../../src/base/support/index.ts";
 import { createMachine, type State } from "../../../src/checker/interpreter/index.ts";
 import type { Expr, Model, Stmt } from "../../../src/language/ir/index.ts";
 

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { cached } from "../../../src/base/source/index.ts";
+import { cached } from "../../../src/base/support/index.ts";
 import { counterexampleOf, endsOf, Log } from "../../unit/explore/outcomes.ts";
 import { project } from "../../unit/explore/project.ts";
 

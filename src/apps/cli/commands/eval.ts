@@ -1,6 +1,7 @@
 /** `eval`: prints the value of an expression in a state of a model, or reads expressions from standard input. */
 import { createInterface } from "node:readline";
-import { assert, type Diagnostic } from "../../../base/source/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { valueFormatter } from "../../../checker/counterexample/index.ts";
 import { limitOf, stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { type Failure, readsPast } from "../../../checker/interpreter/index.ts";

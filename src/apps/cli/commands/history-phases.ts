@@ -4,7 +4,8 @@
  */
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
-import { assert, type Diagnostic } from "../../../base/source/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { Supervisor } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
 import type { Host } from "../../../host/host.ts";

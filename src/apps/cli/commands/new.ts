@@ -3,7 +3,8 @@
  * and its implementation. `new service` writes a file that explores the project in the current folder.
  */
 import { basename, join } from "node:path";
-import { type Diagnostic, errorMessage } from "../../../base/source/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { errorMessage } from "../../../base/support/index.ts";
 import { readSource, saveText } from "../../../host/files.ts";
 import { shellQuote } from "../../../host/shell-quote.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";

@@ -3,14 +3,8 @@
  * resolves names in code that the parser now skips. Offsets are mapped between their texts and the current text.
  */
 
-import {
-  errorMessage,
-  type Phase,
-  type Source,
-  type Span,
-  spanText,
-  withLineEndingsOf,
-} from "../../../base/source/index.ts";
+import { type Phase, type Source, type Span, spanText, withLineEndingsOf } from "../../../base/source/index.ts";
+import { errorMessage } from "../../../base/support/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import {
   type File,

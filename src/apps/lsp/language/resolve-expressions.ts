@@ -4,7 +4,8 @@
  * anything that depends on types comes from the elaborator.
  */
 
-import { type Span, unreachable } from "../../../base/source/index.ts";
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { exportsOf, objectsIn, type Program, type Type, visibleTheories } from "../../../language/ir/index.ts";
 import type {
   Binder,

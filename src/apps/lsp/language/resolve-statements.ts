@@ -1,5 +1,5 @@
 /** Resolves the names in statements. */
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Block, Statement } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
 import { asName, ExpressionResolver, type LexicalScope } from "./resolve-expressions.ts";

@@ -1,5 +1,5 @@
 /** Resolves the names in declarations and in a variant's edits of its base. */
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type {
   Declaration,
   Edit,

@@ -5,7 +5,7 @@
  * checks which continuations are satisfiable.
  */
 
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { Behaviours, Formula } from "../../../language/ir/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 import type { Reaching } from "./behaviour.ts";

@@ -3,7 +3,7 @@
  * together with the step that leaves it. The values serve explanations only; verdicts use the lowered formula.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Binder, type Expr, isTemporal, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
 import { endsInStuttering, loopStart } from "./behaviour.ts";

@@ -4,7 +4,7 @@
  * mismatch is an internal error.
  */
 
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { TemporalProperty } from "../../../language/ir/index.ts";
 import type { Label, Machine, State, Step } from "../../interpreter/index.ts";
 import type { GraphStep, Lasso } from "../../search/index.ts";

@@ -3,7 +3,7 @@
  * of the state graph, so it can validate the graph's answers.
  */
 
-import { assert, InternalError } from "../../../base/source/index.ts";
+import { assert, InternalError } from "../../../base/support/index.ts";
 import type { Formula } from "../../../language/ir/index.ts";
 import type { Machine, State } from "../../interpreter/index.ts";
 import type { Reaching } from "./behaviour.ts";

@@ -3,7 +3,7 @@
  * (`r2 ─Refuse→ coordinator`).
  */
 
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Envelope, Label, Step } from "../../interpreter/index.ts";
 import type { Show } from "./show.ts";
 

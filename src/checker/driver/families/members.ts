@@ -4,7 +4,8 @@
  * chosen so far.
  */
 
-import { assert, type Diagnostic, type Phase, type Span } from "../../../base/source/index.ts";
+import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import {
   type Configuration,
   cardinality,

@@ -3,7 +3,7 @@
  * `checker/interpreter/actions/handshake.ts`.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Action, conjunctsOf, type HandshakeReceivers, handshakeReceiversOf } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
 import type { Scope } from "../code/routine.ts";

@@ -4,7 +4,7 @@
  * outside the loops.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import {
   type Action,
   canFail,

@@ -3,7 +3,7 @@
  * previous round. It is a failure if the result depends on their order.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import {
   type Action,
   type Message,

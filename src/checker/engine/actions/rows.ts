@@ -1,6 +1,6 @@
 /** Collects all assignments of some binders into a table in memory (one row each) before the first is used. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Binder, Expr } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";

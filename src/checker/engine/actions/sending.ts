@@ -1,6 +1,6 @@
 /** Compiles the statements that change a network: `send`, subject to the network's capacity, and `discard`. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";

@@ -4,7 +4,7 @@
  * step).
  */
 
-import { assert, unreachable } from "../../../base/source/index.ts";
+import { assert, unreachable } from "../../../base/support/index.ts";
 import {
   type Expr,
   type Local,

@@ -4,7 +4,7 @@
  * definitions, which are the only ones that can be active twice.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type {
   Action,
   CoverageMarks,

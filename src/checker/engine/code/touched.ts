@@ -4,7 +4,7 @@
  * member, which is known only at run time, just the variable is recorded.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Message, Network, Variable } from "../../../language/ir/index.ts";
 import { bitsOfMessage, cellsOfNetwork, cellsOfVariable, type Plan } from "../layout/plan.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";

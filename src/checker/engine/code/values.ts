@@ -3,7 +3,7 @@
  * code that leaves it on the stack; any other value is in memory.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { isWide } from "../layout/shapes.ts";
 import { type Code, i32, i64, local, memory, v128 } from "../wasm/instructions.ts";

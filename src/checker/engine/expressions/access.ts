@@ -1,6 +1,6 @@
 /** Compiles access to parts of values: variables, fields, items of maps and sequences, slices, and `with` updates. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Expr, type PathStep, type Type, type Variable, widenAt } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { type Address, addressCode, offsetBy, type Value } from "../code/representation.ts";

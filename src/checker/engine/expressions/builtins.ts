@@ -1,6 +1,6 @@
 /** Compiles the language's built-in functions. */
 
-import { assert, unreachable } from "../../../base/source/index.ts";
+import { assert, unreachable } from "../../../base/support/index.ts";
 import type { Expr, Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Address, Value } from "../code/representation.ts";

@@ -1,6 +1,6 @@
 /** Compiles equality, ordering, membership, and the operators on sets and bags. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Expr, isTestedByStructure, subsetOperands } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";

@@ -3,7 +3,7 @@
  * quantifiers use. Each becomes nested loops in value order, with the last name varying fastest.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Binder, type Expr, hasInterchangeable, type Type } from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
 import type { Address, Value } from "../code/representation.ts";

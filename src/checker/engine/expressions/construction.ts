@@ -1,6 +1,6 @@
 /** Compiles constructors and literals: cases, records, tuples, sequences, sets and bags. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Expr, Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";

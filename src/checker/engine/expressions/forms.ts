@@ -4,7 +4,7 @@
  * ranges that a definition's body assumes for its parameters may be too narrow.
  */
 
-import { assert, InternalError, unreachable } from "../../../base/source/index.ts";
+import { assert, InternalError, unreachable } from "../../../base/support/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { evaluate, holds } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";

@@ -5,7 +5,7 @@
  *
  * A function has one frame of temporaries for each depth.
  */
-import { assert, cached } from "../../../base/source/index.ts";
+import { assert, cached } from "../../../base/support/index.ts";
 import { type Define, type Expr, maxRecursionDepth, type Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { ReadSet } from "../code/reads.ts";

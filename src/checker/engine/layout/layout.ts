@@ -3,7 +3,7 @@
  * and `PlainValue` for a representation that is independent of both memory and the interpreter's collections.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Abstraction, Message, Model, Property, Type } from "../../../language/ir/index.ts";
 import { type CapacityOverflow, capacityList } from "./capacities.ts";
 import type { Leaf } from "./leaves.ts";

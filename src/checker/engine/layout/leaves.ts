@@ -1,6 +1,6 @@
 /** Flattens a type into its scalar leaves, each with the number of bits that it needs when packed. */
 
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { isWide, type Shapes, sortedFields } from "./shapes.ts";
 

@@ -2,7 +2,7 @@
  * Computes the bits and cells that each variable and network occupies in a state. The profiler uses this to explain the
  * size of a state and to count the values of each part.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Layout } from "./layout.ts";
 import type { NetworkPlan } from "./plan.ts";
 

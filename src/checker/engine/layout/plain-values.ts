@@ -3,7 +3,7 @@
  * code uses.
  */
 
-import { assert, InternalError, unreachable } from "../../../base/source/index.ts";
+import { assert, InternalError, unreachable } from "../../../base/support/index.ts";
 import type { Field, Type } from "../../../language/ir/index.ts";
 import { isWide, type Shapes, sortedFields } from "./shapes.ts";
 

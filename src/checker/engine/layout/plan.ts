@@ -12,7 +12,7 @@
  *     word 0: | unused | cell 2 | cell 1 | cell 0 |     word 1: | unused | cell 4 | cell 3 |
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Message, Model, Network, Type, Variable } from "../../../language/ir/index.ts";
 import { type Capacities, makeCapacities } from "./capacities.ts";
 import { bitsFor, type Leaf, leavesOf } from "./leaves.ts";

@@ -15,7 +15,7 @@
  * counting would be expensive. Ordinals index the bits of sets and the rows of maps.
  */
 
-import { assert, unreachable } from "../../../base/source/index.ts";
+import { assert, unreachable } from "../../../base/support/index.ts";
 import type { Field, Model, ProcessKind, ProcessType, Type } from "../../../language/ir/index.ts";
 
 export type SetType = Extract<Type, { kind: "set" }>;

@@ -2,7 +2,7 @@
  * Generates the code that updates a network (inserting, removing and duplicating envelopes) and checks its capacity.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { needsDeadData } from "../code/compiled-model.ts";
 import { type Address, addressCode, offsetBy } from "../code/representation.ts";
 import type { Compilation, Routine, Scope } from "../code/routine.ts";

@@ -4,7 +4,7 @@
  * record of its fields.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Message } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";

@@ -10,7 +10,7 @@
  *     | 0: fingerprint (i64), 0 if the number is known | 8: label (i32) | 12: state number (i32) |
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Expr, Property, Sort, StepClasses } from "../../../language/ir/index.ts";
 import type { CompiledModel, Runtime } from "../code/compiled-model.ts";
 import { keyCount } from "../code/keys.ts";

@@ -9,7 +9,7 @@
  *     | 1 KiB unused | private area | hash keys | batch records | recording buffers (if any) |
  *     | input chunk | output chunk + one batch | log | recent fingerprints | states (if exact) ... |
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
 import { keyCount } from "../code/keys.ts";
 import {

@@ -5,7 +5,7 @@
  * the packed words, and the list of sorts that do not have this form.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Message, Model, Sort, Type } from "../../../language/ir/index.ts";
 import { PlainCells } from "../layout/plain-values.ts";
 import { contentType, type NetworkPlan, type Plan } from "../layout/plan.ts";

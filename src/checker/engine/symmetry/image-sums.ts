@@ -11,7 +11,7 @@
  *
  *     | fingerprint keys: 2 per word, + 2 | selection keys: an i32 per byte | envelope keys: 3, + 2 per code cell |
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
 import { keyCount, keyOffset } from "../code/keys.ts";
 import { wordsWith } from "../code/packing.ts";

@@ -4,7 +4,7 @@
  * each member's number to its image.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { ProcessKind, Type, Variable } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";

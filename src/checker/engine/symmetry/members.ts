@@ -3,7 +3,7 @@
  * each symmetric type. It also determines which types can mention members, and which members a constant mentions.
  */
 
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Sort, Type } from "../../../language/ir/index.ts";
 import type { PlainCase, PlainValue } from "../layout/plain-values.ts";
 import type { Shapes } from "../layout/shapes.ts";

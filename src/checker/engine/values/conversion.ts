@@ -1,6 +1,6 @@
 /** Generates range checks, and conversions between the representations of compatible types. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";

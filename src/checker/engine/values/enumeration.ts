@@ -4,7 +4,7 @@
  * that contain them. Those collections are enumerated as stacks of item ordinals.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { cardinality, type Type } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";

@@ -4,7 +4,7 @@
  * model error.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";

@@ -1,6 +1,6 @@
 /** Iterates over the items of a collection, in value order (for a sequence, in its own order). */
 
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";

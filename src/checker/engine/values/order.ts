@@ -1,5 +1,5 @@
 /** Compiles the three-way comparison of values that keeps lists sorted. The result is negative, zero or positive. */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { cellOf, countedLoop, hold, part, scalar, stored } from "../code/values.ts";

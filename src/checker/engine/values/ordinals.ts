@@ -3,7 +3,7 @@
  * inverse.
  */
 
-import { assert, InternalError } from "../../../base/source/index.ts";
+import { assert, InternalError } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";

@@ -1,6 +1,6 @@
 /** Adds items to a set and iterates over them, for all three set representations. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";

@@ -1,5 +1,5 @@
 /** Enumerates the subsets of a set, in value order. */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, clearCells, countedLoop, hold, load, scalar, stored } from "../code/values.ts";

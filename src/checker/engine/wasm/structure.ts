@@ -3,7 +3,7 @@
  * here is built from the inside out, before the depth is known. So a branch names a `Label`, and `resolve` computes the
  * depths when the function is complete. The same fragment may be used in several positions.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { ByteWriter } from "./bytes.ts";
 import type { Code, Labelled, ValueType } from "./instructions.ts";
 import { unsigned, valueType } from "./instructions.ts";

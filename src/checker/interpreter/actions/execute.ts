@@ -4,7 +4,8 @@
  * assertion is thrown.
  */
 import { type Set as ImmutableSet, List } from "immutable";
-import { spanText, unreachable } from "../../../base/source/index.ts";
+import { spanText } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { describeLoop, outerLocalsSetBy, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
 import { assignments, bind } from "../expressions/bind.ts";
 import { storedValue } from "../expressions/checked.ts";

@@ -5,7 +5,7 @@
  * get any message from them.
  */
 import { Map as ImmutableMap } from "immutable";
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Action, type Message, proofOfRound, type RoundHandler } from "../../../language/ir/index.ts";
 import { evaluate, holds, Scope } from "../expressions/scope.ts";
 import { forgersOf } from "../states/network.ts";

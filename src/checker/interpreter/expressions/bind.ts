@@ -5,7 +5,8 @@
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { assert, spanText } from "../../../base/source/index.ts";
+import { spanText } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import {
   type Binder,
   cardinality,

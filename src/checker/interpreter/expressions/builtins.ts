@@ -1,6 +1,7 @@
 /** Implements the built-in functions. Their arguments are already evaluated. */
 import { Set as ImmutableSet, List } from "immutable";
-import { assert, InternalError, spanText, unreachable } from "../../../base/source/index.ts";
+import { spanText } from "../../../base/source/index.ts";
+import { assert, InternalError, unreachable } from "../../../base/support/index.ts";
 import { bitwise, type Expr } from "../../../language/ir/index.ts";
 import { fail, ModelFailure } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";

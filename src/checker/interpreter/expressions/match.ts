@@ -1,5 +1,5 @@
 /** Selects the arm of a `match`, for both expressions and statements. */
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { CaseValue } from "../values/values.ts";
 import type { Scope } from "./scope.ts";
 

@@ -1,7 +1,8 @@
 /** Implements the arithmetic, comparison, set and bag operators. */
 import type { Set as ImmutableSet } from "immutable";
 import { Set as SetOf } from "immutable";
-import { InternalError, spanText, unreachable } from "../../../base/source/index.ts";
+import { spanText } from "../../../base/source/index.ts";
+import { InternalError, unreachable } from "../../../base/support/index.ts";
 import {
   type ArithmeticOperator,
   type ComparisonOperator,

@@ -4,7 +4,8 @@
  */
 
 import { type Map as ImmutableMap, List } from "immutable";
-import { assert, InternalError, type Span, spanText } from "../../../base/source/index.ts";
+import { type Span, spanText } from "../../../base/source/index.ts";
+import { assert, InternalError } from "../../../base/support/index.ts";
 import { type Expr, never, type PathStep, type Type, type Variable } from "../../../language/ir/index.ts";
 import { fail, ModelFailure, type ShownValue } from "../states/failure.ts";
 import { findTypeMismatch } from "../values/domains.ts";

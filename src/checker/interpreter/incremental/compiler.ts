@@ -3,7 +3,7 @@
  * of expression are compiled. All others, and all errors, are delegated to the interpreter.
  */
 import type { Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Binder, type Expr, inverseOf, isTestedByStructure, partsOf } from "../../../language/ir/index.ts";
 import { matchArm } from "../expressions/match.ts";
 import { calculate, compareBy } from "../expressions/operators.ts";

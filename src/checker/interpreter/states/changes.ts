@@ -3,7 +3,7 @@
  * on is the same there, the result is the same as executing them, but much cheaper, and it shares the value objects.
  * The caller is responsible for knowing what the steps depend on.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Value } from "../values/values.ts";
 import { insert, networkOf, takeOut } from "./network.ts";
 import { type Branch, parcel, StoredState } from "./state.ts";

@@ -3,7 +3,7 @@
  * are several alternatives. `forEachBranch` runs it once for every sequence of answers, in lexicographic order.
  * Statements therefore need neither continuations nor a copy of the state at each choice.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 
 export class Choices {
   readonly #taken: { at: number; readonly of: number; readonly alternatives?: readonly unknown[] }[] = [];

@@ -10,7 +10,8 @@
  * because their behaviour does not depend on what they receive.
  */
 import { type Set as ImmutableSet, type List, Set as SetOf } from "immutable";
-import { assert, type Span } from "../../../base/source/index.ts";
+import type { Span } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Message, Model, Network } from "../../../language/ir/index.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import { equal, type Value } from "../values/values.ts";

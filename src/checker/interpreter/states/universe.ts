@@ -3,7 +3,8 @@
  * the values of types. The rest of the interpreter gets these from the model's `Universe`.
  */
 import { Set as ImmutableSet } from "immutable";
-import { assert, InternalError, type Span } from "../../../base/source/index.ts";
+import type { Span } from "../../../base/source/index.ts";
+import { assert, InternalError } from "../../../base/support/index.ts";
 import {
   cardinality,
   type Model,

@@ -1,6 +1,6 @@
 /** Symbolic values: ordinary values in which some integers are linear terms over unknowns. */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { CaseValue, MapOrBag, type Value } from "../values/values.ts";
 
 /** Thrown if symbolic execution meets an operation that it cannot represent. Nothing is known about that path. */

@@ -3,7 +3,7 @@
  * type, so range and capacity errors are detected here.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { cached, InternalError, unreachable } from "../../../base/source/index.ts";
+import { cached, InternalError, unreachable } from "../../../base/support/index.ts";
 import { cardinality, type Type } from "../../../language/ir/index.ts";
 import type { Order } from "./order.ts";
 import { allEntriesPass, allItemsPass, maxSmallSize } from "./sharing.ts";

@@ -9,7 +9,7 @@
  * - Sets are compared by their greatest items first, like the binary numbers whose bits are their items.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import { CaseValue, MapOrBag, type Value } from "./values.ts";
 
 export class Order {

@@ -4,7 +4,7 @@
  * disagree. That is a bug in Lockstep, so it raises an internal error and never yields a verdict.
  */
 
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { CapacityOverflow } from "../../engine/index.ts";
 import type { Findings } from "../generic/findings.ts";
 import { type Arrival, type Predecessors, pathOf } from "../generic/path.ts";

@@ -1,6 +1,6 @@
 /** The inputs and results of a search over a compiled model. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Assembly, CapacityOverflow } from "../../engine/index.ts";
 import { overOrbits } from "../generic/orbits.ts";
 import type { Outcome } from "../generic/outcome.ts";

@@ -11,7 +11,7 @@
  *     | queue 1:   maxChunks entries                |          first state number, stride
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { maxPages, pageBytes } from "../../engine/index.ts";
 import { type ControlBlock, controlInts } from "./control-block.ts";
 

@@ -8,7 +8,7 @@
  * level. The ordinal selects one of the parent's steps. A trace is reconstructed backwards, level by level, and only
  * for results that are reported.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Arrival, Predecessors } from "../generic/path.ts";
 
 const blockBytes = 1 << 20;

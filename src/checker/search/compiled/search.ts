@@ -7,7 +7,7 @@
  * the search fails with an internal error instead of a verdict.
  */
 
-import { assert, isOutOfMemoryError } from "../../../base/source/index.ts";
+import { assert, isOutOfMemoryError } from "../../../base/support/index.ts";
 import { pageBytes } from "../../engine/index.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";

@@ -3,7 +3,7 @@
  * and coordinates growth, during which all workers must pause. When one memory is full, new states go to the next.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import {
   type EntryKind,
   maxPages,

@@ -2,7 +2,7 @@
  * Breadth-first search over a compiled model with its data on disk. It has the same outcome as `compiled/search.ts`, and
  * can be resumed from a checkpoint. This file starts the search and turns its end into an outcome.
  */
-import { isOutOfMemoryError } from "../../../base/source/index.ts";
+import { isOutOfMemoryError } from "../../../base/support/index.ts";
 import { confirmEvents, namesOfProblems } from "../compiled/confirm-events.ts";
 import {
   type CompiledOutcome,

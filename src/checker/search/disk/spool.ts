@@ -2,7 +2,7 @@
  * An append-only stream of bytes whose beginning can be discarded. The end of the stream is buffered in memory, and the
  * rest is stored in segment files. Bytes that are discarded while they are still buffered never reach the disk.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { SearchStorage } from "./storage.ts";
 
 /** A file, which holds the bytes of the stream from `start` to `end`. It is named after `start`. */

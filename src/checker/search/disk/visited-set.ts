@@ -7,7 +7,7 @@
  *
  * Long operations are generators, which yield regularly so that the caller can show progress.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { BloomFilter } from "./bloom-filter.ts";
 import type { Budget } from "./budget.ts";
 import { RecentTable, type Records } from "./recent-table.ts";

@@ -3,7 +3,7 @@
  * in a breadth-first search has the shortest trace. Traces are reconstructed at the end, and only for findings that are
  * reported.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { behaviourOf, failureAt } from "./orbits.ts";
 import type { Limit, Outcome, PropertyVerdict, SearchStatistics, Violation } from "./outcome.ts";
 import type { Arrival, Predecessors } from "./path.ts";

@@ -4,7 +4,7 @@
  * representatives is replayed from a real initial state, choosing at each step a successor in the next orbit. One
  * always exists, because all states of an orbit have the same steps up to renaming.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Path } from "./outcome.ts";
 import { type Arrival, type Predecessors, pathOf } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";

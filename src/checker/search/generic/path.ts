@@ -1,5 +1,5 @@
 /** Reconstructs traces by replaying steps, because only predecessor numbers are kept for an expanded state. */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Path } from "./outcome.ts";
 import type { Edge, Searchable } from "./searchable.ts";
 

@@ -2,7 +2,7 @@
  * The exact set of visited states, with the parent and step that first reached each. Full states are not kept after
  * expansion; traces are reconstructed by replay.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Arrival, Predecessors } from "./path.ts";
 
 export class Visited implements Predecessors {

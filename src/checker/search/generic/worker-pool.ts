@@ -2,7 +2,7 @@
  * A fixed-size pool of worker threads. It starts the workers, sends them requests, waits for their responses, turns an
  * unexpected exit into an error, and terminates them.
  */
-import { InternalError, isOutOfMemoryError } from "../../../base/source/index.ts";
+import { InternalError, isOutOfMemoryError } from "../../../base/support/index.ts";
 import { Cancelled } from "./time-slices.ts";
 import type { Worker } from "./worker.ts";
 

@@ -4,7 +4,7 @@
  * unchanged, so the result can be searched for a fair behaviour whose image is unfair in the abstract model.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { TupleSet } from "../../../base/tuples/index.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";

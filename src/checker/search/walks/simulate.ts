@@ -4,7 +4,7 @@
  * is reported, so the statistics and the trace depend on the seed but not on the number of workers.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { CapacityOverflow, ProbeAssembly, ViewLayout } from "../../engine/index.ts";
 import { confirmEvents, type Levels, namesOfProblems } from "../compiled/confirm-events.ts";
 import type { Engine } from "../compiled/engine.ts";

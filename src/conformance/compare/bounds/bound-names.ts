@@ -2,7 +2,9 @@
  * Names the bounds of a model for the verdict: by the parameters that set them, as in `MaxTerm = 2`, or else by their
  * source text and line.
  */
-import { cached, positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+
+import { positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Failure, Obstacle } from "../../../checker/interpreter/index.ts";
 import {
   type Action,

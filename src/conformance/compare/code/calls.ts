@@ -4,7 +4,7 @@
  * timer that is never started.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, type ReadingValues } from "../../protocol/runtime/index.ts";
 import type { Bound } from "../model/bound.ts";

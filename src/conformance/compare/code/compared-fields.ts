@@ -1,6 +1,6 @@
 /** Determines the model variables that an implementation must expose for comparison. */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Model, Variable } from "../../../language/ir/index.ts";
 import type { Processes } from "../../protocol/definition/index.ts";
 import type { Actor } from "../model/adversary.ts";

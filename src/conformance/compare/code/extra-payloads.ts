@@ -3,7 +3,7 @@
  * carry. It is part of each product state.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { InFlightMessages } from "../model/in-flight-messages.ts";

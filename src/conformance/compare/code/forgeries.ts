@@ -3,7 +3,7 @@
  * model's, the definition's `forgery` function supplies the rest.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import { canonicalText, wrapThrown } from "../../protocol/runtime/index.ts";

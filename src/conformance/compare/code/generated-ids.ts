@@ -2,7 +2,7 @@
  * Learns the ids that the code generates for a symmetric type, such as UUIDs. An unknown id makes a search diverge. The
  * id then becomes the value of the next member, as if the definition's `values` gave it, and the search starts again.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { eachStatement, type Model, type SymmetricType } from "../../../language/ir/index.ts";
 import { extendedMembers } from "../../../traces/logs/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";

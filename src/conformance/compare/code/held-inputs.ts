@@ -1,5 +1,5 @@
 /** The messages that an implemented node holds, as part of its state, and how a step of its code changes them. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Bound } from "../model/bound.ts";
 import type { Fate, UnhandledMessage } from "../model/held-messages.ts";

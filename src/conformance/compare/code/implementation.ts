@@ -4,7 +4,7 @@
  * call must not modify its arguments.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
   canonicalText,

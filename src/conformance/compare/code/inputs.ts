@@ -3,7 +3,7 @@
  * of their parameters.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
 import {
   type Action,

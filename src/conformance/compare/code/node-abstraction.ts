@@ -1,6 +1,6 @@
 /** Converts a node's memory, messages and writes to shared memory to the model's values. */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { is, type Value } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
 import { ConversionError } from "../../../traces/logs/index.ts";

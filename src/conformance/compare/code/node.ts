@@ -1,6 +1,6 @@
 /** One implemented node: its memory, disk and timers, and how steps change them. */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Action, Model, ProcessKind } from "../../../language/ir/index.ts";
 import type { RequestedAction } from "../../../traces/logs/index.ts";

@@ -2,7 +2,7 @@
  * Tracks the variants of messages, timers and other inputs. Their contents may differ in ways that matter only if a
  * receiver notices.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { exactText } from "../purity/exact-text.ts";
 import { Domain, type Variant, type Variants } from "../purity/variants.ts";
 

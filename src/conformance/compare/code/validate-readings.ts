@@ -1,5 +1,7 @@
 /** Validates the `readings` of an implementation against their syntax and against the model. */
-import { closest, errorMessage } from "../../../base/source/index.ts";
+
+import { closest } from "../../../base/source/index.ts";
+import { errorMessage } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
 import { canonicalText, everyInput, isRecord, resolveReadings } from "../../protocol/runtime/index.ts";

@@ -3,7 +3,7 @@
  * with the model here, so calls may exceed its bounds. The contract has no bounds and is still checked.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { isRecord, type Wait, waitOf } from "../../protocol/runtime/index.ts";
 import type { Calls, ContractViolation } from "../code/calls.ts";
 import type { CodeNode, Input } from "../code/node.ts";

@@ -3,7 +3,7 @@
  * arrive, expired timers fire, clients send requests, and time passes. Each state thus has exactly one continuation.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Goal, type OutputViolation, outputViolationOf, type Protocol } from "../../protocol/definition/index.ts";
 import { type ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { ContractViolation } from "../code/calls.ts";

@@ -3,7 +3,7 @@
  * node has the same steps.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Action, Network, Variable } from "../../../language/ir/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";

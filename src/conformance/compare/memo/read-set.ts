@@ -4,7 +4,7 @@
  * step records only the values that it changed.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import {
   type Action,

@@ -3,7 +3,7 @@
  * has the same view of the model. There are far more product states than distinct views, so most lookups hit.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Changes, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
 import { isCodeAction, NodeView } from "./node-view.ts";

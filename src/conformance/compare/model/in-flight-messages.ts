@@ -2,7 +2,7 @@
  * Computes the in-flight messages of a model state and those that must be in flight after an implementation step. They
  * are compared by their texts.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   type Envelope,
   ImmutableSet,

@@ -4,7 +4,7 @@
  * partitioned) always counts as observable.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
 import type { Actor, Explained } from "./adversary.ts";

@@ -3,7 +3,7 @@
  * the received message, and then takes any number of actions of the same node to reach the code's state.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   type Attempt,
   type Envelope,

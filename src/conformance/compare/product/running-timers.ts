@@ -5,7 +5,7 @@
  */
 
 import { Interner, PairMemo } from "../../../base/row-search/index.ts";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { canonicalText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";

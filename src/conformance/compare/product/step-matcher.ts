@@ -2,7 +2,7 @@
  * Finds the sequences of model actions that a step of an implemented node may stand for. It states the step as a
  * problem for the directed search in `traces/matching`, and follows the actions that the code names in `action`.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
 import {

@@ -3,7 +3,7 @@
  * completion and interrupted by a crash at every point; and each crash between two steps.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { unhandledEnvelopesOf } from "../code/held-inputs.ts";

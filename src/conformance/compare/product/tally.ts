@@ -2,7 +2,7 @@
  * The statistics of a search. Each successor is reduced to a small summary, and equal summaries share one counter. A
  * learned transition keeps its counter, so counting a step is a single increment.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
 import type { CodeNode, NodeCall } from "../code/node.ts";

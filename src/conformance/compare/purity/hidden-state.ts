@@ -6,7 +6,7 @@
  * then with counters far ahead; a different answer is the error. Afterwards the state is put back as the search left it.
  */
 
-import { cached, errorMessage } from "../../../base/source/index.ts";
+import { cached, errorMessage } from "../../../base/support/index.ts";
 import {
   type AnyFunction,
   type Inspector,

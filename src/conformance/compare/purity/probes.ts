@@ -1,6 +1,6 @@
 /** Finds out whether a call that has read a clock or a random source depends on the value, by repeating it with other values. */
 
-import { errorMessage } from "../../../base/source/index.ts";
+import { errorMessage } from "../../../base/support/index.ts";
 import { isProbing, type Readings, sourceCalls, withReadings } from "../../../instrumentation/interception/index.ts";
 import { ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";

@@ -8,7 +8,7 @@
  * own from then on, and the search starts again.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { canonicalText } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 

@@ -3,7 +3,7 @@
  * variables, shared memory, the Byzantine set, and the messages that it has sent to itself or that a set retains.
  * What else a step depends on, such as the room in a channel, is recorded while it is learned.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { CodeNode } from "../code/node.ts";

@@ -4,7 +4,7 @@
  */
 
 import { Interner, PairMemo } from "../../../base/row-search/index.ts";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope, Machine, Parcel } from "../../../checker/interpreter/index.ts";
 import type { Network } from "../../../language/ir/index.ts";
 import type { Content } from "../code/sender.ts";

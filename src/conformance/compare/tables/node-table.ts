@@ -5,7 +5,7 @@
  *
  * Most steps read little or nothing beyond the local view, so one entry serves very many rows.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";

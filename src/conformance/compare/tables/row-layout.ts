@@ -10,7 +10,7 @@
  * A column without content is left out. A row that is being expanded has further elements, which are derived and not
  * stored: the number of messages in each network, and then the number of model states.
  */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Parcel, Value } from "../../../checker/interpreter/index.ts";
 import type { CodeNode } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";

@@ -8,7 +8,7 @@
  */
 
 import { IntList, VisitedRows } from "../../../base/row-search/index.ts";
-import { assert, cached } from "../../../base/source/index.ts";
+import { assert, cached } from "../../../base/support/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { FaultFreeStart } from "../goal/fault-free-run.ts";

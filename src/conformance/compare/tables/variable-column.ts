@@ -5,7 +5,7 @@
  */
 
 import { Interner, PairMemo } from "../../../base/row-search/index.ts";
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Machine, Value } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
 import type { NodeState } from "../code/node-state.ts";

@@ -2,7 +2,7 @@
  * Held messages: those that a node has received and is still working on. The code lists them in `holds`. They stay in
  * flight for the model until a step has the effects of their handler.
  */
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { ImplementationError, wrapThrown } from "./plain-data.ts";
 import { isSame } from "./same-data.ts";
 

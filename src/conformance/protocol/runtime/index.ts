@@ -3,7 +3,7 @@
  * them.
  */
 
-export { isRecord } from "../../../base/source/index.ts";
+export { isRecord } from "../../../base/support/index.ts";
 export { dataSize, sizeChange } from "./data-size.ts";
 export type { HeldMessage } from "./held-log.ts";
 export { areListed } from "./held-messages.ts";

@@ -2,7 +2,7 @@
  * A running node: the code of a process together with its in-memory state and its disk. It applies the effects of each
  * step in order. Disk, network and clock are supplied by its environment, which is a simulation or an OS process.
  */
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { type HeldDuringCall, HeldLog, type HeldMessage, withHeldMessages } from "./held-log.ts";
 import { assertSynchronous, canonicalText, ImplementationError, wrapThrown } from "./plain-data.ts";
 import {

@@ -1,5 +1,5 @@
 /** What the adapter of an async service adds to the inputs and the state of its process, and how reports show that. */
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 
 /** Fields of the state. */
 export const [heldField, historyField] = ["#held", "#history"] as const;

@@ -2,7 +2,7 @@
  * Splits a step into its individual effects and defines their meaning for state, disk and timers. Lock-step, simulation
  * and clusters all share these definitions.
  */
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { canonicalText, ImplementationError } from "./plain-data.ts";
 
 /** One effect of a step. A crash may occur between any two effects. */

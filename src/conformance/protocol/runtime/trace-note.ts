@@ -4,7 +4,7 @@
  */
 
 import type { FaultLine, Json, LoggedEvent, MessageView, Variables } from "../../../base/log/index.ts";
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { type Projections, projectFields } from "./projections.ts";
 import { modelValueOf, type TypedData } from "./step-parts.ts";
 import { hasSameEncoding, traceChange, traceEntries, traceValue } from "./trace-values.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { OperationLine } from "../../../base/log/index.ts";
-import { isRecord } from "../../../base/source/index.ts";
+import { isRecord } from "../../../base/support/index.ts";
 import { type ClientObject, type ObjectOperation, OperationGenerator } from "./operations.ts";
 import { canonicalText, ImplementationError } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";

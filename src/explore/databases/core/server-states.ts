@@ -2,7 +2,7 @@
  * The states of one store during a search. Each keeps a history that leads to it. To take a step from a state that the
  * server is not in, the server is reset and given that history again, and every reply is compared.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   type Entry,
   type Machine,

@@ -1,5 +1,5 @@
 /** What the machine knows about the user's schema: its tables and sequences, and the code that a statement may run. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Backend } from "./backend.ts";
 import { type Sort, type SortedTable, sortsIn } from "./sort-order.ts";
 import { clockKeywordIn, codeOf, refusalOf, refusalText } from "./sql-text.ts";

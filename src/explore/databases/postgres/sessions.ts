@@ -3,7 +3,7 @@
  * stopped until the search resumes it, because waiters would otherwise race inside the server.
  */
 import { setImmediate } from "node:timers/promises";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { PrivateServer } from "../core/private-server.ts";
 import {
   type Overlap,

@@ -1,5 +1,5 @@
 /** Rewrites the parts of SQL that would use the server's real clock, and finds those that the search cannot control. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { endOfExpression, nameOf, syntaxOf, type Token, tokensOf } from "./lexer.ts";
 import { joined, type Message, messagesIn, openingIn, sqlOf } from "./messages.ts";
 

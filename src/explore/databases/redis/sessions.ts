@@ -1,5 +1,5 @@
 /** Runs the requests of a search in their sessions, and describes the resulting state. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { digest } from "../core/bytes.ts";
 import type { PrivateServer } from "../core/private-server.ts";
 import type { Observation, Reply, ServerRequest } from "../core/server.ts";

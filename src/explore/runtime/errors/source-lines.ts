@@ -1,6 +1,6 @@
 /** Finds the line of the user's code that made a call or created an error. */
 import path from "node:path";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   type CallSite,
   fileOf,

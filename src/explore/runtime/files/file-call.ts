@@ -5,7 +5,7 @@
 import { constants, lstatSync } from "node:fs";
 import { devNull, constants as system } from "node:os";
 import path from "node:path";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { fileOf, packageOf, shortPath, usesFiles } from "../../../instrumentation/interception/index.ts";
 import type { NodeError } from "../errors/node-error.ts";
 import { callerSite, callingPackages, currentFrames, isOwn } from "../errors/source-lines.ts";

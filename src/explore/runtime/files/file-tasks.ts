@@ -3,7 +3,7 @@
  * reads of a whole folder would have too many orders, so the operations of a step that starts many share one task.
  */
 import { AsyncResource } from "node:async_hooks";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import type { Activity } from "../step/activity.ts";
 import type { DiskSnapshot } from "../step/disk-snapshot.ts";

@@ -6,7 +6,7 @@
  * Any other add-on is tested as the search goes, by calling it again and comparing.
  */
 import { isDeepStrictEqual } from "node:util";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { packageOf } from "../../../instrumentation/interception/index.ts";
 import { type Activity, attempt } from "../step/activity.ts";
 import { encode } from "../values/encode.ts";

@@ -4,7 +4,7 @@
  */
 import { KeyObject } from "node:crypto";
 import { types } from "node:util";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Activity, type Attempt, attempt, outsideActivity } from "../step/activity.ts";
 import { encode } from "../values/encode.ts";
 import { userRealm } from "../values/realm.ts";

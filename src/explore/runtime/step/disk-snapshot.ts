@@ -1,7 +1,7 @@
 /** The real disk as one search sees it, and which nodes have read and written each path. Use it outside an activity. */
 import { readFileSync, realpathSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 
 export class DiskSnapshot {
   /** What the verdict says about files. */

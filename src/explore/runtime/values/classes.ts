@@ -1,6 +1,6 @@
 /** Names the classes of encoded errors and instances, so that a copy has the class of its original. */
 import { createHash } from "node:crypto";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { sourceOf } from "../../../instrumentation/javascript/index.ts";
 
 const keys = new WeakMap<object, string>();

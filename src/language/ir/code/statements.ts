@@ -3,7 +3,8 @@
  * Names bound by `let`, or by a `pick` without a body, stay in scope until the end of the block.
  */
 
-import { cover, foreignWordHint, unreachable } from "../../../base/source/index.ts";
+import { cover, foreignWordHint } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { freshPick } from "../environment/fresh.ts";
 import { generatedFields } from "../environment/replies.ts";

@@ -2,7 +2,7 @@
  * Evaluates the parameters of theories under a model's settings, and checks the theories' assumptions. This happens before
  * any unit is declared, because a setting may use the model's parameters, whose defaults may use those of a theory.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Parameter } from "../model/model.ts";
 import type { TheorySettings } from "../names/context.ts";

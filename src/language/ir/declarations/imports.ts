@@ -2,7 +2,9 @@
  * Resolves the names that a unit imports from theories. A theory's exports are declared on first use, in symbol tables of
  * their own, so that they mean the same to every importer.
  */
-import { cached, type Span } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { nodesIn, type TypeNode, type Unit } from "../../syntax/tree.ts";
 import type { Type } from "../model/types.ts";
 import type { Context, TheorySettings } from "../names/context.ts";

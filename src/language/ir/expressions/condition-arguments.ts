@@ -3,7 +3,9 @@
  * `stable(n.decided)` becomes a call of a copy, `stable(n) = always (n.decided => always n.decided)`. A condition that the
  * definition uses only in the state of the call is passed by value, and needs no copy.
  */
-import { cached, spanText } from "../../../base/source/index.ts";
+
+import { spanText } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { localOf } from "../model/builders.ts";
 import { isTemporal } from "../model/mentions.ts";
 import type { Define, Expr, Local } from "../model/model.ts";

@@ -5,7 +5,7 @@
  * expression of type `never`, which is compatible with every type.
  */
 
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";

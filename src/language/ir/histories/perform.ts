@@ -2,7 +2,7 @@
  * Translates an object's operations to one pure function from (state, call) to (new state, effect). Each assignment
  * becomes a new binding, and the code after a branch is duplicated into each arm.
  */
-import { InternalError } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import { comparison, countOf, isIn, literalOf, localOf } from "../model/builders.ts";
 import type { Define, Expr, Local, PathStep, Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
 import { blocksOf, mapParts } from "../model/parts.ts";

@@ -1,5 +1,5 @@
 /** Conservatively determines whether evaluating an expression can cause a model error, from its structure and types. */
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { isBitFunction } from "./bits.ts";
 import type { ArithmeticOperator, Expr } from "./model.ts";
 import { partsOf } from "./parts.ts";

@@ -3,7 +3,7 @@
  * of s against S, and `(a, b) ∈ { (x, y) for x in A, y in B }` tests a against A and b against B. Both evaluators
  * follow these decisions.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { comparison, conjunctionOf, literalOf, localOf } from "./builders.ts";
 import { canFail } from "./failing.ts";
 import { mentions } from "./mentions.ts";

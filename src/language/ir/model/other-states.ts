@@ -2,7 +2,7 @@
  * Finds where the value of a name is used in a state other than the one in which it was computed: in an operand of
  * `old` or of a temporal operator. The search follows the value through other names and through calls.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { localOf } from "./builders.ts";
 import { mentions } from "./mentions.ts";
 import type { Define, Expr, Local, Procedure } from "./model.ts";

@@ -1,5 +1,5 @@
 /** Queries on types: cardinality, maximum size, symmetry and ordering. */
-import { unreachable } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { reachableFrom } from "./nodes.ts";
 import type { Type } from "./types.ts";
 

@@ -1,5 +1,7 @@
 /** Enumerates the values of a type as constant expressions, for expanding temporal quantifiers and `for each`. */
-import { InternalError, type Span } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { InternalError } from "../../../base/support/index.ts";
 import type { Expr } from "./model.ts";
 import { partsOf } from "./parts.ts";
 import { cardinality } from "./type-facts.ts";

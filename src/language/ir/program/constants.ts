@@ -2,7 +2,9 @@
  * Evaluates constant expressions over parameters: type sizes, process ranges, capacities, budgets and assumptions. It
  * works on the syntax tree, because types need these values before any expression can be type-checked.
  */
-import { type Span, unreachable } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { BinaryOperator, DefineDeclaration, Expression, UnaryOperator } from "../../syntax/tree.ts";
 import { bitwise, isBitFunction } from "../model/bits.ts";
 

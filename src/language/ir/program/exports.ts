@@ -1,5 +1,5 @@
 /** Determines, from the syntax alone, which declarations of a theory other units can use. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   type Declaration,
   type Expression,

@@ -2,7 +2,9 @@
  * Names the parameters of theories that a unit depends on. Parameters with the same name and the same default count as
  * one, so `--set MaxTerm=5` sets both a model's `param MaxTerm = 2` and that of its theory.
  */
-import { cached, spanText } from "../../../base/source/index.ts";
+
+import { spanText } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import { declares } from "./exports.ts";
 import { usedImports } from "./used-imports.ts";

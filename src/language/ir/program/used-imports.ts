@@ -1,5 +1,5 @@
 /** Determines, from the syntax alone, which declarations of theories a unit depends on, directly or not. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Declaration, type Expression, type MessageValue, nodesIn, type Unit } from "../../syntax/tree.ts";
 import { declares, exportersOf, mentionedIn, visibleTheories } from "./exports.ts";
 import { settingName } from "./settings.ts";

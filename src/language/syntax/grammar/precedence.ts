@@ -14,7 +14,9 @@
  * A connective is right-associative if the table says so, as `=>` is. An operator at the start of a line must not
  * appear to apply to more than it does. Errors go to `reportError`, and a best-effort tree is still built.
  */
-import { assert, cover, type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
+
+import { cover, type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Columns, compareColumns, startsLine } from "../lexer/columns.ts";
 import { level, type Operator } from "../lexer/operators.ts";
 import type { BinaryOperator, Expression, Name, UnaryOperator } from "../tree/index.ts";

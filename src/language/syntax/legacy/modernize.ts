@@ -2,7 +2,9 @@
  * Rewrites deprecated syntax in a tree and produces a warning for each use. The checker, editors and formatter all see
  * the rewritten tree, so `fmt` writes exactly what is checked. docs/migration/upgrading.md lists the forms.
  */
-import { type Diagnostic, deprecation, replace, spanAfter, unreachable } from "../../../base/source/index.ts";
+
+import { type Diagnostic, deprecation, replace, spanAfter } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
 import { render } from "../printer/layout.ts";
 import { TypePrinter } from "../printer/types.ts";

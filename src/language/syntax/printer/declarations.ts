@@ -1,5 +1,7 @@
 /** Formats declarations. */
-import { type Span, unreachable } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type {
   Cites,
   CodeDeclaration,

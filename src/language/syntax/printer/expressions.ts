@@ -2,7 +2,9 @@
  * Formats expressions. Lines break before operators, outermost first. Brackets followed by a newline in the source stay
  * expanded; others are collapsed if they fit.
  */
-import { type Span, unreachable } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import { respell } from "../lexer/operators.ts";
 import type {
   Binder,

@@ -1,5 +1,7 @@
 /** Formats blocks and statements, and handles comments, blank lines and doc comments in all vertical sequences. */
-import { type Span, unreachable } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { Block, Expression, Statement } from "../tree/index.ts";
 import { commentText } from "./comments.ts";
 import { quoted } from "./expressions.ts";

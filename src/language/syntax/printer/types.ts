@@ -1,5 +1,7 @@
 /** Formats types. */
-import { type Span, unreachable } from "../../../base/source/index.ts";
+
+import type { Span } from "../../../base/source/index.ts";
+import { unreachable } from "../../../base/support/index.ts";
 import type { TypedName, TypeNode } from "../tree/index.ts";
 import { ExpressionPrinter, names } from "./expressions.ts";
 import { choice, type Doc, group, intersperse, line } from "./layout.ts";

@@ -3,7 +3,7 @@
  * A request uses the lane of its caller if that is only a client, and otherwise a lane such as `shop→bank`. A later
  * request reuses a lane that is free again.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { SourceLine, TraceCall } from "../../../explore/index.ts";
 import { methodText, type ShownStep } from "../../report/conformance/index.ts";
 import type { OperationData } from "../run/data.ts";

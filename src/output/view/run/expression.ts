@@ -1,6 +1,7 @@
 /** Parses and evaluates an expression that the user types, to watch along a run or to group states by. */
 
-import { assert, type Diagnostic } from "../../../base/source/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type Closure, valueFormatter } from "../../../checker/counterexample/index.ts";
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";

@@ -1,6 +1,6 @@
 /** Answers the web UI's queries about a model's state space. All work is done lazily. */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { lastState, type Trace } from "../../../checker/counterexample/index.ts";
 import type { Job } from "../../../checker/driver/index.ts";
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";

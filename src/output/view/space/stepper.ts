@@ -3,7 +3,7 @@
  * the possible next steps.
  */
 
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { formatTrace, lastState, stateBeforeLast, type Trace } from "../../../checker/counterexample/index.ts";
 import { checksProperty, type Job } from "../../../checker/driver/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";

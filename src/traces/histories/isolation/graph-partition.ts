@@ -1,5 +1,5 @@
 /** Checks the transactions on one object by their dependency graph, behind the interface of the search's `Partition`. */
-import { assert } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import type { Anomaly } from "../anomaly.ts";
 import type { GraphCheckFor } from "../check.ts";
 import type { Datum } from "../datum.ts";

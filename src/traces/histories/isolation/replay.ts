@@ -1,5 +1,5 @@
 /** Verifies an execution by running its transactions on a store, independently of the graph that produced it. */
-import { assert, cached } from "../../../base/source/index.ts";
+import { assert, cached } from "../../../base/support/index.ts";
 import { type Datum, sameDatum } from "../datum.ts";
 import type { IsolationLevel } from "../isolation-levels.ts";
 import { type Identity, identityOf, itemsOf, type Transaction, type Workload } from "./transaction.ts";

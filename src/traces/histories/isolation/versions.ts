@@ -3,7 +3,7 @@
  * as committed if one of its writes was read. The others are left out, which can never cause an anomaly.
  */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { type Datum, sameDatum } from "../datum.ts";
 import { type Identity, identityOf, itemsOf, type Transaction, valueText, type Workload } from "./transaction.ts";
 

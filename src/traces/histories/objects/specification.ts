@@ -4,7 +4,8 @@
  * it.
  */
 
-import { assert, type Phase } from "../../../base/source/index.ts";
+import type { Phase } from "../../../base/source/index.ts";
+import { assert } from "../../../base/support/index.ts";
 import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../../language/ir/index.ts";
 import { type Datum, isInteger, isList } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";

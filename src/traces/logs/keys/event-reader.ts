@@ -1,7 +1,7 @@
 /** Validates the events that a mapping's `read` returns, and converts them to the compact form in which they are kept. */
 
 import type { EventLine, Json } from "../../../base/log/index.ts";
-import { cached, isRecord } from "../../../base/source/index.ts";
+import { cached, isRecord } from "../../../base/support/index.ts";
 import type { Action, Model } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
 import { actionNamesOf, type Mapping, suggest } from "../model/mapping.ts";

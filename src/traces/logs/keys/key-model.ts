@@ -4,7 +4,7 @@
  */
 
 import type { HeaderLine } from "../../../base/log/index.ts";
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { eachStatement, type Property } from "../../../language/ir/index.ts";
 import { Ledger } from "../../input/index.ts";

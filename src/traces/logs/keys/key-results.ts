@@ -1,6 +1,6 @@
 /** Collects the verdicts of the keys. A time limit can end the check at any point, so each is stored at once. */
 
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Cause, KeyFailure } from "./key-failure.ts";
 import type { KeyRemedies, KeyVerdict } from "./key-verdict.ts";
 import type { KeyEvent } from "./keyed-log.ts";

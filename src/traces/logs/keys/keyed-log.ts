@@ -3,7 +3,8 @@
  * events are kept, but without the text of their lines.
  */
 
-import { cached, type Diagnostic } from "../../../base/source/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { InputError, Ledger } from "../../input/index.ts";
 import { withCheckpoints } from "../checkpoints.ts";

@@ -3,7 +3,7 @@
  * unknown. A variable becomes known when an action requires or assigns a known value, or when an event's `set` shows it.
  * The state holds a placeholder for each unknown variable, which no step reads.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Machine, Refusal, State, Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action, Expr, Variable } from "../../../language/ir/index.ts";
 import { type Row, summaryOf, type TargetValue } from "../../matching/index.ts";

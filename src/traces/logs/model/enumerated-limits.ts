@@ -2,7 +2,7 @@
  * Finds the type limits that actions also enumerate up to, as in `log[2..Most]` or `∀ s ∈ Slot`. Such an action misses
  * whatever lies beyond the limit, so once a value has outgrown it, a difference from the model does not show a bug.
  */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   equal,
   type ImmutableMap,

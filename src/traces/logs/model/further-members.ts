@@ -1,5 +1,5 @@
 /** Continues the numbering of a type such as `v[1..2]`, for code that does not know where the model stops. */
-import { cached } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import { declaredSizeOf, type SymmetricType } from "../../../language/ir/index.ts";
 
 const minExtension = 4;

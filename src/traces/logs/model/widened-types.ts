@@ -2,7 +2,9 @@
  * Lets a model store values beyond the ranges and capacities of its types, however those are written. Only storage is
  * widened: as a set in a guard or a loop, a type keeps its declared values.
  */
-import { cached, positionAt, spanText, wordsOfText } from "../../../base/source/index.ts";
+
+import { positionAt, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import {
   declaredSizeOf,
   type Expr,

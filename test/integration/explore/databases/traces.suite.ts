@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, it } from "vitest";
-import { cached } from "../../../../src/base/source/index.ts";
+import { cached } from "../../../../src/base/support/index.ts";
 import { explorationData } from "../../../../src/output/view/conform/index.ts";
 import type { Sample } from "../../../sample.ts";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";

@@ -3,7 +3,7 @@
  * evaluated on a state and a step from it. All states and steps with the same assignment share a letter, so the
  * alphabet stays small however large the graph is.
  */
-import { assert } from "../../../../base/source/index.ts";
+import { assert } from "../../../../base/support/index.ts";
 import { evaluatePropositional, type Literal, type NormalFormula } from "../formulas/formula.ts";
 import { outside, type StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";

@@ -7,7 +7,7 @@
  *     | permutation: one word per member | image of refinement 0 | image of refinement 1 | ...
  */
 
-import { assert } from "../../../../base/source/index.ts";
+import { assert } from "../../../../base/support/index.ts";
 import { TupleSet } from "../../../../base/tuples/index.ts";
 
 /** Maps each member's number to the number of its image. */

@@ -2,7 +2,7 @@
  * Builds a state graph with the interpreter, one state at a time. The size is known from an earlier search.
  * Construction stops at a state in which an atom fails to evaluate, which is a model error.
  */
-import { assert } from "../../../../base/source/index.ts";
+import { assert } from "../../../../base/support/index.ts";
 import { type Cancellable, runInSlices, runToCompletion, type SlicedWork } from "../../generic/time-slices.ts";
 import type { Permutation } from "./annotations.ts";
 import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } from "./graph.ts";

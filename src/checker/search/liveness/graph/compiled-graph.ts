@@ -2,7 +2,7 @@
  * Builds the state graph of a compiled model. States are expanded in number order, in chunks, on this thread or by
  * workers, and the results are merged in the same order. Full states are kept only until they have been expanded.
  */
-import { assert } from "../../../../base/source/index.ts";
+import { assert } from "../../../../base/support/index.ts";
 import { type CapacityOverflow, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
 import { type Cancellable, runToCompletion } from "../../generic/time-slices.ts";
 import type { StartWorkerFor } from "../../generic/worker.ts";

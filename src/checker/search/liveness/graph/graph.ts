@@ -15,7 +15,7 @@
  * same label.
  */
 
-import { assert } from "../../../../base/source/index.ts";
+import { assert } from "../../../../base/support/index.ts";
 import { TupleSet } from "../../../../base/tuples/index.ts";
 import type { Annotations } from "./annotations.ts";
 

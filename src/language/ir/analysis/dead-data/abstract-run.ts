@@ -3,7 +3,7 @@
  * message. Every other value is unknown, and both branches of an unknown condition are taken. The action is run once for
  * each combination of the inputs that it asks for.
  */
-import { unreachable } from "../../../../base/source/index.ts";
+import { unreachable } from "../../../../base/support/index.ts";
 import { canFail } from "../../model/failing.ts";
 import { mentions } from "../../model/mentions.ts";
 import type { Action, ArithmeticOperator, ComparisonOperator, Expr, Local, Stmt, Variable } from "../../model/model.ts";

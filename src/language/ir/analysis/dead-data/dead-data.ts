@@ -4,7 +4,7 @@
  * conditions test. Each process is analysed alone, on the assumption that any message may arrive at any time. So a
  * handshake counts as one step of its sender and one of its receiver.
  */
-import { unreachable } from "../../../../base/source/index.ts";
+import { unreachable } from "../../../../base/support/index.ts";
 import { literalOf } from "../../model/builders.ts";
 import type { Action, Message, Model, Variable } from "../../model/model.ts";
 import { hasInterchangeable } from "../../model/type-facts.ts";

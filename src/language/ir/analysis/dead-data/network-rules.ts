@@ -2,7 +2,7 @@
  * Decides when a dead envelope may be removed. Although no handler reacts to it, it takes up capacity, and its delivery
  * is a step that rules out a deadlock.
  */
-import { unreachable } from "../../../../base/source/index.ts";
+import { unreachable } from "../../../../base/support/index.ts";
 import type { Action, Message, Model, Network } from "../../model/model.ts";
 import { proofOfLoop } from "../loop-order.ts";
 import { accessesOf } from "./accesses.ts";

@@ -1,5 +1,5 @@
 /** Describes the trace of a failure in async code, as the rows and notes that a lock-step counterexample also has. */
-import { unreachable } from "../../../../base/source/index.ts";
+import { unreachable } from "../../../../base/support/index.ts";
 import type {
   ExploreOutcome,
   SourceLine,
