@@ -1,7 +1,7 @@
 /**
  * Builds `dist`: the command line, the library and the bundled protocols as readable ES modules with source maps, and the
  * web UI in `dist/page`. The code is bundled because a bundle starts much faster than a thousand separate modules, and
- * because the package then needs no dependencies.
+ * because the package then needs no dependencies. Does nothing if `dist` is already the result of the current inputs.
  */
 import { createHash } from "node:crypto";
 import {
@@ -10,8 +10,10 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
@@ -19,20 +21,50 @@ import { build } from "esbuild";
 import { jitiFiles, noticesFor, noticesInJiti } from "./licences/notices.js";
 
 const outdir = "dist";
+const cache = "node_modules/.cache";
+/** The files and folders that the build reads. The two lock files stand for the packages, as wanted and as installed. */
+const inputPaths = [
+  "src",
+  "types",
+  "licences",
+  "LICENSE",
+  "build.js",
+  "tsconfig.json",
+  "package.json",
+  "package-lock.json",
+  "node_modules/.package-lock.json",
+];
 /** The contents of `dist`, by relative path. */
 const files = new Map();
 
 const common = { bundle: true, format: "esm", legalComments: "none", metafile: true, write: false };
 
-function addOutput({ outputFiles }) {
-  for (const { path, text } of outputFiles)
-    files.set(relative(outdir, path).replaceAll("\\", "/"), path.endsWith(".map") ? withOwnSourcesOnly(text) : text);
+/** Runs esbuild. An input outside `inputPaths` is an error, because a change to it would not cause a new build. */
+async function bundle(options) {
+  const result = await build(options);
+  const isListed = (path) => inputPaths.some((listed) => `${path}/`.startsWith(`${listed}/`));
+  for (const path of Object.keys(result.metafile.inputs))
+    if (existsSync(path) && !path.includes("node_modules/") && !isListed(path))
+      throw new Error(`${path} is bundled, so \`inputPaths\` in build.js must include it`);
+  return result;
 }
 
-/** Empties the text of other packages in a source map. With `null`, coverage would look for their files and reject the map. */
-function withOwnSourcesOnly(json) {
+function addOutput({ outputFiles }) {
+  for (const { path, text } of outputFiles)
+    files.set(
+      relative(outdir, path).replaceAll("\\", "/"),
+      path.endsWith(".map") ? withProtocolSourcesOnly(text) : text,
+    );
+}
+
+/**
+ * Empties the source text in a source map, except that of the bundled protocols, which `--coverage` parses and quotes.
+ * With `null`, coverage would look for the other files and reject the map.
+ */
+function withProtocolSourcesOnly(json) {
   const map = JSON.parse(json);
-  const sourcesContent = map.sources.map((name, at) => (name.includes("node_modules/") ? "" : map.sourcesContent[at]));
+  const isProtocol = (name) => /^(?:\.\.\/)+src\/protocols\//.test(name);
+  const sourcesContent = map.sources.map((name, at) => (isProtocol(name) ? map.sourcesContent[at] : ""));
   return JSON.stringify({ ...map, sourcesContent });
 }
 
@@ -66,7 +98,7 @@ async function buildForNode() {
   const protocols = readdirSync("src/protocols")
     .flatMap((name) => [`protocols/${name}/index`, `protocols/${name}/legacy`])
     .filter((name) => existsSync(`src/${name}.ts`));
-  const result = await build({
+  const result = await bundle({
     ...common,
     entryPoints: {
       cli: "src/cli.ts",
@@ -119,7 +151,7 @@ const require = __createRequire(import.meta.url);`,
  */
 async function buildPlainCheck() {
   const leaveOut = ({ kind }) => (kind === "dynamic-import" ? { external: true } : undefined);
-  const { outputFiles } = await build({
+  const { outputFiles } = await bundle({
     ...common,
     entryPoints: ["src/apps/cli/plain-check.ts"],
     format: "cjs",
@@ -139,13 +171,13 @@ async function buildPlainCheck() {
 async function buildSetupGuard() {
   const entryPoints = ["src/explore/databases/setup/preload.ts"];
   const outfile = `${outdir}/setup-guard.cjs`;
-  addOutput(await build({ ...common, entryPoints, outfile, format: "cjs", platform: "node", target: "node20.19" }));
+  addOutput(await bundle({ ...common, entryPoints, outfile, format: "cjs", platform: "node", target: "node20.19" }));
 }
 
 /** Bundles the web UI, minified because browsers download it. Returns the paths of the input files. */
 async function buildForBrowser() {
   const options = { ...common, outdir: `${outdir}/page`, target: "es2022", minify: true };
-  const playground = await build({
+  const playground = await bundle({
     ...options,
     entryPoints: ["start.ts", "main.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"].map(
       (name) => `src/apps/web/${name}`,
@@ -156,7 +188,7 @@ async function buildForBrowser() {
   addOutput(playground);
 
   // The template of `--html`: one file, with its script and style inline.
-  const standalone = await build({
+  const standalone = await bundle({
     ...options,
     entryPoints: ["src/apps/web/standalone.tsx", "src/apps/web/style.css"],
   });
@@ -217,11 +249,11 @@ process.emitWarning(
 
 /** Updates `dist` without disturbing processes that run from it: unchanged files stay, and others are replaced atomically. */
 function writeOutput() {
-  mkdirSync("node_modules/.cache", { recursive: true });
+  mkdirSync(cache, { recursive: true });
   for (const [name, contents] of files) {
     const path = join(outdir, name);
     if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) continue;
-    const temporary = join("node_modules/.cache", `${basename(name)}.${process.pid}`);
+    const temporary = join(cache, `${basename(name)}.${process.pid}`);
     writeFileSync(temporary, contents);
     mkdirSync(dirname(path), { recursive: true });
     if (name === "cli.js") chmodSync(temporary, 0o755);
@@ -233,7 +265,49 @@ function writeOutput() {
       rmSync(join(outdir, name), { recursive: true, force: true });
 }
 
-const [, , ...inputs] = await Promise.all([buildPlainCheck(), buildSetupGuard(), buildForNode(), buildForBrowser()]);
-addEntryPoints();
-files.set("licences.txt", licencesOf(inputs.flat()) + noticesInJiti("node_modules/jiti"));
-writeOutput();
+/** Returns the files at or below a path, as pairs of a name and the contents. */
+function filesAt(path, name = path) {
+  const status = statSync(path, { throwIfNoEntry: false });
+  if (!status?.isDirectory()) return status ? [[name, readFileSync(path)]] : [];
+  return readdirSync(path).flatMap((entry) => filesAt(join(path, entry), name ? `${name}/${entry}` : entry));
+}
+
+function hashOf(namedContents) {
+  const hash = createHash("sha256");
+  for (const [name, contents] of [...namedContents].sort(([left], [right]) => (left < right ? -1 : 1)))
+    hash.update(`${name}\0${Buffer.byteLength(contents)}\0`).update(contents);
+  return hash.digest("hex").slice(0, 32);
+}
+
+/** The bundles name each package by its real path, so it matters where a link to `node_modules` leads. */
+const hashOfInputs = () =>
+  hashOf([
+    ["node_modules", relative(".", realpathSync("node_modules"))],
+    ...inputPaths.flatMap((path) => filesAt(path)),
+  ]);
+
+/** An empty file whose name records that these inputs gave this output. So any number of checkouts can share the cache. */
+const stampOf = (inputHash, output) => join(cache, `built-${inputHash}-${hashOf(output)}`);
+
+async function buildUnlessCurrent() {
+  const inputHash = hashOfInputs();
+  if (existsSync(stampOf(inputHash, currentOutput()))) return;
+  const [, , ...inputs] = await Promise.all([buildPlainCheck(), buildSetupGuard(), buildForNode(), buildForBrowser()]);
+  addEntryPoints();
+  files.set("licences.txt", licencesOf(inputs.flat()) + noticesInJiti("node_modules/jiti"));
+  writeOutput();
+  // A file that was saved during the build may or may not be in the output.
+  if (hashOfInputs() === inputHash) writeFileSync(stampOf(inputHash, files), "");
+}
+
+/** Returns the files in `dist`, or none if another build removes one of them meanwhile. */
+function currentOutput() {
+  try {
+    return filesAt(outdir, "");
+  } catch (problem) {
+    if (problem.code === "ENOENT") return [];
+    throw problem;
+  }
+}
+
+await buildUnlessCurrent();

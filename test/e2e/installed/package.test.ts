@@ -45,7 +45,7 @@ it("is one folder, without dependencies", () => {
   expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep"]);
 });
 
-it("has a notice for each bundled package, but not its source text", () => {
+it("has a notice for each bundled package, and the source text of the protocols alone", () => {
   const dist = path.join(project, home, "dist");
   const read = (name: string) => readFileSync(path.join(dist, name), "utf8");
   const noticed = (name: string) => read(name).match(/^\S+(?=@\d\S+$)/gm);
@@ -55,7 +55,7 @@ it("has a notice for each bundled package, but not its source text", () => {
   for (const { sources, sourcesContent } of maps.map((name) => JSON.parse(read(name))))
     for (const [at, source] of sources.entries()) {
       const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1];
-      expect(sourcesContent[at] === "", source).toBe(name !== undefined);
+      expect(sourcesContent[at] !== "", source).toBe(source.includes("../src/protocols/"));
       // The map of Babel's parser names its helpers by their folders in Babel's repository.
       if (name) bundled.add(name.replace("@babel/babel-", "@babel/"));
     }
