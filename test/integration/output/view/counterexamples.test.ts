@@ -40,7 +40,7 @@ function replayed(name: string) {
   return { machine, finding: result.finding };
 }
 
-test.each(readdirSync("counterexamples"))("%s", (name) => {
+test.each(readdirSync("counterexamples").filter((name) => name.endsWith(".itf.json")))("%s", (name) => {
   const { machine, finding } = replayed(name);
   const { data, trace, watch } = liveFinding(finding, machine, true);
   const { steps, messages } = data;
