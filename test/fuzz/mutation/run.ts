@@ -43,7 +43,7 @@ const optionsOfRun = {
   by: { type: "string" },
   part: { type: "string" },
   keep: { type: "string" },
-  worker: { type: "string", default: "node_modules/.cache/mutation/worker.mjs" },
+  worker: { type: "string", default: "node_modules/.cache/mutation-worker.mjs" },
 } as const;
 
 const root = process.cwd();
