@@ -1,16 +1,10 @@
 import { configDefaults, defineConfig } from "vitest/config";
-import { nodeVersionTests, tierFolders } from "./test/tiers.ts";
+import { tierFolders } from "./test/tiers.ts";
 
 const sources = `${import.meta.dirname.replaceAll("\\", "/")}/src`;
 const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
 
-/** `npm run test:searches` and `npm run test:node` select files from several tiers by a mode. */
-function testFilesIn(folder: string, mode: string): readonly string[] {
-  if (mode === "node") return nodeVersionTests.filter((pattern) => pattern.startsWith(`${folder}/`));
-  return [`${folder}/${mode === "searches" ? "protocols" : "**"}/*.test.ts`];
-}
-
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   // Mirrors `paths` in tsconfig.json.
   resolve: {
     alias: [
@@ -23,7 +17,7 @@ export default defineConfig(({ mode }) => ({
       extends: true,
       test: {
         name,
-        include: folders.flatMap((folder) => testFilesIn(folder, mode)),
+        include: folders.map((folder) => `${folder}/**/*.test.ts`),
         // Timeouts only catch hangs, so they leave room for a busy machine.
         testTimeout: name === "extended" ? 1_800_000 : 300_000,
       },
@@ -48,4 +42,4 @@ export default defineConfig(({ mode }) => ({
     // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
   },
-}));
+});

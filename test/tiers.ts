@@ -4,14 +4,3 @@ export const tierFolders = {
   integration: ["test/integration", "test/e2e", "test/compat", "test/fuzz"],
   extended: ["test/extended"],
 } as const;
-
-/** The tests that depend on Node's internals: interception, start-up, and the smoke tests. */
-export const nodeVersionTests = [
-  "test/smoke/*.test.ts",
-  "test/unit/apps/cli/code-cache.test.ts",
-  "test/unit/explore/**/*.test.ts",
-  "test/unit/conformance/compare/{clocks-and-timers,hidden-state,promises,purity,readings}.test.ts",
-  "test/integration/explore/{http-failures,real-http,real-node}.test.ts",
-  "test/e2e/installed/{runners,startup}.test.ts",
-  "test/e2e/queue/inputs.test.ts",
-];

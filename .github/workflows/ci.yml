@@ -18,9 +18,20 @@ jobs:
       # The cluster tests kill processes, and need an init process to reap them.
       options: --init
     timeout-minutes: 90
+    env:
+      TURBO_CACHE_DIR: /tmp/test-groups
     steps:
       - uses: actions/checkout@v6
+      # The groups of tests that have passed. A pull request starts from those of main, and cannot add to them.
+      - uses: actions/cache@v5
+        with:
+          path: ${{ env.TURBO_CACHE_DIR }}
+          key: test-groups-${{ github.sha }}
+          restore-keys: test-groups-
       - run: .ci/run
+        if: github.event_name == 'pull_request'
+      - run: .ci/run --force
+        if: github.event_name != 'pull_request'
 
   node:
     runs-on: ubuntu-latest
@@ -36,8 +47,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm ci
       - run: npm test
-      # `npm test` has run the others of these tests.
-      - run: npm run test:node -- --project integration
+      - run: npm run test:node
 
   # Runs each command once, and installs the packed package. The other tiers need Linux.
   smoke:

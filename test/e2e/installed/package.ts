@@ -32,8 +32,12 @@ const projectPrefix = `lockstep-installed-${hash(root)}-`;
 export async function installedProject(): Promise<string> {
   const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
   const folders = files.map((pattern) => pattern.split("/")[0]!);
-  const sources = ["package.json", "package-lock.json", "build.js", "licences", "README.md", "src", ...folders];
-  const contents = sources.filter((name) => name !== "dist").flatMap((name) => filesBelow(path.join(root, name)));
+  const built = ["package.json", "package-lock.json", "tsconfig.json", "build.js", "licences", "types", "src"];
+  // Most groups of tests run without the manual.
+  const contents = [...built, "LICENSE", "README.md", ...folders.filter((name) => name !== "dist")]
+    .map((name) => path.join(root, name))
+    .filter(existsSync)
+    .flatMap(filesBelow);
   const project = path.join(tmpdir(), projectPrefix + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
   if (!existsSync(project)) await install(project);
   utimesSync(project, new Date(), new Date());

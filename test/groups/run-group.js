@@ -1,0 +1,35 @@
+/** The command of each `group:` task in `turbo.jsonc`: builds a copy of the group's inputs, and runs its tests there. */
+import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { relative } from "node:path";
+import { createSandbox, stubsUsedIn } from "./sandbox.js";
+import { describeGroups } from "./turbo.js";
+
+function fail(message) {
+  console.error(message);
+  process.exit(1);
+}
+
+const { npm_lifecycle_event: task, TURBO_HASH: hash, LOCKSTEP_PROGRAM_VERSIONS: versions } = process.env;
+if (!hash || !versions) fail("Run a group with `npm run test:groups -- NAME`.");
+const name = task.replace("group:", "");
+
+const [{ files, tests }] = describeGroups([name]);
+if (tests.length === 0) fail(`The group ${name} has no test files. Correct its inputs in turbo.jsonc.`);
+const sandbox = createSandbox(name, files);
+// A pass is cached under `hash`, so the copy must be of the files that were hashed. Later edits do not reach it.
+if (describeGroups([name])[0].hash !== hash) fail(`An input of the group ${name} has just changed. Run it again.`);
+
+// With `CI`, Vitest rejects `it.only`.
+const options = { cwd: sandbox, stdio: "inherit", env: { ...process.env, CI: "true" } };
+const succeeds = (...words) => spawnSync("npm", ["--silent", "run", ...words], options).status === 0;
+const passes = succeeds("build") && succeeds("test:full", "--", ...tests);
+
+const used = stubsUsedIn(sandbox);
+if (used.length > 0)
+  fail(
+    `The group ${name} used source files that are not among its inputs:\n${used.map((one) => `  ${one}\n`).join("")}` +
+      "In turbo.jsonc, move the test to a group that has them, or add them to this group.",
+  );
+if (!passes) fail(`The group ${name} failed in ${relative(".", sandbox)}, which has only its inputs from turbo.jsonc.`);
+rmSync(sandbox, { recursive: true });

@@ -1,0 +1,38 @@
+/** `npm run test:groups -- [--force] [GROUP…]`: runs each group of tests whose inputs have not passed before. */
+import { scriptArguments } from "../script-options.ts";
+import { programVersions } from "./program-versions.js";
+import { cacheFolder, describeGroups, integrationGroups, runGroup } from "./turbo.js";
+
+const { values, positionals } = scriptArguments(
+  "test:groups",
+  {
+    /** Also runs the groups that have passed. */
+    force: { type: "boolean" },
+  },
+  "[GROUP …]",
+);
+
+const known = [...integrationGroups, "node"];
+const unknown = positionals.find((name) => !known.includes(name));
+if (unknown !== undefined) {
+  console.error(`There is no group \`${unknown}\`. The groups are ${known.join(", ")}.`);
+  process.exit(2);
+}
+
+process.env.LOCKSTEP_PROGRAM_VERSIONS = programVersions();
+const summary: string[] = [];
+for (const { name, hash, hasPassed, tests } of describeGroups(
+  positionals.length > 0 ? positionals : integrationGroups,
+)) {
+  const line = (result: string) => `${name.padEnd(12)} ${hash}  ${String(tests.length).padStart(3)} files  ${result}`;
+  if (hasPassed && !values.force) {
+    summary.push(line("skipped: these inputs have passed before"));
+    continue;
+  }
+  console.log(`\n== the group ${name}`);
+  const start = Date.now();
+  const passes = runGroup(name, values);
+  summary.push(line(`${passes ? "passed" : "FAILED"} in ${Math.round((Date.now() - start) / 1000)} s`));
+  if (!passes) process.exitCode = 1;
+}
+console.log(`\n${summary.join("\n")}\nPasses are cached in ${cacheFolder}. --force ignores them.`);

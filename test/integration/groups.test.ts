@@ -1,0 +1,161 @@
+/**
+ * Runs `npm run test:groups` with the real `turbo.jsonc` in a small Git repository, changes its files, and checks which
+ * groups run again. Only the build and the test runner are replaced: a test file is a plain script.
+ */
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join, resolve } from "node:path";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { programVersions } from "../groups/program-versions.js";
+import { integrationGroups as all } from "../groups/turbo.js";
+
+const folder = mkdtempSync(join(tmpdir(), "lockstep-groups-"));
+const repository = join(folder, "repository");
+const cache = join(folder, "cache");
+
+const checkerTest = "test/integration/checker/a.test.ts";
+const protocolTest = "test/integration/protocols/a.test.ts";
+const files = {
+  [checkerTest]: "",
+  [protocolTest]: "",
+  "test/integration/traces/a.test.ts": "",
+  "test/integration/explore/a.test.ts": "",
+  "test/e2e/web/a.test.ts": "",
+  "test/e2e/docs/a.test.ts": "",
+  "src/explore/index.ts": "export const explore = () => 1;",
+  "docs/page.md": "",
+  "package-lock.json": '{ "lockfileVersion": 3, "packages": {} }',
+  "vitest.js": `import { buildSync } from "esbuild";
+    import { runInThisContext } from "node:vm";
+    for (const file of process.argv.slice(2))
+      runInThisContext(buildSync({ entryPoints: [file], bundle: true, write: false }).outputFiles[0].text);`,
+};
+
+function write(file: string, text: string, mode?: number): void {
+  mkdirSync(dirname(resolve(repository, file)), { recursive: true });
+  writeFileSync(resolve(repository, file), text, { mode });
+}
+
+const git = (...words: readonly string[]) => execFileSync("git", words, { cwd: repository, stdio: "pipe" });
+
+/** Changes a file until the end of the test. Without `text`, it deletes the file. */
+function change(file: string, text?: string): void {
+  if (text === undefined) rmSync(join(repository, file));
+  else write(file, text);
+  onTestFinished(() => void [git("checkout", "."), git("clean", "-fd")]);
+}
+
+const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:TURBO|npm)_/.test(name)));
+const optionsWith = (env = {}) => ({
+  cwd: repository,
+  encoding: "utf8",
+  env: { ...inherited, TURBO_CACHE_DIR: cache, ...env },
+});
+
+/** Returns the exit code, the output, and the result of each group. */
+function run(words: readonly string[], env = {}) {
+  const { status, stdout, stderr } = spawnSync("npm", ["run", "test:groups", "--", ...words], optionsWith(env));
+  const results = [...stdout.matchAll(/^(\w+) +\w{16} +\d+ files +(\w+)/gm)].map(([, name, result]) => [name, result]);
+  return { status, text: stdout + stderr, results: Object.fromEntries(results) };
+}
+
+/** Returns the groups that a run would not skip, without running them. */
+function outdated(): readonly string[] {
+  const script = `import { describeGroups, integrationGroups } from "./test/groups/turbo.js";
+    console.log(JSON.stringify(describeGroups(integrationGroups).filter((one) => !one.hasPassed).map((one) => one.name)));`;
+  const options = optionsWith({ LOCKSTEP_PROGRAM_VERSIONS: versions });
+  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", script], options));
+}
+
+const each = (result: string) => Object.fromEntries(all.map((name) => [name, result]));
+let versions: string;
+
+beforeAll(() => {
+  const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+  const replaced = { ...scripts, build: "true", "test:full": "node vitest.js" };
+  write("package.json", JSON.stringify({ name: "small", type: "module", scripts: replaced }));
+  for (const [file, text] of Object.entries(files)) write(file, text);
+  for (const file of [".gitignore", "turbo.jsonc", "test/groups", "test/run-script.js", "test/script-options.ts"])
+    cpSync(file, join(repository, file), { recursive: true });
+  write("node_modules/.package-lock.json", "{}");
+  for (const name of ["turbo", "esbuild"])
+    symlinkSync(resolve("node_modules", name), join(repository, "node_modules", name));
+  git("init");
+  git("add", ".");
+  git("-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--message=Start");
+  versions = programVersions();
+  expect(run([])).toMatchObject({ status: 0, results: each("passed") });
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+it("skips and prints each group whose inputs have passed", () => {
+  expect(run([])).toMatchObject({ status: 0, results: each("skipped") });
+  expect(outdated()).toEqual([]);
+});
+
+describe("a change", () => {
+  it.each([
+    ["docs/page.md", ["package"]],
+    ["README.md", ["package"]],
+    ["test/unit/checker/new.test.ts", ["package"]],
+    ["src/explore/index.ts", ["explore", "package"]],
+    ["src/explore/databases/new.ts", ["explore", "package"]],
+    ["test/clients/package-lock.json", ["explore", "package"]],
+    ["test/integration/explore/fixture.mjs", ["explore", "package"]],
+    [checkerTest, ["checker", "package"]],
+    ["src/protocols/raft/server.ts", ["conformance", "protocols", "apps", "package"]],
+    ["src/traces/logs/search.ts", all.slice(1)],
+    ["models/raft.spec", all],
+    ["src/checker/search/index.ts", all],
+    ["test/fixtures/models/new.spec", all],
+    ["package-lock.json", all],
+    ["src/new-folder/index.ts", all],
+    ["unknown.txt", all],
+  ])("to %s runs %j", (file, groups) => {
+    change(file, '{ "lockfileVersion": 3, "packages": { "": {} } }');
+    expect(outdated()).toEqual(groups);
+  });
+
+  it("that deletes a file counts too", () => {
+    change("src/explore/index.ts");
+    expect(outdated()).toEqual(["explore", "package"]);
+  });
+
+  it.each(["postgres", "redis-server"])("of the version of %s runs a group again", (program) => {
+    const bin = join(folder, program);
+    write(join(bin, program), "#!/bin/sh\necho 99.0\n", 0o755);
+    expect(run(["explore"], { PATH: bin + delimiter + process.env.PATH }).results).toEqual({ explore: "passed" });
+  });
+
+  it("of Node's version or of the seed runs a group again", () => {
+    expect(versions).toContain(process.version);
+    expect(run(["checker"], { LOCKSTEP_SEED: "999" }).results).toEqual({ checker: "passed" });
+  });
+});
+
+it("runs the other groups after a failure, and never caches one", () => {
+  change(checkerTest, 'throw new Error("planted");');
+  const failed = { status: 1, text: expect.stringContaining("planted") };
+  expect(run([])).toMatchObject({ ...failed, results: { ...each("skipped"), checker: "FAILED", package: "passed" } });
+  expect(outdated()).toEqual(["checker"]);
+});
+
+it("runs a group that has passed with --force, or with an empty cache", () => {
+  expect(run(["--force", "apps"]).results).toEqual({ apps: "passed" });
+  const empty = { TURBO_CACHE_DIR: join(folder, "empty") };
+  expect(run(["apps"], empty)).toMatchObject({ status: 0, results: { apps: "passed" } });
+});
+
+describe("a test cannot depend on a file outside its group's inputs", () => {
+  it("by reading it", () => {
+    change(protocolTest, 'process.getBuiltinModule("node:fs").readFileSync("docs/page.md");');
+    expect(run(["protocols"])).toMatchObject({ status: 1, text: expect.stringContaining("ENOENT") });
+  });
+
+  it("by calling it, even if it catches the error", () => {
+    change(protocolTest, 'import { explore } from "../../../src/explore/index.ts"; try { explore(); } catch {}');
+    const text = expect.stringContaining("not among its inputs:\n  src/explore/index.ts:explore");
+    expect(run(["protocols"])).toMatchObject({ status: 1, text });
+  });
+});
