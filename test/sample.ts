@@ -12,11 +12,9 @@ export interface Sample {
   /** Returns `count` different seeds. */
   seeds(count: number): readonly number[];
   /**
-   * Returns true for about one in `oneOf` cases, or in the extended sample for all the others. The choice depends only
-   * on a case's name, so adding a case does not move any other.
+   * Returns about one in `oneOf` of the cases, or in the extended sample all the others. The choice depends only on a
+   * case's name, so adding a case does not move any other. Throws if none is chosen.
    */
-  has(name: string, oneOf: number): boolean;
-  /** Returns the cases that this sample `has`. Throws if there are none. */
   cases<Case>(all: readonly Case[], oneOf: number, nameOf?: (one: Case) => string): readonly Case[];
 }
 
@@ -31,14 +29,12 @@ export const bucketOf = (name: string, count: number): number =>
 
 function createSample(isExtended: boolean): Sample {
   const seed = (number: number) => (100_000 * (2 * (runSeed - 1) + Number(isExtended)) + number) & 0x7fff_ffff;
-  const has = (name: string, oneOf: number) => (bucketOf(name, oneOf) === 0) !== isExtended;
   return {
     isExtended,
     seed,
-    has,
     seeds: (count) => Array.from({ length: count }, (_, at) => seed(at + 1)),
     cases(all, oneOf, nameOf = String) {
-      const chosen = all.filter((one) => has(nameOf(one), oneOf));
+      const chosen = all.filter((one) => (bucketOf(nameOf(one), oneOf) === 0) !== isExtended);
       if (chosen.length === 0) throw new Error(`a sample of one in ${oneOf} leaves a tier none of ${all.length} cases`);
       return chosen;
     },

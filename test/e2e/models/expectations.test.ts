@@ -1,6 +1,6 @@
 /**
  * Checks the models' own expectations: each configuration has its expected verdict, the scenarios pass, and each theory
- * is satisfied by one model and violated by another. The extended tier has the configurations that are not sampled here.
+ * is satisfied by one model and violated by another. The `deep` configurations are in the extended tier.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import { axiomsOf } from "../../../src/checker/driver/index.ts";
 import { configurations } from "../../../src/language/ir/index.ts";
 import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
-import { expectVerdict, isStandardConfiguration, models, specs } from "./expectations.ts";
+import { expectVerdict, models, specs } from "./expectations.ts";
 import { configurationsOf, machineOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 
 describe.each(models)("%s", (path) => {
@@ -20,7 +20,7 @@ describe.each(models)("%s", (path) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
 
-  for (const own of configurationsOf(path).filter(({ name }) => isStandardConfiguration(path, name)))
+  for (const own of configurationsOf(path).filter(({ name }) => name !== "deep"))
     it(`${own.name}: has the expected verdict`, () => expectVerdict(path, own));
 });
 

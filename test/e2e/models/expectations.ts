@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { checkExpectation } from "../../../src/checker/driver/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
-import { standardSample } from "../../sample.ts";
 import { type configurationsOf, membersOf, modelOf, root } from "./model.ts";
 import { verdictOf } from "./verdicts.ts";
 
@@ -13,10 +12,6 @@ export const specs = (folder: string) =>
     .filter((name) => name.endsWith(".spec"))
     .map((name) => `${folder}/${name}`);
 export const models = [...specs("models"), ...specs("models/as-written")];
-
-/** The integration tier checks `default`, and a third of the other configurations except `deep`. */
-export const isStandardConfiguration = (path: string, name: string): boolean =>
-  name === "default" || (name !== "deep" && standardSample.has(`${path} ${name}`, 3));
 
 const minDeepStates = 1_000_000;
 

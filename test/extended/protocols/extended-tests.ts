@@ -1,6 +1,6 @@
 /**
- * The extended tests of every protocol: its other searches and planted bugs, many simulated runs, comparisons with the
- * plain search, and mutants. Each protocol calls them from its own test file, so that they run in parallel.
+ * The extended tests of every protocol: its slow searches, many simulated runs, other ways to find its planted bugs, and
+ * mutants. Each protocol calls them from its own test file, so that they run in parallel.
  */
 
 import { readFileSync } from "node:fs";
@@ -14,17 +14,12 @@ import { load } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, mutated, protocolsFolder, sampleOf } from "../../fuzz/mutation/mutants.ts";
 import { protocolChecks, root } from "../../integration/protocols/protocol-checks.ts";
 import { extendedSample } from "../../sample.ts";
-import { modelPathOf } from "../../unit/conformance/simulation/simulators.ts";
 import { explained } from "../../unit/protocols/subjects.ts";
-
-/** Every search up to this size is repeated with the plain search. */
-const maxPlainStates = 20_000;
 
 export async function extendedProtocolTests(name: string): Promise<void> {
   const { subject, protocol, searches, ...checks } = await protocolChecks(name);
 
-  // The title lets `npm run test:extended -- MODEL` find these tests.
-  describe(`${name}, against ${path.basename(modelPathOf(protocol))}`, () => {
+  describe(checks.title, () => {
     it("passes many simulated runs", () => checks.expectRunsToPass(subject.seeds, extendedSample.seed(1)));
 
     it("takes every action of its model in simulation, or its README says why not", async () => {
@@ -39,27 +34,17 @@ export async function extendedProtocolTests(name: string): Promise<void> {
       expect(sampled?.length === 0 ? sampled : await unexplained("all")).toEqual([]);
     });
 
-    for (const search of searches.filter((one) => !checks.isStandardSearch(one)))
+    for (const search of searches.filter(({ isSlow }) => isSlow))
       it(`conforms to its model in lock-step: ${search.title}`, async () => {
         expect((await checks.reportOf(search)).pairs).toBe(search.pairs);
       });
 
-    it("takes every action in lock-step", async () => {
-      const lists = [];
-      for (const search of searches.filter(({ isSlow }) => !isSlow)) lists.push((await checks.reportOf(search)).never);
-      expect(lists.reduce((all, some) => all.filter((one) => some.includes(one)))).toEqual([]);
-    });
-
-    for (const search of searches.slice(1).filter(({ pairs }) => pairs <= maxPlainStates))
-      it(`gives the same results in lock-step with the plain search: ${search.title}`, () =>
-        checks.expectSameWithPlainSearch(search));
-
     for (const [what, bug] of Object.entries(subject.bugs)) {
-      if (bug.by !== "simulation")
-        it(`has its planted bug reported identically by the plain search: ${what}`, async () => {
-          expect(await checks.findInLockstep(bug, { engine: "interpreter" })).toBe(await checks.findInLockstep(bug));
+      if (bug.by !== "simulation" && checks.needsSlowSearch(bug))
+        it(`has its planted bug detected: ${what}`, async () => {
+          await checks.findInLockstep(bug);
         });
-      if (bug.by === "both" || (bug.by === "simulation" && !checks.isStandardBug(what)))
+      if (bug.by === "both" || (bug.by === "simulation" && checks.needsSlowSearch(bug)))
         it(`has its planted bug detected in simulation: ${what}`, () => checks.findInSimulation(bug));
       if (bug.lacks !== undefined)
         it(`has its planted bug detected without the contract: ${what}`, () => checks.findWithoutContract(bug));

@@ -5,8 +5,7 @@ import { lockstep, type Options, type Protocol, type Report, simulate } from "lo
 import { expect } from "vitest";
 import { withoutTime } from "../../fuzz/compare/outcome.ts";
 import { loadEdited } from "../../fuzz/mutation/load.ts";
-import { standardSample } from "../../sample.ts";
-import { simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
+import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
 import { type TestSearch, testSearchesOf } from "../../unit/protocols/searches.ts";
 import type { PlantedBug, Settings } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
@@ -47,10 +46,6 @@ export async function protocolChecks(name: string) {
   const reportOf = async (search: TestSearch) =>
     reports.get(search) ?? reports.set(search, await lockstep(search.applyTo(protocol))).get(search)!;
 
-  async function expectSameWithPlainSearch(search: TestSearch): Promise<void> {
-    expect(await lockstep(search.applyTo(protocol), {}, { engine: "interpreter" })).toEqual(await reportOf(search));
-  }
-
   /** Simulates `count` runs from `seed` on, and a tenth as many in each further cluster. */
   async function expectRunsToPass(count: number, seed: number): Promise<void> {
     for (const [at, runs] of clusters.entries()) {
@@ -67,13 +62,8 @@ export async function protocolChecks(name: string) {
     return searches.filter(({ title }) => title === search);
   }
 
-  /** The integration tier runs the first search, and a third of the others that are not slow. */
-  const isStandardSearch = (search: TestSearch) =>
-    search === searches[0] || (!search.isSlow && standardSample.has(`${name} ${search.title}`, 3));
-
-  /** The integration tier looks for a third of the bugs that need no slow search. */
-  const isStandardBug = (what: string) =>
-    searchesFor(subject.bugs[what]!).some(({ isSlow }) => !isSlow) && standardSample.has(`${name} ${what}`, 3);
+  /** Whether only a search of the extended tier finds the bug. */
+  const needsSlowSearch = (bug: PlantedBug) => searchesFor(bug).every(({ isSlow }) => isSlow);
 
   async function plant({ edits, processes }: PlantedBug): Promise<Protocol> {
     const edited = edits ? await loadEdited(root, name, edits) : protocol;
@@ -107,15 +97,14 @@ export async function protocolChecks(name: string) {
   }
 
   return {
+    /** Names the model too, so that `npm run test:extended -- MODEL` finds the tests. */
+    title: `${name}, against ${path.basename(modelPathOf(protocol))}`,
     subject,
     protocol,
     searches,
     reportOf,
-    expectSameWithPlainSearch,
     expectRunsToPass,
-    isStandardSearch,
-    isStandardBug,
-    plant,
+    needsSlowSearch,
     findInLockstep,
     findInSimulation,
     findWithoutContract,

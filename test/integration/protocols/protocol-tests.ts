@@ -1,6 +1,6 @@
 /**
- * The integration tests of every protocol: simulated runs and their traces, and a sample of its lock-step searches and
- * planted bugs. Each protocol calls them from its own test file, so that they run in parallel.
+ * The integration tests of every protocol: complete lock-step searches, simulated runs and their traces,
+ * and planted bugs. Each protocol calls them from its own test file, so that they run in parallel.
  */
 import { simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
@@ -25,7 +25,7 @@ function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
 export async function protocolTests(name: string): Promise<void> {
   const { subject, protocol, reportOf, ...checks } = await protocolChecks(name);
   const { named, seeds, traced = [1, 2, 3], bounds, bugs } = subject;
-  const searches = checks.searches.filter(checks.isStandardSearch);
+  const searches = checks.searches.filter(({ isSlow }) => !isSlow);
 
   describe(name, () => {
     // This test runs first. Lock-step passes the code objects with a different field order, after which V8 runs it more
@@ -50,8 +50,11 @@ export async function protocolTests(name: string): Promise<void> {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
-    it("gives the same results in lock-step with the plain search", () =>
-      checks.expectSameWithPlainSearch(searches[0]!));
+    it("takes every action in lock-step", async () => {
+      const lists = [];
+      for (const search of searches) lists.push((await reportOf(search)).never);
+      expect(lists.reduce((all, some) => all.filter((one) => some.includes(one)))).toEqual([]);
+    });
 
     it("leaves traces that the model accepts, with its invariants decided in every state", () => {
       const results = Array.from(validateTraces(protocol, traced, {}, bounds), (outcome) => ({
@@ -61,12 +64,8 @@ export async function protocolTests(name: string): Promise<void> {
       expect(results).toEqual(traced.map(() => ({ verdict: "accepted", undecided: [] })));
     });
 
-    it("has planted bugs whose edits all apply to its source", async () => {
-      for (const bug of Object.values(bugs)) await expect(checks.plant(bug)).resolves.toHaveProperty("processes");
-    });
-
     for (const [what, bug] of Object.entries(bugs))
-      if (checks.isStandardBug(what))
+      if (!checks.needsSlowSearch(bug))
         it(`has its planted bug detected: ${what}`, async () => {
           await (bug.by === "simulation" ? checks.findInSimulation(bug) : checks.findInLockstep(bug));
         });

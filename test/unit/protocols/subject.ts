@@ -11,8 +11,8 @@ export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
-   * The number of product states of each of the definition's named `searches`. The integration tier runs a sample,
-   * and the extended tier the rest. One that is marked as `{ pairs, isSlow: true }` is never in that sample.
+   * The number of product states of each of the definition's named `searches`. The integration tier runs them, except
+   * those marked as `{ pairs, isSlow: true }`, which belong to the extended tier.
    */
   readonly named: { readonly [search: string]: number | { readonly pairs: number; readonly isSlow: true } };
   /**
