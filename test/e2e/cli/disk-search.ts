@@ -6,7 +6,12 @@ import { expect, onTestFinished } from "vitest";
 import { project } from "../editors/project.ts";
 import { installedProject } from "../installed/package.ts";
 
-const program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
+let program: string;
+
+/** Installs the program that `start` runs. As a hook, it costs nothing when the tests are only listed. */
+export async function installProgram(): Promise<void> {
+  program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
+}
 
 /** The path of a folder that does not exist yet, and is removed after the test. */
 export const newFolder = () => join(project({}), "search");

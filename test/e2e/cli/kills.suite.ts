@@ -1,11 +1,23 @@
 /** Kills a `--disk` search at random moments, and checks that `--resume` ends with the right counts. */
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { sfc32 } from "../../../src/base/random/index.ts";
 import type { Sample } from "../../sample.ts";
-import { atCommit, counts, expectResumes, type Fault, newFolder, onDisk, resultOf, run } from "./disk-search.ts";
+import {
+  atCommit,
+  counts,
+  expectResumes,
+  type Fault,
+  installProgram,
+  newFolder,
+  onDisk,
+  resultOf,
+  run,
+} from "./disk-search.ts";
 
 export function randomKillTests(sample: Sample): void {
   describe.skipIf(process.platform === "win32")("a search on disk", () => {
+    beforeAll(installProgram);
+
     const random = sfc32([sample.seed(1), 0, 0], 12);
     const below = (limit: number) => random() % limit;
 

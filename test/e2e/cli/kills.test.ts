@@ -5,13 +5,25 @@
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { standardSample } from "../../sample.ts";
 import { project } from "../editors/project.ts";
-import { atCommit, expectResumes, newFolder, onDisk, resultOf, run, start, twoPhase } from "./disk-search.ts";
+import {
+  atCommit,
+  expectResumes,
+  installProgram,
+  newFolder,
+  onDisk,
+  resultOf,
+  run,
+  start,
+  twoPhase,
+} from "./disk-search.ts";
 import { randomKillTests } from "./kills.suite.ts";
 
 describe.skipIf(process.platform === "win32")("a search on disk", () => {
+  beforeAll(installProgram);
+
   test("has the same counterexample after kills, also after one at the very end", async () => {
     const path = join(project({}), "dials.spec");
     writeFileSync(

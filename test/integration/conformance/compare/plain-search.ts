@@ -12,7 +12,7 @@ const maxPlainStates = 20_000;
 
 /**
  * The integration tier compares the first search and the first planted bug of these protocols. Between them they have
- * crashes, lost messages, ordered channels, timers, clients and Byzantine nodes.
+ * crashes, two kinds of network, timers, clients and Byzantine nodes.
  */
 const representative = ["chain-replication", "lease-lock", "pbft", "raft", "two-phase-commit"];
 
