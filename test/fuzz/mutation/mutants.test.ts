@@ -89,11 +89,12 @@ describe("mutants of the protocols", () => {
 
 describe("detectors", () => {
   const effort: Effort = { seeds: 5, traces: 2, places: 100_000, pairs: 200 };
-  const examine = async (protocol: string, name?: string) => {
+  /** Returns the detectors that report the mutant, of all or of the one named `only`. */
+  const examine = async (protocol: string, name?: string, only?: string) => {
     const mutant = mutants.find((item) => item.name === name);
     if (name !== undefined && !mutant) throw new Error(`there is no mutant ${name}`);
     const found: string[] = [];
-    for (const catcher of detectors) {
+    for (const catcher of detectors.filter((one) => one.name === (only ?? one.name))) {
       const what = await catcher.examine(await load(root, protocol, mutant), protocol, effort);
       if (what !== undefined) found.push(catcher.name);
     }
@@ -106,12 +107,12 @@ describe("detectors", () => {
 
   it("find that a resource manager does not store its vote", async () => {
     const mutant = "two-phase-commit/resource-manager.ts become: drop field 2";
-    expect(await examine("two-phase-commit", mutant)).toContain("lock-step");
+    expect(await examine("two-phase-commit", mutant, "lock-step")).toEqual(["lock-step"]);
   });
 
   it("find in a trace that a candidate with all votes does not become leader", async () => {
     const mutant = "raft/election.ts election.RequestVoteResponse: drop statement 3";
-    expect(await examine("raft", mutant)).toContain("traces");
+    expect(await examine("raft", mutant, "traces")).toEqual(["traces"]);
   });
 });
 
