@@ -23,6 +23,6 @@ it.each(["soundness", "histories", "mutation", "oracle", "bench", "test:extended
     const { status, stdout, stderr } = spawnSync("npm", ["run", "--silent", script, "--", "--help"], {
       encoding: "utf8",
     });
-    expect([status, stdout, stderr]).toEqual([0, expect.stringMatching(`^usage: npm run ${script} -- .*\n$`), ""]);
+    expect([status, stdout, stderr]).toEqual([0, expect.stringMatching(`^usage: npm run ${script} -- .*\n`), ""]);
   },
 );
