@@ -31,7 +31,7 @@ import {
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
 import { libraryEnvironment } from "./environment.ts";
-import { checkJobOnDisk, diskOptionError } from "./internal/disk.ts";
+import { checkJobOnDisk, diskOptionError, resumedSources } from "./internal/disk.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -167,7 +167,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const caller = callerOf(check);
   const { signal, ...requested } = readOptions("check", options, caller);
   signal?.throwIfAborted();
-  const job = jobOf(model, requested, caller, { isSearched: true });
+  const job = jobOf(model, requested, caller, { isSearched: true, isStored: resumedSources(requested) });
   const invalid = diskOptionError(requested) ?? walkOptionError(requested);
   if (invalid) throw diagnosticsError(caller, [invalid]);
   try {

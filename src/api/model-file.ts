@@ -11,7 +11,7 @@ import { disk } from "../host/host.ts";
 import { pathOfModel } from "../host/model-path.ts";
 import { createPaint, diagnosticText, jsonDiagnostic, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
-import { jobsOf, type ModelOptions } from "./internal/jobs.ts";
+import { jobsOf, type ModelChoice, type ModelOptions } from "./internal/jobs.ts";
 
 /** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
@@ -28,10 +28,10 @@ export function jobOf(
   of: string | URL | ModelText,
   options: ModelOptions & { readonly only?: readonly string[] },
   caller: Caller,
-  { isSearched = false } = {},
+  search: Pick<ModelChoice, "isSearched" | "isStored"> = {},
 ): Job {
   const { path, files } = locateModel(of, caller);
-  const found = jobsOf(path, { ...options, isSearched }, files);
+  const found = jobsOf(path, { ...options, ...search }, files);
   if ("diagnostics" in found) throw diagnosticsError(caller, found.diagnostics);
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;

@@ -11,7 +11,8 @@ import {
   type JobResult,
   Supervisor,
 } from "../../checker/driver/index.ts";
-import { openDiskFolder } from "../../host/disk/disk-folder.ts";
+import { openDiskFolder, storedSourcesIn } from "../../host/disk/disk-folder.ts";
+import type { IsStored } from "../../language/ir/index.ts";
 
 interface DiskOptions {
   readonly disk?: string | URL;
@@ -25,6 +26,12 @@ export function diskOptionError({ disk, resume, checkpointEvery }: DiskOptions):
   return { rule: "usage", message: `\`${resume ? "resume" : "checkpointEvery"}\` requires \`disk\`` };
 }
 
+const pathOf = (disk: string | URL): string => (typeof disk === "string" ? disk : fileURLToPath(disk));
+
+/** Recognizes the files of the search that the options resume, if any. */
+export const resumedSources = ({ disk, resume }: DiskOptions): IsStored | undefined =>
+  resume && disk !== undefined ? storedSourcesIn(pathOf(disk)) : undefined;
+
 /** Checks one configuration in a folder. Returns diagnostics if the folder cannot be used. */
 export async function checkJobOnDisk(
   job: Job,
@@ -32,7 +39,7 @@ export async function checkJobOnDisk(
   environment: CheckerEnvironment,
 ): Promise<Phase<JobResult>> {
   const { disk, resume = false, checkpointEvery: checkpointSeconds } = request;
-  const path = typeof disk === "string" ? disk : fileURLToPath(disk);
+  const path = pathOf(disk);
   const wanted = { path, resume, checks: [identityOf(job, request)], checkpointSeconds, syntax: "options" as const };
   const watch = new Supervisor(environment, request);
   const { value: folder, diagnostics } = await openDiskFolder(wanted, watch).finally(() => watch.end());

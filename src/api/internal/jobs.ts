@@ -3,7 +3,7 @@
 import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, parseSettings, selectJobs, settingTexts } from "../../checker/driver/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
-import { link } from "../../language/ir/index.ts";
+import { type IsStored, link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
 import { boundingParameters, FittedMachine, fittedParameters } from "../../traces/logs/index.ts";
 import type { OpenModel } from "../../traces/matching/index.ts";
@@ -31,21 +31,24 @@ export interface ModelChoice extends ModelOptions {
    * whereas code is checked against all properties.
    */
   readonly isSearched?: boolean;
+  /** Set when a search is resumed. */
+  readonly isStored?: IsStored | undefined;
 }
 
 /** Returns the selected configurations, or diagnostics. */
 export function jobsOf(
   path: string,
-  { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims, isSearched }: ModelChoice,
+  wanted: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
+  const { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims, isSearched } = wanted;
   const given = settingTexts(set);
   const [defaults, overrides] = [parseSettings(given.set, given.fault), parseSettings(settings, faults)];
   if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
   const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: !isSearched };
-  const selected = selectJobs(path, library, choice);
+  const selected = selectJobs(path, library, { ...choice, isStored: wanted.isStored });
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };

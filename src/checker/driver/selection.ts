@@ -16,14 +16,17 @@ import {
   configurations,
   defaultConfiguration,
   expectedViolations,
+  type IsStored,
   type Library,
   link,
+  linkAsStored,
   lower,
   type Model,
   type Program,
   propertyUsesHistory,
   type ReleasedText,
   settingName,
+  sourcesOf,
   withFallbackWarning,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
@@ -130,11 +133,13 @@ interface SelectionOptions {
   readonly largeSets?: boolean;
   /** Keep the model's `reachable` claims even if the configuration's `checks` clause lists none. */
   readonly needsClaims?: boolean;
+  /** Set when a search is resumed, to select the texts of the bundled models that it was started with. */
+  readonly isStored?: IsStored | undefined;
 }
 
 /** Resolves `choice` against the file at `path`. */
 export function selectJobs(path: string, library: Library, choice: SelectionOptions): Phase<Selection> {
-  const program = link(path, library);
+  const program = choice.isStored ? linkAsStored(path, library, choice.isStored) : link(path, library);
   if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
   const checks: (Job | Family)[] = [];
   const skipped: SkippedModel[] = [];
@@ -276,8 +281,6 @@ function selectFamily(context: SelectionContext): Phase<Job | Family> {
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }
 
-const sourceOf = ({ name }: Unit): Source => name.span.source;
-
 function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<Job> {
   const { path, program, unit, configuration, isStandard, choice } = context;
   const settings = [...configuration.settings, ...settingsOfMember(member)];
@@ -304,7 +307,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     configuration,
     member,
     model: restrict(model, wanted && choice.needsClaims ? withClaims(wanted, model) : wanted),
-    sources: [...new Set([unit, ...program.models.values(), ...program.theories.values()].map(sourceOf))],
+    sources: sourcesOf(program),
     settings: override(settings, choice.settings),
     wanted,
     isNarrowedByUser: choice.only.length > 0,

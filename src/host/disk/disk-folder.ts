@@ -17,14 +17,17 @@ import {
   reasonOf,
   syncFolderAndParents,
 } from "../../files/index.ts";
+import type { IsStored } from "../../language/ir/index.ts";
 import { byteSize } from "../../output/report/index.ts";
 import { DamagedFile, FolderError, readCheckedJson, writeCheckedJson } from "./checked-json.ts";
 import { deleteSearch, FileStorage, hasCheckpoint, type VerifiedFiles, verifyCheckpoint } from "./file-storage.ts";
 import {
+  changedSources,
   differences,
   folderNameOf,
   type SavedIdentity,
   savedIdentityOf,
+  savedSourcesOf,
   searchFolderName,
   titleOf,
 } from "./saved-identity.ts";
@@ -48,10 +51,28 @@ interface Manifest {
   readonly checks: readonly { readonly identity: SavedIdentity; readonly isFinished: boolean }[];
 }
 
-const ownFolderOf = ({ path }: DiskRequest): string => join(path, "lockstep-search");
-const manifestPathOf = (request: DiskRequest): string => join(ownFolderOf(request), "manifest.json");
+const ownFolderOf = ({ path }: Pick<DiskRequest, "path">): string => join(path, "lockstep-search");
+const manifestPathOf = (request: Pick<DiskRequest, "path">): string => join(ownFolderOf(request), "manifest.json");
 const startAgain = (request: DiskRequest): string =>
   `to start again, choose another folder or delete \`${ownFolderOf(request)}\``;
+
+/**
+ * Recognizes the files of the searches in the folder at `path`. Undefined if its manifest cannot be read, which
+ * `openDiskFolder` reports. That function also compares the whole identity, once it holds the lock.
+ */
+export function storedSourcesIn(path: string): IsStored | undefined {
+  try {
+    const checks = readCheckedJson<Manifest>(manifestPathOf({ path }))?.checks;
+    if (!checks) return undefined;
+    return (sources) => {
+      const hashed = savedSourcesOf(sources);
+      return checks.some(({ identity }) => changedSources(identity.sources, hashed).length === 0);
+    };
+  } catch (error) {
+    if (error instanceof FolderError || (error instanceof Error && "syscall" in error)) return undefined;
+    throw error;
+  }
+}
 
 /** Locks the folder and prepares it for a new or resumed command. Throws `Cancelled` if `watch` stops it. */
 export async function openDiskFolder(request: DiskRequest, watch: Supervisor): Promise<Phase<DiskFolder>> {

@@ -11,12 +11,12 @@ export interface SavedIdentity extends Omit<SearchIdentity, "sources"> {
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** Line endings are ignored, because Git converts them on Windows. */
+export const savedSourcesOf = (sources: SearchIdentity["sources"]): SavedIdentity["sources"] =>
+  sources.map(({ path, text }) => ({ name: basename(path), sha256: sha256(text.replaceAll("\r\n", "\n")) }));
+
 export const savedIdentityOf = (identity: SearchIdentity): SavedIdentity => ({
   ...identity,
-  sources: identity.sources.map(({ path, text }) => ({
-    name: basename(path),
-    sha256: sha256(text.replaceAll("\r\n", "\n")),
-  })),
+  sources: savedSourcesOf(identity.sources),
 });
 
 /** Matches the results of `folderNameOf`. */
@@ -47,7 +47,7 @@ export function differences(saved: SavedIdentity, now: SavedIdentity): readonly 
   const valuesOf = ({ parameters }: SavedIdentity) => new Map(Object.entries(parameters));
   const [before, after] = [valuesOf(saved), valuesOf(now)];
   return [
-    ...changedSources(saved, now).map((name) => `\`${name}\` has changed`),
+    ...changedSources(saved.sources, now.sources).map((name) => `\`${name}\` has changed`),
     ...[...new Set([...before.keys(), ...after.keys()])].flatMap((name) =>
       changed(name, before.get(name), after.get(name)),
     ),
@@ -59,8 +59,9 @@ export function differences(saved: SavedIdentity, now: SavedIdentity): readonly 
   ];
 }
 
-function changedSources(saved: SavedIdentity, now: SavedIdentity): readonly string[] {
-  const onlyIn = (one: SavedIdentity, other: SavedIdentity) =>
-    one.sources.filter(({ sha256: hash }) => other.sources.every((source) => source.sha256 !== hash));
+/** The names of the files whose text is in only one of the two lists. */
+export function changedSources(saved: SavedIdentity["sources"], now: SavedIdentity["sources"]): readonly string[] {
+  const onlyIn = (one: SavedIdentity["sources"], other: SavedIdentity["sources"]) =>
+    one.filter(({ sha256: hash }) => other.every((source) => source.sha256 !== hash));
   return [...new Set([...onlyIn(now, saved), ...onlyIn(saved, now)].map(({ name }) => name))];
 }

@@ -36,7 +36,7 @@ export { TrackedMembers } from "./analysis/tracked-members.ts";
 export { isSystemAction } from "./environment/timelock.ts";
 export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
 export { propertyUsesHistory } from "./histories/usage.ts";
-export { link, releasedTextWarning, withFallbackWarning } from "./link.ts";
+export { type IsStored, link, linkAsStored, releasedTextWarning, sourcesOf, withFallbackWarning } from "./link.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";

@@ -2,7 +2,7 @@
  * Links a program with the text of the bundled models that it was written for: the release that a `use` names, or else
  * the newest text that fits. The checker may go further back for a single check: see `Program.releasedTexts`.
  */
-import { type Diagnostic, type Phase, replace } from "../../base/source/index.ts";
+import { type Diagnostic, type Phase, replace, type Source } from "../../base/source/index.ts";
 import { type Declaration, type Expression, nodesIn, type Text } from "../syntax/tree.ts";
 import { lower } from "./lower.ts";
 import { configurations, defaultConfiguration } from "./program/configurations.ts";
@@ -15,7 +15,7 @@ import {
   releasedPath,
   releasesWithVariants,
 } from "./program/released-texts.ts";
-import { type DeclarationSlot, type FormerContents, partName } from "./program/variant-parts.ts";
+import { editsIn, partName } from "./program/variant-parts.ts";
 
 /** A `use` with the path that it resolves to, and the `use`s that lead to it from the entry file. */
 interface Import {
@@ -49,6 +49,40 @@ export function link(path: string, library: Library): Phase<Program> {
   }
   return { ...current, value: { ...current.value, releasedTexts: texts } };
 }
+
+/** Whether a search that is to be resumed was started with exactly these files. */
+export type IsStored = (sources: readonly Source[]) => boolean;
+
+/**
+ * Like `link`, but prefers the release whose texts a stored search was started with. `path` may itself be a bundled
+ * model. Its `check` declarations are then those of that release too.
+ */
+export function linkAsStored(path: string, library: Library, isStored: IsStored): Phase<Program> {
+  const usual = link(path, { ...library, onFallback: undefined }).value;
+  const mayDiffer = usual && !isStored(sourcesOf(usual)) && !parseBundledPath(path)?.release;
+  for (const release of mayDiffer ? releasesWithVariants.toReversed() : []) {
+    const linked = linkFiles(releasedPath(path, release, library), libraryOfRelease(library, release));
+    if (!linked.value || !isStored(sourcesOf(linked.value))) continue;
+    const kept = sourcesOf(linked.value).filter((source) => parseBundledPath(source.path)?.release);
+    if (kept.length === 0) return linked;
+    const warning: Diagnostic = {
+      rule: "released-text",
+      message: `using the text of ${fileNames(kept.map((source) => source.path))} from release ${release}, with which the stored search was started`,
+      hint: "to check the current text, start a search in another folder",
+    };
+    library.onFallback?.(warning);
+    return { ...linked, value: { ...linked.value, deprecations: [warning, ...linked.value.deprecations] } };
+  }
+  return link(path, library);
+}
+
+/** The files that declare the program's models and theories. */
+export const sourcesOf = ({ units, models, theories }: Program): readonly Source[] => [
+  ...new Set([...units, ...models.values(), ...theories.values()].map(({ name }) => name.span.source)),
+];
+
+const fileNames = (paths: readonly string[]): string =>
+  paths.map((path) => `\`${path.split(/[\\/]/).at(-1)}\``).join(" and ");
 
 /** Returns the program of a released text. Its first warning names the text, and says that with a later one, `reason`. */
 export function withFallbackWarning(text: ReleasedText, reason: string): Program {
@@ -117,7 +151,7 @@ function releasedTextsOf(path: string, library: Library, imports: readonly Impor
     while (outermost.parent && rootOf(outermost.parent.target) === rootOf(outermost.target))
       outermost = outermost.parent;
     const { value: program, diagnostics } = linkFiles(path, libraryOfRelease(library, release));
-    const files = changed.map(({ target }) => `\`${target.split(/[\\/]/).at(-1)}\``).join(" and ");
+    const files = fileNames(changed.map(({ target }) => target));
     return program && diagnostics.length === 0 ? [{ release, program, files, use: outermost.use }] : [];
   });
 }
@@ -157,9 +191,6 @@ function droppedUpdate(current: Program, released: Program): string | undefined 
 /** The variable that an assignment writes: `counters` in `counters[b].failed`. */
 const rootOfPlace = (place: Expression): readonly string[] =>
   place.kind === "name" ? [place.name] : "object" in place ? rootOfPlace(place.object) : [];
-
-const editsIn = (slots: readonly DeclarationSlot[]): readonly FormerContents[] =>
-  slots.flatMap(({ before, within = [] }) => [...before, ...editsIn(within)]);
 
 const variablesOf = ({ models }: Program, model: string): readonly string[] =>
   (models.get(model)?.declarations ?? [])

@@ -67,6 +67,10 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   const expanded = expandPaths(context.host, request.paths);
   // The warning about a released text is part of the results.
   const library = createLibrary({ ...context.host, onFallback: undefined });
+  const isStored =
+    request.resume && request.disk !== undefined
+      ? (await import("../../../host/disk/disk-folder.ts")).storedSourcesIn(request.disk)
+      : undefined;
   const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
   const lacking: SkippedModel[] = [];
@@ -75,7 +79,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: S
   const errors: Diagnostic[] = [...expanded.diagnostics];
   for (const path of expanded.files) {
     const before = library.diagnostics.length;
-    const choice = { ...request, settings: settings.value, skips: true, families: true };
+    const choice = { ...request, settings: settings.value, skips: true, families: true, isStored };
     const selected = watch.cancellable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
     const found = reportableDiagnostics(syntax, selected.diagnostics);

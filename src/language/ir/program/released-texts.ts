@@ -1,13 +1,13 @@
 /**
  * Finds the texts that the bundled models had in earlier releases. The package keeps a file in `released/RELEASE` only
- * if the next release changed its declarations, so a release's text of a file is the first one found in that release,
+ * if the next release changed it, so a release's text of a file is the first one found in that release,
  * in the later releases, and among the current files. Users' own `models` folders have no `released` next to them, and
  * are therefore never affected.
  */
 import type { Library } from "./program.ts";
 
 /** The releases that had variants, from oldest to newest. */
-export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e"];
+export const releasesWithVariants: readonly string[] = ["7ab3765", "e7064343", "587ab68e", "39a60717"];
 
 /** The parts of a path such as `node_modules/lockstep/released/e7064343/models/raft.spec`. */
 interface BundledPath {

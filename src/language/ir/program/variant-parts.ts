@@ -40,6 +40,10 @@ export interface Derivation {
 export const slotOf = (part: ModelPart): DeclarationSlot => ({ now: [part], before: [] });
 export const partsIn = (slots: readonly DeclarationSlot[]): readonly ModelPart[] => slots.flatMap(({ now }) => now);
 
+/** What the edits have replaced or removed, also inside processes and tasks. */
+export const editsIn = (slots: readonly DeclarationSlot[]): readonly FormerContents[] =>
+  slots.flatMap(({ before, within = [] }) => [...before, ...editsIn(within)]);
+
 export const kindOf = (part: ModelPart): Declaration["kind"] | "step" => ("kind" in part ? part.kind : "step");
 
 /**
