@@ -17,6 +17,7 @@ import {
   comparisonText,
   extentOf,
   hasSeveralSearches,
+  inapplicableText,
   raiseFieldOf,
   type SearchExtent,
   searchesResult,
@@ -26,6 +27,7 @@ import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { libraryEnvironment } from "./environment.ts";
+import { suitedSearches } from "./internal/inherited-settings.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { readOptions } from "./options.ts";
@@ -94,8 +96,9 @@ async function compare(
   const path = resolveProtocolModel(given, caller);
   const selected = selectSearches(given, [search ?? []].flat());
   if ("problem" in selected) throw fail(selected.problem);
-  const { names } = selected;
-  if (replay && names.length > 1) throw fail("`replay` is a trace of one search; name only that one in `search`");
+  const { names, inapplicable } = suitedSearches(given, path, selected.names, files);
+  if (replay && selected.names.length > 1)
+    throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;
   const runner = libraryRunner(signal, maxTime);
   const searched = await compareSearches({
@@ -115,7 +118,7 @@ async function compare(
   if ("problem" in searched) throw fail(searched.problem);
   if ("diagnostics" in searched) throw diagnosticsError(caller, searched.diagnostics);
   const results = searched.compared.map(({ result }) => result);
-  const total = searchesResult(results, searched.skipped);
+  const total = searchesResult(results, searched.skipped, inapplicable);
   if (total.kind === "inconclusive") signal?.throwIfAborted();
   if (total.kind !== "holds") {
     const texts = results.filter(({ kind }) => kind !== "holds").map((result) => comparisonText(result, paint, width));
@@ -128,6 +131,7 @@ async function compare(
     });
     throw withChecks(withExtent(error, total.extent), total.checks);
   }
+  for (const one of inapplicable) process.emitWarning(inapplicableText(one), "LockstepWarning");
   const each = results.flatMap(({ search, statistics }) =>
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
   );

@@ -32,12 +32,16 @@ export function pathOfModel(
 /** `build.js` sets this on the bundled protocols, to the original definition. Spreading a protocol keeps it. */
 const bundledMark = Symbol.for("lockstep.bundledProtocol");
 
+/** The bundled protocol that a definition is, or spreads. */
+export const bundledOriginalOf = (protocol: Protocol): Protocol | undefined =>
+  (protocol as { readonly [bundledMark]?: Protocol })[bundledMark];
+
 /**
  * Whether a definition spreads a bundled protocol and has its own model or bounds, but not its own `searches`. The
  * inherited searches were not written for those, and may name parameters that the model lacks.
  */
 export function isAdaptedFromBundled(protocol: Protocol): boolean {
-  const original = (protocol as { readonly [bundledMark]?: Protocol })[bundledMark];
+  const original = bundledOriginalOf(protocol);
   const settings = ["model", "config", "set", "within", "maxStates", "pairs", "partial"] as const;
   return (
     original?.searches !== undefined &&

@@ -22,6 +22,13 @@ export interface SizedSystem {
   /** The names of the settings that the user gave, which no size may change. */
   readonly pinned: readonly string[];
   lowered(set: Overrides): Model | Failure;
+  /** Says why an entry of the definition's `sizes` does not apply to the model. */
+  unsuited(entry: Overrides): string | undefined;
+}
+
+export interface OtherSize extends ClusterSize {
+  /** Why the campaign must report this size as skipped, instead of running it. */
+  readonly unsuited?: string;
 }
 
 /** Quorum bugs can hide at three nodes, so the derived sizes include an even count and a count of at least this. */
@@ -30,17 +37,22 @@ const largeCount = 5;
 const maxAttempts = 4;
 
 /** Returns the other sizes, or diagnostics if the definition lists a size that is invalid for its model. */
-export const otherSizesOf = (system: SizedSystem): readonly ClusterSize[] | Failure =>
+export const otherSizesOf = (system: SizedSystem): readonly OtherSize[] | Failure =>
   system.protocol.sizes ? listedSizes(system, system.protocol.sizes) : derivedSizes(system);
 
-function listedSizes(system: SizedSystem, listed: readonly Overrides[]): readonly ClusterSize[] | Failure {
+function listedSizes(system: SizedSystem, listed: readonly Overrides[]): readonly OtherSize[] | Failure {
   const { sizes, pinned, lowered } = system;
   const pinnedSizes = [...sizes.values()].flat().filter((name) => pinned.includes(name));
   const seen = new Set([settingsOf(system.model)]);
-  const found: ClusterSize[] = [];
+  const found: OtherSize[] = [];
   for (const [at, entry] of listed.entries()) {
     if (pinnedSizes.some((name) => name in entry)) continue;
     const set = Object.fromEntries(Object.entries(entry).filter(([name]) => !pinned.includes(name)));
+    const unsuited = system.unsuited(entry);
+    if (unsuited !== undefined) {
+      found.push({ set: entry, isDerived: false, unsuited });
+      continue;
+    }
     const model = lowered(set);
     // The model's assumptions may exclude a size only because of other settings. The campaign then reports it as skipped.
     if ("diagnostics" in model && !model.diagnostics.some(isAboutSize))

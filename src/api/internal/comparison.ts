@@ -19,6 +19,7 @@ import type { Files } from "../../host/files.ts";
 import { configOf } from "../../host/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conformance/index.ts";
 import { emptySearchOf, mayModelReach } from "./empty-search.ts";
+import { withSuitedSettings } from "./inherited-settings.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy" | "onCalls"> {
@@ -79,7 +80,9 @@ export async function compareFile(request: ComparisonRequest): Promise<NotCompar
 export function prepareComparison(request: ComparisonRequest): NotCompared | PreparedComparison {
   const { path, choice, files, runner, search, overrides = {} } = request;
   const named = search && request.protocol.searches?.[search.name];
-  const protocol = withSearch(withSearch(request.protocol, named ?? {}), overrides);
+  const suited = runner.runBriefly(() => withSuitedSettings(request.protocol, path, files));
+  if ("stop" in suited) return suited.stop;
+  const protocol = withSearch(withSearch(suited.value, named ?? {}), overrides);
   const { set, processes, goal } = protocol;
   const selection = { config: configOf(protocol), set, ...choice, needsClaims: true };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));

@@ -24,6 +24,7 @@ import { link, type Model } from "../../language/ir/index.ts";
 import { boundingParameters } from "../../traces/logs/index.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
+import { withSuitedSettings } from "./inherited-settings.ts";
 import { jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
@@ -94,10 +95,11 @@ export function prepareRuns(
 }
 
 export function protocolModels(
-  { model: path, protocol }: Pick<Definition, "model" | "protocol">,
-  { config = configOf(protocol), set, fault, nodes, nodesInAll, validation }: RunOptions,
+  { model: path, protocol: written }: Pick<Definition, "model" | "protocol">,
+  { config = configOf(written), set, fault, nodes, nodesInAll, validation }: RunOptions,
   files: Files,
 ): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {
+  const protocol = withSuitedSettings(written, path, files);
   const defined = { ...protocol.set, ...protocol.runs };
   const lowered = (more: readonly string[], given = set, faults = fault) => {
     const wanted = { config, set: defined, settings: [...given, ...more], faults };

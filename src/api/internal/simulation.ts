@@ -6,8 +6,9 @@ import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import type { Campaign, ClusterSize, Simulator, ValidationMode } from "../../conformance/simulation/index.ts";
 import type { Files } from "../../host/files.ts";
 import { type Model, settingName } from "../../language/ir/index.ts";
-import { otherSizesOf } from "./cluster-sizes.ts";
+import { type OtherSize, otherSizesOf } from "./cluster-sizes.ts";
 import type { Definition } from "./definition.ts";
+import { unsuitedSettings } from "./inherited-settings.ts";
 import { prepareRuns, type RunOptions } from "./protocol-runs.ts";
 
 export interface CampaignOptions extends RunOptions {
@@ -46,11 +47,13 @@ export function prepareCampaign(
     sizes: models.sizes,
     pinned: [...given, ...(options.pinned ?? [])],
     lowered: models.withOverrides,
+    unsuited: (entry) => unsuitedSettings(definition.protocol, definition.model, entry, files),
   });
   if ("diagnostics" in found) return found;
-  const runnable = (size: ClusterSize) => ({
+  const runnable = ({ unsuited, ...size }: OtherSize) => ({
     ...size,
     simulator(change = (protocol: Protocol) => protocol) {
+      if (unsuited !== undefined) return unsuited;
       const resized = { ...definition, protocol: change(definition.protocol) };
       const prepared = prepareRuns(resized, atSize(runOptions, size), files);
       return "diagnostics" in prepared ? (prepared.diagnostics[0]?.message ?? "") : prepared.simulator;

@@ -92,7 +92,7 @@ function lowerUnit(
     checkBounded(context, stored, declared.names.messages.values());
   }
   checkAssumptions(context, unit, declared.names);
-  const ownParameters = shownParameters(unit, declared.names, chosen);
+  const ownParameters = shownParameters(program, unit, declared.names, chosen);
   const parameters = given ? ownParameters : importedValues.shownWith(ownParameters, chosen);
   const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
   const firstId = declared.variables.length + environment.hidden.length;

@@ -5,11 +5,23 @@ import { follows, observeTerm, otherMembers } from "./state.ts";
 import { findResult } from "./store.ts";
 import type { Entry, Input, Rules, ServerMe, ServerName, Turn } from "./types.ts";
 
-/** The defaults are the model's, for a copy of it that lacks these parameters. */
-export const limitsOf = ({ parameters: { BatchSize = 64, SingleSteps = 16 } }: Pick<ServerMe, "parameters">) => ({
-  BatchSize,
-  SingleSteps,
-});
+interface Limits {
+  readonly BatchSize: number;
+  readonly SingleSteps: number;
+}
+
+/** The constants in the texts of the model that had neither parameter. */
+const fixedLimits: Limits = { BatchSize: 64, SingleSteps: 16 };
+const ofVariants = Symbol.for("lockstep.parametersOfVariants");
+
+/** A copy or a variant of such a text may use either name for something else. */
+export function limitsOf({ parameters }: Pick<ServerMe, "parameters">): Limits {
+  const { BatchSize, SingleSteps } = parameters;
+  const added: readonly string[] = Reflect.get(parameters, ofVariants) ?? [];
+  const isFixed =
+    BatchSize === undefined || SingleSteps === undefined || added.some((name) => Object.hasOwn(fixedLimits, name));
+  return isFixed ? fixedLimits : { BatchSize, SingleSteps };
+}
 
 export const replication: Rules = {
   /**

@@ -2,6 +2,7 @@
  * The format of a checkpoint: a chain of segments with entries of the store and of its client sessions. The first
  * segments are a full copy, and the later ones have the entries that have changed since.
  */
+import type { NodeContext } from "lockstep";
 import { emptyService, type Request, type Service } from "../primary-backup/service.ts";
 
 export interface Segment {
@@ -100,3 +101,6 @@ export function decode(segments: readonly Segment[], earlier = emptyService): Se
   }
   return { values, sessions };
 }
+
+/** The default is the model's, for a text of it that lacks the parameter. */
+export const chunkSizeOf = ({ parameters }: Pick<NodeContext, "parameters">): number => parameters.ChunkSize ?? 500_000;

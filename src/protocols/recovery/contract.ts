@@ -1,7 +1,7 @@
 /** Postconditions that the model does not cover: it has no data, responses or timers, and may ignore any message. */
 import { type Call, effectsOf, isSame } from "lockstep";
 import { apply, type Service } from "../primary-backup/service.ts";
-import { isIntact, positionOf } from "./checkpoint.ts";
+import { chunkSizeOf, isIntact, positionOf } from "./checkpoint.ts";
 import type { Name, State } from "./state.ts";
 
 interface ReplicaCall extends Call {
@@ -84,7 +84,7 @@ export const contract = {
   "a chunk ends once it has `ChunkSize` characters": replicaRule((call) => {
     const segments: State["segments"] = sent(call, "Chunk")[0]?.segments ?? [];
     const length = segments.slice(0, -1).reduce((sum, { data }) => sum + data.length, 0);
-    return length >= call.me.parameters.ChunkSize && "sends too many segments at once";
+    return length >= chunkSizeOf(call.me) && "sends too many segments at once";
   }),
 
   "a request is logged once": replicaRule((call) => {

@@ -1,7 +1,16 @@
 /** A replica's local storage: the write-ahead log, checkpoints, truncation and replay. */
 import type { NodeContext } from "lockstep";
 import { apply, type Request } from "../primary-backup/service.ts";
-import { type Checkpoint, checksumOf, decode, fullCopy, isIntact, nextCheckpoint, positionOf } from "./checkpoint.ts";
+import {
+  type Checkpoint,
+  checksumOf,
+  chunkSizeOf,
+  decode,
+  fullCopy,
+  isIntact,
+  nextCheckpoint,
+  positionOf,
+} from "./checkpoint.ts";
 import { type Disk, forEachReplica, type ReplicaRules, type ReplicaTurn, type State, unconfigured } from "./state.ts";
 
 export const endOf = ({ truncated, log }: Disk): number => truncated + log.length;
@@ -28,7 +37,7 @@ function readDisk(stored: Partial<Disk>, me: NodeContext): Disk {
   if (!found || !isIntact(found)) return emptyDisk(me);
   return {
     ...(stored as Disk),
-    segments: checkpoint ? fullCopy(checkpoint.position, decode(found), me.parameters.ChunkSize) : found,
+    segments: checkpoint ? fullCopy(checkpoint.position, decode(found), chunkSizeOf(me)) : found,
   };
 }
 
@@ -61,7 +70,7 @@ export function applyUpTo(turn: ReplicaTurn, position: number): readonly Request
 function writeCheckpoint(turn: ReplicaTurn): void {
   const { segments, committed, service } = turn.state;
   const records = recordsOf(turn.state, positionOf(segments), committed);
-  saveCheckpoint(turn, nextCheckpoint(segments, records, service, turn.me.parameters.ChunkSize));
+  saveCheckpoint(turn, nextCheckpoint(segments, records, service, chunkSizeOf(turn.me)));
   scheduleTruncation(turn);
 }
 

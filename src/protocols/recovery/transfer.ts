@@ -1,5 +1,5 @@
 /** State transfer: a replica fetches the primary's checkpoint one part at a time, and then the log after it. */
-import { type Checkpoint, checksumOf, decode, isIntact, positionOf } from "./checkpoint.ts";
+import { type Checkpoint, checksumOf, chunkSizeOf, decode, isIntact, positionOf } from "./checkpoint.ts";
 import { hearsPrimary } from "./failure-detection.ts";
 import { sendRecords, trustedEndOf } from "./replication.ts";
 import { leadsIn, type ReplicaRules, type ReplicaTurn } from "./state.ts";
@@ -25,7 +25,7 @@ interface Piece {
  */
 function heldBy({ state, me }: ReplicaTurn): Checkpoint {
   const held = state.copied ?? state.segments;
-  return held.reduce((sum, { data }) => sum + data.length, 0) < me.parameters.ChunkSize ? [] : held;
+  return held.reduce((sum, { data }) => sum + data.length, 0) < chunkSizeOf(me) ? [] : held;
 }
 
 export function fetchState(turn: ReplicaTurn): void {
@@ -50,7 +50,7 @@ export const transferRules: ReplicaRules = {
     const { truncated, segments } = turn.state;
     if (!leadsIn(turn, epoch)) return;
     if (after >= truncated) return sendRecords(turn, [from], after);
-    const piece = pieceOf(segments, progress, turn.me.parameters.ChunkSize);
+    const piece = pieceOf(segments, progress, chunkSizeOf(turn.me));
     turn.send({ type: "Chunk", to: from, epoch, part, position: positionOf(segments), ...piece });
   },
 

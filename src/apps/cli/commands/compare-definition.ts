@@ -4,6 +4,7 @@
  */
 import { dirname } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
+import { suitedSearches } from "../../../api/internal/inherited-settings.ts";
 import { commandRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -77,6 +78,7 @@ async function compare(
   const selected = selectSearches(protocol, wantedSearches(request, protocol));
   if ("problem" in selected)
     return concludeWithErrors(request, context, [{ rule: "usage", message: selected.problem }], exitCodes.usage);
+  const { names, inapplicable } = suitedSearches(protocol, found.model, selected.names, host);
   const isNameNeeded = request.search.length > 0 || selected.names.length > 1;
   const show = (isNotable: boolean, text: () => string) => {
     if (!request.json && (!request.quiet || isNotable)) print(text());
@@ -87,7 +89,7 @@ async function compare(
   const runner = commandRunner(host, name, request, began);
   const searches: SearchesRequest = {
     ...commandComparison(found, request),
-    names: selected.names,
+    names,
     files: host,
     runner,
     onCalls: recorder?.add,
@@ -117,7 +119,7 @@ async function compare(
   if ("problem" in searched)
     return concludeWithErrors(request, context, [{ rule: "protocol", message: searched.problem }], exitCodes.usage);
   if ("diagnostics" in searched) return concludeWithErrors(request, context, searched.diagnostics);
-  const total = searchesResult(results, searched.skipped);
+  const total = searchesResult(results, searched.skipped, inapplicable);
   if (hasSeveralSearches(total)) {
     context.listener?.({ kind: "searches", total });
     show(total.kind !== "holds", () => searchesText(total, paint, width));

@@ -34,8 +34,13 @@ export function nodesOf(model: Model, processes: Processes): readonly Membership
   });
 }
 
-export const parametersOf = (model: Model): NodeContext["parameters"] =>
-  Object.fromEntries(model.parameters.map(({ name, shown }) => [name, constantOf(shown)]));
+/** A hidden property lists those that a variant has added, so that bundled code can tell them from its own model's. */
+export const parametersOf = ({ parameters }: Model): NodeContext["parameters"] =>
+  Object.defineProperty(
+    Object.fromEntries(parameters.map(({ name, shown }) => [name, constantOf(shown)])),
+    Symbol.for("lockstep.parametersOfVariants"),
+    { value: Object.freeze(parameters.flatMap(({ name, isOfVariant }) => (isOfVariant ? name : []))) },
+  );
 
 /** Converts a parameter's value to the form used in code and traces. */
 export function constantOf(shown: string): number | boolean | string {

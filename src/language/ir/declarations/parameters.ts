@@ -1,4 +1,5 @@
 /** Evaluates parameters under the given settings, and checks their types and the model's assumptions. */
+
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { type Expression, namesIn, type ParamDeclaration, type Unit } from "../../syntax/tree.ts";
 import { coerce, expression, typed } from "../expressions/expected.ts";
@@ -10,7 +11,9 @@ import { propertyScope, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { type Constant, type ConstantNames, evaluateConstant } from "../program/constants.ts";
+import { declaresParameter, withBases } from "../program/gained-parameters.ts";
 import { ownParameters } from "../program/imported-parameters.ts";
+import type { Program } from "../program/program.ts";
 import { type Reporter, reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { orderParameters } from "./parameter-order.ts";
@@ -108,12 +111,13 @@ export const shownValue = (constant: Constant | undefined, written: Expression):
   constant === undefined ? spanText(written.span).replace(/\s+/g, " ") : formatConstant(constant);
 
 /** The parameters with their current values, formatted for display. */
-export function shownParameters(unit: Unit, names: Names, settings: Settings): Parameter[] {
+export function shownParameters(program: Program, unit: Unit, names: Names, settings: Settings): Parameter[] {
+  const root = withBases(program, unit).at(-1)!;
   return unit.declarations.flatMap((node) => {
     if (node.kind !== "param") return [];
     const name = node.name.text;
     const shown = shownValue(names.constants.get(name), settings.parameters.get(name) ?? node.value);
-    return [{ name, shown, span: node.span }];
+    return [{ name, shown, span: node.span, ...(!declaresParameter(root, name) && { isOfVariant: true as const }) }];
   });
 }
 

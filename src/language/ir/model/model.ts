@@ -120,6 +120,8 @@ export interface Parameter {
   readonly shown: string;
   /** Set if a theory declares it. Its name may then be qualified, as in `Terms.MaxTerm`. */
   readonly isImported?: true;
+  /** Set if a variant has added it to the model from which the variant ultimately derives. */
+  readonly isOfVariant?: true;
   readonly span: Span;
 }
 

@@ -26,6 +26,8 @@ export type { NamedSearch } from "./compare/comparison-checks.ts";
 export { type EmptySearch, extentOf, raiseFieldOf, type SearchExtent } from "./compare/search-extent.ts";
 export {
   hasSeveralSearches,
+  type InapplicableSearch,
+  inapplicableText,
   type SearchesResult,
   type SkippedSearch,
   searchesContent,

@@ -3,7 +3,7 @@
 import type { Stop } from "../../../../base/row-search/index.ts";
 import { sumOfMergedStates } from "../../../../conformance/compare/index.ts";
 import type { Report } from "../../../../conformance/protocol/definition/index.ts";
-import type { Checked } from "../../checks/checked.ts";
+import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { type Conclusion, conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
@@ -31,9 +31,19 @@ export interface SkippedSearch {
   readonly cause: "violation" | Stop["limit"];
 }
 
+/** A search of a bundled protocol that does not suit the user's model. It does not affect the verdict. */
+export interface InapplicableSearch {
+  readonly name: string;
+  readonly reason: string;
+}
+
+export const inapplicableText = ({ name, reason }: InapplicableSearch): string =>
+  `the search ${name} was skipped: ${reason}`;
+
 export interface SearchesResult {
   readonly results: readonly ComparisonResult[];
   readonly skipped: readonly SkippedSearch[];
+  readonly inapplicable: readonly InapplicableSearch[];
   /** The result that determines the verdict: the violated one, or else the first inconclusive one, or else the first. */
   readonly decisive: ComparisonResult;
   /** The checks of the total: those that no single result has. */
@@ -53,10 +63,14 @@ export interface SearchesResult {
 export function searchesResult(
   results: readonly ComparisonResult[],
   skipped: readonly SkippedSearch[],
+  inapplicable: readonly InapplicableSearch[],
 ): SearchesResult {
   const ofKind = (wanted: ComparisonResult["kind"]) => results.find(({ kind }) => kind === wanted);
   const decisive = ofKind("violated") ?? ofKind("inconclusive") ?? results[0]!;
-  const ownChecks = skipped.map((search) => skippedCheck(search, decisive));
+  const ownChecks = [
+    ...skipped.map((search) => checkOfSearch(search.name, skippedOutcome(search), decisive)),
+    ...inapplicable.map(({ name, reason }) => checkOfSearch(name, { verdict: "not requested", reason }, decisive)),
+  ];
   const checks = [...results.flatMap((result) => result.checks), ...ownChecks];
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
@@ -65,18 +79,22 @@ export function searchesResult(
   const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
   const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
   const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
-  return { results, skipped, decisive, ownChecks, checks, kind, limit, totals: totalsOf(results), extent, seconds };
+  const totals = totalsOf(results);
+  return { results, skipped, inapplicable, decisive, ownChecks, checks, kind, limit, totals, extent, seconds };
 }
 
 /** Whether more than one search was asked for. Otherwise the only result says everything. */
-export const hasSeveralSearches = ({ results, skipped }: SearchesResult): boolean =>
-  results.length + skipped.length > 1;
+export const hasSeveralSearches = ({ results, ownChecks }: SearchesResult): boolean =>
+  results.length + ownChecks.length > 1;
 
-const skippedCheck = ({ name, cause }: SkippedSearch, { code, file }: ComparisonResult): Checked => ({
+const skippedOutcome = ({ name, cause }: SkippedSearch): CheckOutcome =>
+  cause === "violation" ? afterViolation : undecidedByStop({ limit: cause }, `before the search ${name} began`);
+
+const checkOfSearch = (name: string, outcome: CheckOutcome, { code, file }: ComparisonResult): Checked => ({
   suite: suiteOf(code, { name, isOneOfSeveral: true }),
   name: "all checks",
   file,
-  ...(cause === "violation" ? afterViolation : undecidedByStop({ limit: cause }, `before the search ${name} began`)),
+  ...outcome,
 });
 
 const sum = <T>(items: readonly T[], numberOf: (item: T) => number): number =>
@@ -119,6 +137,7 @@ export function searchesContent(total: SearchesResult) {
     notes: [
       sizeText(totals, seconds),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
+      ...total.inapplicable.map(inapplicableText),
       ...(kind !== "violated" && isSearched
         ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
         : []),
@@ -151,6 +170,7 @@ export function searchesJson(total: SearchesResult, conclusion: Conclusion, cove
   const searches = [
     ...results.map((result) => ({ name: result.search?.name, ...comparisonFields(result) })),
     ...skipped.map(({ name }) => ({ name, verdict: "not run" })),
+    ...total.inapplicable.map(({ name, reason }) => ({ name, verdict: "not run", reason })),
   ];
   const fields = { ...comparisonFields(decisive), ...(hasSeveralSearches(total) ? totalFields(total) : {}) };
   const named = decisive.search ? { search: decisive.search.name, searches } : {};
