@@ -64,7 +64,7 @@ function unsuitedParameters(
 ): readonly UnsuitedParameter[] {
   const original = bundledOriginalOf(protocol);
   const file = original ? basename(String(fileOfModel(original.model))) : "";
-  const gained = names.filter((name) => gainedParameters[file]?.includes(name));
+  const gained = names.filter((name) => gainedParameters[`models/${file}`]?.includes(name));
   const program = gained.length > 0 ? link(path, createLibrary(files)).value : undefined;
   const unit = program?.units.find(({ kind }) => kind === "model");
   if (!program || !unit) return [];

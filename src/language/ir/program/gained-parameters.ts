@@ -7,19 +7,19 @@ import { namesIn, nodesIn, type Unit } from "../../syntax/tree.ts";
 import type { Program } from "./program.ts";
 import { editsIn, partName } from "./variant-parts.ts";
 
-/** By the name of the file in `models`. */
+/** By the path of the model in the package. */
 export const gainedParameters: Readonly<Record<string, readonly string[]>> = {
-  "channel.spec": ["Ring", "BrokenLink"],
-  "gateway.spec": ["Resizable", "Restrictable", "Users"],
-  "quorum-replication.spec": ["Changes", "MinReplicas"],
-  "raft.spec": ["BatchSize", "SingleSteps"],
-  "raft-compaction.spec": ["BatchSize", "SingleSteps"],
-  "recovery.spec": ["ChunkSize"],
-  "recovery-timed.spec": ["ReplayRate"],
-  "registry.spec": ["Roles", "MaxRules", "MaxProbes", "Policies"],
-  "sharded-store.spec": ["PartSize"],
-  "sharded-transactions.spec": ["Conditions"],
-  "stream.spec": ["MinValue", "Sums", "Scale", "MaxValue", "Parallel", "Predicates", "Timeouts"],
+  "models/channel.spec": ["Ring", "BrokenLink"],
+  "models/gateway.spec": ["Resizable", "Restrictable", "Users"],
+  "models/quorum-replication.spec": ["Changes", "MinReplicas"],
+  "models/raft.spec": ["BatchSize", "SingleSteps"],
+  "models/raft-compaction.spec": ["BatchSize", "SingleSteps"],
+  "models/recovery.spec": ["ChunkSize"],
+  "models/recovery-timed.spec": ["ReplayRate"],
+  "models/registry.spec": ["Roles", "MaxRules", "MaxProbes", "Policies"],
+  "models/sharded-store.spec": ["PartSize"],
+  "models/sharded-transactions.spec": ["Conditions"],
+  "models/stream.spec": ["MinValue", "Sums", "Scale", "MaxValue", "Parallel", "Predicates", "Timeouts"],
 };
 
 export const declaresParameter = ({ declarations }: Unit, name: string): boolean =>
