@@ -36,7 +36,7 @@ describe.each(releases.slice(1))("the variants of %s", (release) => {
     const { output } = await program.run(join(project, release), [file, "--symmetry", "off", "--json"]);
     expect(JSON.parse(output).results).toMatchObject([verdict]);
     // The older variants were chosen because the current text does not serve them.
-    expect(output.includes('"released-text"')).toBe(release !== "587ab68e");
+    expect(output.includes('"released-text"')).toBe(["7ab3765", "e7064343"].includes(release));
   });
 });
 

@@ -13,7 +13,7 @@ it.each(commands)("has one page named after `%s`", (name) => {
 });
 
 it("names releases by commit only on the upgrade page", () => {
-  expect(pagesWith(/0f38c42|7ab3765|e7064343|587ab68e/)).toEqual(["docs/migration/upgrading.md"]);
+  expect(pagesWith(/0f38c42|7ab3765|e7064343|587ab68e|39a60717/)).toEqual(["docs/migration/upgrading.md"]);
 });
 
 it("writes `npx lockstep` on the pages for users", () => {
