@@ -1,0 +1,3 @@
+import protocol from "lockstep/protocols/raft-compaction";
+
+export default { ...protocol, model: "compaction.spec" };

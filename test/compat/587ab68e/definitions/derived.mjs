@@ -1,0 +1,3 @@
+import protocol from "lockstep/protocols/raft";
+
+export default { ...protocol, model: "derived.spec" };

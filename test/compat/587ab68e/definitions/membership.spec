@@ -1,0 +1,3 @@
+use "../node_modules/lockstep/models/raft-membership.spec"
+model Mine from RaftMembership
+param BatchSize = 1

@@ -1,0 +1,81 @@
+/**
+ * Resumes the `--disk` folders that releases wrote with a low `--max-states`. Each `searches.json` has the arguments of the
+ * searches, and the counts with which that release finished them. Those in `bundled-checkpoints` check bundled models and
+ * their variants.
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { check } from "../../src/index.ts";
+import { createSession, type Session } from "../e2e/docs/session.ts";
+import { releases } from "./releases.ts";
+
+interface Search {
+  readonly name: string;
+  readonly line: string;
+  readonly counts: object;
+}
+
+const searchesIn = (root: string): Search[] => JSON.parse(readFileSync(`${root}/searches.json`, "utf8"));
+
+function copyOf(stored: string): string {
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-checkpoint-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  cpSync(stored, folder, { recursive: true });
+  return folder;
+}
+
+const resume = (stored: string, line: string, session: Session = createSession()): ReturnType<Session["run"]> =>
+  session.run([...line.split(" "), "--disk", copyOf(stored), "--resume", "--json"]);
+
+const own = "test/compat/587ab68e/checkpoints";
+
+it.each(searchesIn(own))("continues the search of $name from its checkpoint", async ({ name, line, counts }) => {
+  const [result] = JSON.parse((await resume(`${own}/${name}`, line)).output).results;
+  expect(result).toMatchObject({ verdict: "holds", ...counts });
+  expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(300);
+});
+
+describe.each(releases.slice(2))("the searches of bundled models by %s", (release) => {
+  const root = `test/compat/${release}/bundled-checkpoints`;
+
+  it.each(searchesIn(root))("continues $name with the text that it started with", async ({ name, line, counts }) => {
+    const { output } = await resume(`${root}/${name}`, line);
+    const [result] = JSON.parse(output).results;
+    expect(result).toMatchObject(counts);
+    // The code that is generated for this model has changed, so its search has to start again.
+    if (name === "quorum") expect(result.disk.restarted).toBe(true);
+    else expect(result.disk.resumedFrom).toBeGreaterThanOrEqual(50);
+    // The models of the older releases were chosen because their text has changed.
+    expect(output.includes(`from release ${release}, with which`)).toBe(release !== "39a60717");
+  });
+});
+
+describe("a search of an earlier text", () => {
+  const root = "test/compat/587ab68e/bundled-checkpoints";
+  const raft = "models/raft.spec --config two -s MaxLog=2";
+
+  it("continues in the library", async () => {
+    const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const result = await check(resolve(`${root}/stricter.spec`), { disk: copyOf(`${root}/stricter`), resume: true });
+    expect(result).toMatchObject({ verdict: "holds", states: 1110, disk: { resumedFrom: 64 } });
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("from release 587ab68e"), "LockstepWarning");
+  });
+
+  it.each([
+    ["other settings", "raft", raft.replace("MaxLog=2", "MaxLog=3"), /: MaxLog was 2 and is now 3"/],
+    ["the text of another release", "raft", `released/e7064343/${raft}`, /`raft.spec` has changed/],
+    ["another variant", "keep", `${root}/stricter.spec`, /it checks Keep, not Stricter/],
+  ])("is refused with %s", async (_title, name, line, message) => {
+    expect(await resume(`${root}/${name}`, line)).toMatchObject({ code: 151, output: expect.stringMatching(message) });
+  });
+
+  it.each([`${root}/keep.spec`, "released/587ab68e/models/raft.spec"])("is refused if %s differs", async (path) => {
+    const session = createSession();
+    session.files.set(path, `${readFileSync(path, "utf8")}invariant Added: True\n`);
+    const { code, output } = await resume(`${root}/stricter`, `${root}/stricter.spec`, session);
+    expect([code, output]).toEqual([151, expect.stringContaining("has changed")]);
+  });
+});

@@ -1,0 +1,3 @@
+import protocol from "lockstep/protocols/gateway";
+
+export default { ...protocol, model: "gateway.spec" };

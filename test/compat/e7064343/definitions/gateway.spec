@@ -1,0 +1,3 @@
+use "../node_modules/lockstep/models/gateway.spec"
+model Mine from Gateway
+define Resizable = False

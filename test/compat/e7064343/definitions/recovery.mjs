@@ -1,0 +1,3 @@
+import protocol from "lockstep/protocols/recovery";
+
+export default { ...protocol, model: "recovery.spec" };

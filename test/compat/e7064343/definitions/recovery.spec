@@ -1,0 +1,3 @@
+use "../node_modules/lockstep/models/recovery.spec"
+model Mine from Recovery
+define ChunkSize = 1
