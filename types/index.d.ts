@@ -744,216 +744,6 @@ export interface ModelTrace {
   /** For a lasso: the last step returns to the state reached after this many steps, and the loop repeats forever. */
   readonly loop?: number;
 }
-/**
- * Connects an unchanged async class or function to a process type of a model. It is exported by the module that
- * {@link asyncProcess} names.
- *
- * @example
- * const server: AsyncService<LockService> = {
- *   start: ({ disk, send }) => LockService.open(disk, send),
- *   receive: (lock, { type, from }) => (type === "Request" ? lock.request(from) : lock.release()),
- *   shows: (lock) => ({ holder: lock.holder }),
- * };
- * export default server;
- */
-export interface AsyncService<Service = any> {
-  /** Creates the service, at the first start and after each crash. It may use the disk, but cannot wait for a message. */
-  start(context: ServiceContext): Service | PromiseLike<Service>;
-  /**
-   * Passes a message, or an action of the model, to the service. Return a promise that settles when the service has
-   * dealt with it. A rejection is reported as a failure of the code.
-   */
-  receive(service: Service, input: {
-    readonly type: string;
-    readonly from: string;
-    [field: string]: any;
-  }): unknown;
-  /** Returns the model's variables. `disk` has the values whose writes have completed. */
-  shows(service: Service, disk: {
-    readonly [key: string]: any;
-  }): object;
-  /** The model's timers, each with the delay in milliseconds by which it is recognized: `{ lease: 4000 }`. */
-  readonly timers?: {
-    readonly [name: string]: number;
-  };
-  /** Whether disk calls complete in the order in which they were made (default `false`). */
-  readonly orderedDisk?: boolean;
-}
-/** What an async service is created from. */
-export interface ServiceContext {
-  readonly disk: ServiceDisk;
-  /** Sends a message to one or several nodes or clients. The promise resolves at once, and need not be awaited. */
-  send(to: string | readonly string[], message: {
-    readonly type: string;
-    [field: string]: any;
-  }): Promise<void>;
-  readonly me: NodeContext;
-}
-/** A node's durable key–value store, for JSON data. Each call completes in a later step of its own. */
-export interface ServiceDisk {
-  /** Resolves with `undefined` if the key has never been written. */
-  get(key: string): Promise<any>;
-  getAll(): Promise<{
-    [key: string]: any;
-  }>;
-  put(key: string, value: unknown): Promise<void>;
-  /** Writes several keys atomically. */
-  putAll(values: {
-    readonly [key: string]: unknown;
-  }): Promise<void>;
-}
-export type ExploreOutcome = OutcomeBase & ({
-  readonly verdict: "holds";
-} | {
-  readonly verdict: "violated";
-  readonly counterexample: Counterexample;
-} | {
-  readonly verdict: "inconclusive";
-  readonly cause: InconclusiveCause;
-  readonly reason: string;
-  readonly advice: string;
-  /** Set if a limit ended the search after it had covered a delay bound. */
-  readonly covered?: CoveredBound;
-  /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
-  readonly repeating?: {
-    readonly first: number;
-    readonly steps: readonly TraceStep[];
-  };
-}
-/** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
- | {
-  readonly verdict: "error";
-  readonly message: string;
-  readonly source?: SourceLine;
-  /** The steps before the one that could not be taken. */
-  readonly steps: readonly TraceStep[];
-});
-/** A failure that the `replay` option runs again. It is JSON. */
-export interface SavedFailure {
-  readonly format: string;
-  /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
-  readonly seed?: number;
-  /** What `Date.now()` returned at the start, unless it was the default. */
-  readonly now?: number;
-  /** The time in the initial data because of which the run started at the real time. */
-  readonly dataTime?: number;
-  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
-  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
-  /** With `operations`: where it has happened. */
-  readonly case?: SavedCase;
-  readonly steps: readonly string[];
-}
-/** A case that has been explored. */
-export interface OperationCase extends CaseSubject {
-  /** The search of the case, unless one of its serial runs has not passed. */
-  readonly outcome: ExploreOutcome;
-  /** Set if `outcome` is that of a serial run: its nodes, in their order. */
-  readonly serialOrder?: readonly string[];
-  /** Set if that is the violation. */
-  readonly race?: Race;
-  /** Whether `accept` names the pair, so that its outcomes were not compared. */
-  readonly isAccepted: boolean;
-  readonly ignored: readonly IgnoredData[];
-  /** The entries of `ignore` that have matched something. */
-  readonly usedIgnores: readonly string[];
-  readonly serialResults: readonly SerialResult[];
-  /** The time for all of its searches. */
-  readonly seconds: number;
-}
-/** What conditions see of an operation that has ended. */
-export interface OperationResult {
-  /** The HTTP status of what it has returned or thrown, if that has one. */
-  readonly status?: number;
-  /** The message of what it has thrown. */
-  readonly error?: string;
-  /** The body of its response, parsed if it is JSON, or else a copy of what it has returned. */
-  readonly body?: unknown;
-}
-/** The result of each pair and retry. */
-export interface OperationsOutcome {
-  readonly cases: readonly OperationCase[];
-  /** The cases that were not begun, because of an interrupt or the time limit. */
-  readonly unexplored: readonly CaseSubject[];
-  /** The operations that have failed in every serial run, so that their pairs say little. */
-  readonly neverSucceed: readonly Required<SerialResult>[];
-  /** What any of the cases has ignored by itself. */
-  readonly ignored: readonly IgnoredData[];
-  /** The options of these names. */
-  readonly ignore: readonly string[];
-  readonly accept: readonly (readonly string[])[];
-  readonly bodies: boolean;
-}
-/** An event that a mapping's `read` finds in a line. */
-export interface LogEvent {
-  /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
-  readonly key?: string | number | bigint;
-  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
-  readonly time?: number | string | Date;
-  /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
-  readonly version?: number | string | bigint;
-  /** The name of an action of the model. */
-  readonly action: string;
-  /** The action's arguments, by name. An omitted argument may have any value. */
-  readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
-  /** The values of variables after the event. */
-  readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
-  /** For the action of a process, the process that performed it (default: any). */
-  readonly node?: string;
-  /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
-  readonly id?: string | number | bigint;
-}
-/** Says how a log relates to a model. */
-export interface Mapping {
-  /**
-   * Finds the events in a line of a service's own log. `line` is the parsed record if the line is a JSON object, and
-   * otherwise its text. Without `read`, the log must be in Lockstep's log format.
-   */
-  readonly read?: (line: any, source: {
-    readonly file: string;
-    readonly line: number;
-    readonly text: string;
-  }) => LogEvent | readonly LogEvent[] | undefined | null | false;
-  /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
-  readonly lag?: number;
-  /**
-   * Declares that the log is an excerpt. A key that first appears within this many milliseconds of its start may have
-   * begun earlier. By default, every key must begin in the log.
-   */
-  readonly window?: number;
-  /** The number of lines that crashes may have lost, in all logs together (default 0). */
-  readonly lost?: number;
-  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
-  readonly repeats?: boolean;
-  /** Maps each logged action to one model action, to several that happen as one event, or to none. */
-  readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
-  /** Maps each logged variable to a model variable, or to none. */
-  readonly variables?: Readonly<Record<string, string | Ignored>>;
-  readonly messages?: Readonly<Record<string, string>>;
-  readonly nodes?: Readonly<Record<string, string>>;
-  /** Actions that may happen without being logged, each with a reason. */
-  readonly silent?: Readonly<Record<string, string>>;
-  /** The maximum number of silent steps between two events of a node. */
-  readonly silentAtMost?: number;
-  /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
-  readonly maxMatchStates?: number;
-  /**
-   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
-   */
-  readonly bounds?: Readonly<Record<string, number>>;
-}
-/** A logged event without its sequence number and clocks. An omitted field matches anything. */
-export interface ModelEvent {
-  readonly node: string;
-  /** The step label, such as `timeout`, `on Vote` or `crash`. If omitted, any step of the node matches. */
-  readonly action?: string;
-  readonly args?: Variables;
-  /** The values of variables after the event. */
-  readonly set?: Variables;
-  readonly msg?: {
-    readonly received?: MessageView;
-    readonly sent?: readonly MessageView[];
-  };
-}
 /** What a {@link Workload} yields: a request and a timeout. Without `request`, the client only waits for a message. */
 export interface Ask {
   readonly to?: string;
@@ -1718,6 +1508,145 @@ export interface Readings {
     readonly [field: string]: Reading;
   };
 }
+/**
+ * Connects an unchanged async class or function to a process type of a model. It is exported by the module that
+ * {@link asyncProcess} names.
+ *
+ * @example
+ * const server: AsyncService<LockService> = {
+ *   start: ({ disk, send }) => LockService.open(disk, send),
+ *   receive: (lock, { type, from }) => (type === "Request" ? lock.request(from) : lock.release()),
+ *   shows: (lock) => ({ holder: lock.holder }),
+ * };
+ * export default server;
+ */
+export interface AsyncService<Service = any> {
+  /** Creates the service, at the first start and after each crash. It may use the disk, but cannot wait for a message. */
+  start(context: ServiceContext): Service | PromiseLike<Service>;
+  /**
+   * Passes a message, or an action of the model, to the service. Return a promise that settles when the service has
+   * dealt with it. A rejection is reported as a failure of the code.
+   */
+  receive(service: Service, input: {
+    readonly type: string;
+    readonly from: string;
+    [field: string]: any;
+  }): unknown;
+  /** Returns the model's variables. `disk` has the values whose writes have completed. */
+  shows(service: Service, disk: {
+    readonly [key: string]: any;
+  }): object;
+  /** The model's timers, each with the delay in milliseconds by which it is recognized: `{ lease: 4000 }`. */
+  readonly timers?: {
+    readonly [name: string]: number;
+  };
+  /** Whether disk calls complete in the order in which they were made (default `false`). */
+  readonly orderedDisk?: boolean;
+}
+/** What an async service is created from. */
+export interface ServiceContext {
+  readonly disk: ServiceDisk;
+  /** Sends a message to one or several nodes or clients. The promise resolves at once, and need not be awaited. */
+  send(to: string | readonly string[], message: {
+    readonly type: string;
+    [field: string]: any;
+  }): Promise<void>;
+  readonly me: NodeContext;
+}
+/** A node's durable key–value store, for JSON data. Each call completes in a later step of its own. */
+export interface ServiceDisk {
+  /** Resolves with `undefined` if the key has never been written. */
+  get(key: string): Promise<any>;
+  getAll(): Promise<{
+    [key: string]: any;
+  }>;
+  put(key: string, value: unknown): Promise<void>;
+  /** Writes several keys atomically. */
+  putAll(values: {
+    readonly [key: string]: unknown;
+  }): Promise<void>;
+}
+export type ExploreOutcome = OutcomeBase & ({
+  readonly verdict: "holds";
+} | {
+  readonly verdict: "violated";
+  readonly counterexample: Counterexample;
+} | {
+  readonly verdict: "inconclusive";
+  readonly cause: InconclusiveCause;
+  readonly reason: string;
+  readonly advice: string;
+  /** Set if a limit ended the search after it had covered a delay bound. */
+  readonly covered?: CoveredBound;
+  /** One round of the steps that the longest run keeps repeating. `first` is the number of its first step, from 1. */
+  readonly repeating?: {
+    readonly first: number;
+    readonly steps: readonly TraceStep[];
+  };
+}
+/** The code cannot be explored: it does real I/O, is not deterministic, or has a store that cannot be copied. */
+ | {
+  readonly verdict: "error";
+  readonly message: string;
+  readonly source?: SourceLine;
+  /** The steps before the one that could not be taken. */
+  readonly steps: readonly TraceStep[];
+});
+/** A failure that the `replay` option runs again. It is JSON. */
+export interface SavedFailure {
+  readonly format: string;
+  /** Selects the values of `Math.random` and its relatives. Only a failure of a random run has it. */
+  readonly seed?: number;
+  /** What `Date.now()` returned at the start, unless it was the default. */
+  readonly now?: number;
+  /** The time in the initial data because of which the run started at the real time. */
+  readonly dataTime?: number;
+  /** With `strict`: the conditions that returned `true` in the search, so that `undefined` fails in the replay too. */
+  readonly predicates?: readonly ("always" | "atEnd" | "atUntil")[];
+  /** With `operations`: where it has happened. */
+  readonly case?: SavedCase;
+  readonly steps: readonly string[];
+}
+/** A case that has been explored. */
+export interface OperationCase extends CaseSubject {
+  /** The search of the case, unless one of its serial runs has not passed. */
+  readonly outcome: ExploreOutcome;
+  /** Set if `outcome` is that of a serial run: its nodes, in their order. */
+  readonly serialOrder?: readonly string[];
+  /** Set if that is the violation. */
+  readonly race?: Race;
+  /** Whether `accept` names the pair, so that its outcomes were not compared. */
+  readonly isAccepted: boolean;
+  readonly ignored: readonly IgnoredData[];
+  /** The entries of `ignore` that have matched something. */
+  readonly usedIgnores: readonly string[];
+  readonly serialResults: readonly SerialResult[];
+  /** The time for all of its searches. */
+  readonly seconds: number;
+}
+/** What conditions see of an operation that has ended. */
+export interface OperationResult {
+  /** The HTTP status of what it has returned or thrown, if that has one. */
+  readonly status?: number;
+  /** The message of what it has thrown. */
+  readonly error?: string;
+  /** The body of its response, parsed if it is JSON, or else a copy of what it has returned. */
+  readonly body?: unknown;
+}
+/** The result of each pair and retry. */
+export interface OperationsOutcome {
+  readonly cases: readonly OperationCase[];
+  /** The cases that were not begun, because of an interrupt or the time limit. */
+  readonly unexplored: readonly CaseSubject[];
+  /** The operations that have failed in every serial run, so that their pairs say little. */
+  readonly neverSucceed: readonly Required<SerialResult>[];
+  /** What any of the cases has ignored by itself. */
+  readonly ignored: readonly IgnoredData[];
+  /** The options of these names. */
+  readonly ignore: readonly string[];
+  readonly accept: readonly (readonly string[])[];
+  readonly bodies: boolean;
+}
 /** One thing that a run was asked to decide, and its verdict. */
 export interface CheckItem {
   /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
@@ -1732,6 +1661,77 @@ export interface CheckItem {
   readonly rule?: string;
   readonly file?: string;
   readonly line?: number;
+}
+/** An event that a mapping's `read` finds in a line. */
+export interface LogEvent {
+  /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
+  readonly key?: string | number | bigint;
+  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  readonly time?: number | string | Date;
+  /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
+  readonly version?: number | string | bigint;
+  /** The name of an action of the model. */
+  readonly action: string;
+  /** The action's arguments, by name. An omitted argument may have any value. */
+  readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
+  /** The values of variables after the event. */
+  readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
+  /** For the action of a process, the process that performed it (default: any). */
+  readonly node?: string;
+  /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
+  readonly id?: string | number | bigint;
+}
+/** Says how a log relates to a model. */
+export interface Mapping {
+  /**
+   * Finds the events in a line of a service's own log. `line` is the parsed record if the line is a JSON object, and
+   * otherwise its text. Without `read`, the log must be in Lockstep's log format.
+   */
+  readonly read?: (line: any, source: {
+    readonly file: string;
+    readonly line: number;
+    readonly text: string;
+  }) => LogEvent | readonly LogEvent[] | undefined | null | false;
+  /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
+  readonly lag?: number;
+  /**
+   * Declares that the log is an excerpt. A key that first appears within this many milliseconds of its start may have
+   * begun earlier. By default, every key must begin in the log.
+   */
+  readonly window?: number;
+  /** The number of lines that crashes may have lost, in all logs together (default 0). */
+  readonly lost?: number;
+  /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
+  readonly repeats?: boolean;
+  /** Maps each logged action to one model action, to several that happen as one event, or to none. */
+  readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
+  /** Maps each logged variable to a model variable, or to none. */
+  readonly variables?: Readonly<Record<string, string | Ignored>>;
+  readonly messages?: Readonly<Record<string, string>>;
+  readonly nodes?: Readonly<Record<string, string>>;
+  /** Actions that may happen without being logged, each with a reason. */
+  readonly silent?: Readonly<Record<string, string>>;
+  /** The maximum number of silent steps between two events of a node. */
+  readonly silentAtMost?: number;
+  /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
+  readonly maxMatchStates?: number;
+  /**
+   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
+   */
+  readonly bounds?: Readonly<Record<string, number>>;
+}
+/** A logged event without its sequence number and clocks. An omitted field matches anything. */
+export interface ModelEvent {
+  readonly node: string;
+  /** The step label, such as `timeout`, `on Vote` or `crash`. If omitted, any step of the node matches. */
+  readonly action?: string;
+  readonly args?: Variables;
+  /** The values of variables after the event. */
+  readonly set?: Variables;
+  readonly msg?: {
+    readonly received?: MessageView;
+    readonly sent?: readonly MessageView[];
+  };
 }
 /** The number of keys with each verdict. The last four add up to `total`. */
 interface KeyTotals {
@@ -1809,6 +1809,76 @@ interface MessageView {
     readonly [name: string]: Json;
   };
 }
+interface Typed {
+  readonly type: string;
+}
+/** The default `Kind`, for code that does not use generated types. */
+interface Untyped extends Kind {
+  readonly name: any;
+  readonly state: any;
+  readonly disk: any;
+  readonly inputs: any;
+  readonly sends: any;
+  readonly nodes: any;
+}
+type NamesOf<N> = {
+  readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : any;
+};
+type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K, O>] extends [never] ? {
+  readonly shows?: Abstraction<K, O>;
+} : {
+  readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>>;
+} | {
+  readonly shows?: Abstraction<K, O>;
+  readonly uncompared: readonly string[];
+};
+type DiskOf<K extends Kind, O extends Extensions> = O extends {
+  readonly disk: infer D;
+} ? D : Intersection<K["disk"]>;
+type StateOf<K extends Kind, O extends Extensions> = O extends {
+  readonly state: infer S;
+} ? S : Intersection<K["state"]>;
+/** An input as `step` receives it: with its readings. */
+type StepInputOf<K extends Kind, O extends Extensions> = O extends {
+  readonly readings: infer R;
+} ? unknown extends InputOf<K, O> ? any : WithReadings<InputOf<K, O>, R> : InputOf<K, O>;
+type InputOf<K extends Kind, O extends Extensions> = InputContext & (K["inputs"] | {
+  readonly type: "start" | "restart";
+  readonly from: string;
+} | (O extends {
+  readonly inputs: infer I extends Typed;
+} ? From<I> : never));
+/** A `Process` with any type arguments. */
+interface AnyProcess {
+  recover(disk: any, me: any): unknown;
+  step(state: any, input: any, me: any): OneOrMany<object> | undefined;
+  readonly also?: readonly string[];
+  readonly inputs?: (me: any) => readonly object[];
+  readonly readings?: Readings | ((me: any) => Readings);
+  readonly detector?: (failed: any) => Typed;
+  holds?(state: any): readonly object[];
+  readonly maxHeld?: number;
+  readonly uses?: readonly string[];
+  readonly uncompared?: readonly string[];
+  status?(state: any, me: any): object;
+  readonly shows?: {
+    readonly [variable: string]: ((state: any) => unknown) | undefined;
+  };
+}
+/** The members of the input union `I` whose `type` includes `T`. */
+type OfType<I, T> = I extends {
+  readonly type: infer N;
+} ? (T extends N ? I & {
+  readonly type: T;
+} : never) : never;
+/** The type of a `Process`'s `step` function. */
+type StepOf<K extends Kind, O extends Extensions> = (state: StateOf<K, O>, input: StepInputOf<K, O>, me: NodeContext<K>) => OneOrMany<Step<K, O>> | undefined;
+type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
+  readonly sends: infer S;
+} ? S : never);
+type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
+  readonly after: number | string | readonly [from: number, to: number] | null;
+} : never;
 interface OutcomeBase {
   /** `bounded` covers the schedules within `delays`, `random` is a sample of the schedules, and `replay` is a single one. */
   readonly mode: "exhaustive" | "bounded" | "random" | "replay";
@@ -1929,76 +1999,6 @@ interface SerialResult {
 interface Ignored {
   readonly ignore: string;
 }
-interface Typed {
-  readonly type: string;
-}
-/** The default `Kind`, for code that does not use generated types. */
-interface Untyped extends Kind {
-  readonly name: any;
-  readonly state: any;
-  readonly disk: any;
-  readonly inputs: any;
-  readonly sends: any;
-  readonly nodes: any;
-}
-type NamesOf<N> = {
-  readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : any;
-};
-type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K, O>] extends [never] ? {
-  readonly shows?: Abstraction<K, O>;
-} : {
-  readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>>;
-} | {
-  readonly shows?: Abstraction<K, O>;
-  readonly uncompared: readonly string[];
-};
-type DiskOf<K extends Kind, O extends Extensions> = O extends {
-  readonly disk: infer D;
-} ? D : Intersection<K["disk"]>;
-type StateOf<K extends Kind, O extends Extensions> = O extends {
-  readonly state: infer S;
-} ? S : Intersection<K["state"]>;
-/** An input as `step` receives it: with its readings. */
-type StepInputOf<K extends Kind, O extends Extensions> = O extends {
-  readonly readings: infer R;
-} ? unknown extends InputOf<K, O> ? any : WithReadings<InputOf<K, O>, R> : InputOf<K, O>;
-type InputOf<K extends Kind, O extends Extensions> = InputContext & (K["inputs"] | {
-  readonly type: "start" | "restart";
-  readonly from: string;
-} | (O extends {
-  readonly inputs: infer I extends Typed;
-} ? From<I> : never));
-/** A `Process` with any type arguments. */
-interface AnyProcess {
-  recover(disk: any, me: any): unknown;
-  step(state: any, input: any, me: any): OneOrMany<object> | undefined;
-  readonly also?: readonly string[];
-  readonly inputs?: (me: any) => readonly object[];
-  readonly readings?: Readings | ((me: any) => Readings);
-  readonly detector?: (failed: any) => Typed;
-  holds?(state: any): readonly object[];
-  readonly maxHeld?: number;
-  readonly uses?: readonly string[];
-  readonly uncompared?: readonly string[];
-  status?(state: any, me: any): object;
-  readonly shows?: {
-    readonly [variable: string]: ((state: any) => unknown) | undefined;
-  };
-}
-/** The members of the input union `I` whose `type` includes `T`. */
-type OfType<I, T> = I extends {
-  readonly type: infer N;
-} ? (T extends N ? I & {
-  readonly type: T;
-} : never) : never;
-/** The type of a `Process`'s `step` function. */
-type StepOf<K extends Kind, O extends Extensions> = (state: StateOf<K, O>, input: StepInputOf<K, O>, me: NodeContext<K>) => OneOrMany<Step<K, O>> | undefined;
-type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
-  readonly sends: infer S;
-} ? S : never);
-type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
-  readonly after: number | string | readonly [from: number, to: number] | null;
-} : never;
 /** A step of an example. One that the log does not show has no file, line or text. */
 interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
@@ -2031,6 +2031,31 @@ interface ProcessFor<K extends Kind> {
 type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
+/** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
+type MissingVariables<K extends Kind, O extends Extensions> = Exclude<keyof Intersection<K["state"]>, keyof StateOf<K, O>>;
+/**
+ * The abstraction function: computes each model variable from the code's state. If two roles of a node have a variable
+ * of the same name, qualify it, as in `"Acceptor.round"`.
+ */
+type Abstraction<K extends Kind, O extends Extensions> = {
+  readonly [V in keyof Intersection<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
+};
+/** Turns a union into an intersection: a node with several roles has the variables of all of them. */
+type Intersection<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
+type WithReadings<I, R> = I extends {
+  readonly type: infer T;
+} ? T extends unknown ? I & {
+  readonly type: T;
+} & FieldsAt<R, T> & FieldsAt<R, "*"> : never : never;
+interface InputContext {
+  /** For a node with several roles (`also`): the process that the message is addressed to. */
+  readonly to?: string;
+  /** The shared memory, if the model has any: `{ r1: { vote: "Working" } }`. */
+  readonly shared?: any;
+}
+type From<I> = I extends unknown ? I & {
+  readonly from: string;
+} : never;
 type ViolationKind = "always" | "atEnd" | "atUntil" | "exception" | "unhandledRejection" | "deadlock" | "model" | "invariant";
 /** What the explored runs did in the model. An action of a process is named as in `Server.timeout`. Faults are left out. */
 interface ExploredModel {
@@ -2250,31 +2275,7 @@ interface OutcomeDifference {
   /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
   readonly ignore?: string;
 }
-/** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
-type MissingVariables<K extends Kind, O extends Extensions> = Exclude<keyof Intersection<K["state"]>, keyof StateOf<K, O>>;
-/**
- * The abstraction function: computes each model variable from the code's state. If two roles of a node have a variable
- * of the same name, qualify it, as in `"Acceptor.round"`.
- */
-type Abstraction<K extends Kind, O extends Extensions> = {
-  readonly [V in keyof Intersection<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
-};
-/** Turns a union into an intersection: a node with several roles has the variables of all of them. */
-type Intersection<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
-type WithReadings<I, R> = I extends {
-  readonly type: infer T;
-} ? T extends unknown ? I & {
-  readonly type: T;
-} & FieldsAt<R, T> & FieldsAt<R, "*"> : never : never;
-interface InputContext {
-  /** For a node with several roles (`also`): the process that the message is addressed to. */
-  readonly to?: string;
-  /** The shared memory, if the model has any: `{ r1: { vote: "Working" } }`. */
-  readonly shared?: any;
-}
-type From<I> = I extends unknown ? I & {
-  readonly from: string;
-} : never;
+type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 /** A call of a store's or a node's method. Values in a trace are text on one line, in JavaScript notation. */
 interface TraceCall {
   /** Numbers the calls of one trace from 1, so that the events of a call can be connected. */
@@ -2309,7 +2310,6 @@ type TraceAnswer = {
 } | {
   readonly error: string;
 };
-type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 /** An SQL statement or a Redis command. */
 interface TraceStatement {
   readonly text: string;
