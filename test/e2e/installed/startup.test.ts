@@ -76,6 +76,7 @@ it("imports modules on demand only for what it leaves to the whole program", () 
   // These imports would fail. Before you add one, make sure that no option listed in `fast-start.ts` reaches it.
   expect([...new Set(imported)].sort()).toEqual([
     "disk",
+    "disk-folder",
     "dot",
     "queued",
     "read-hooks",
