@@ -117,6 +117,22 @@ describe("pause", () => {
     const ends = await endsOf({ nodes: { server, client }, faults: { pause: 1 } }, ({ client }) => client);
     expect(ends).toEqual(['[1,"timeout"]', "[1,2]"]);
   });
+
+  // Pausing a client delays only its own call, so only a pause of the service can delay both.
+  it.each([{}, { delays: 1 }])(
+    "holds the calls of all clients of a service until it resumes, with %o",
+    async (mode) => {
+      const server = () => ({ time: () => performance.now() });
+      const client = ({ server }) => sleep(10).then(() => server.time());
+      const options = { nodes: { server, a: client, b: client }, maxPause: 50, ...mode };
+      const times = (faults: object) => endsOf({ ...options, faults }, ({ a, b }) => [a, b]);
+      expect(await times({})).toEqual(["[10,10]"]);
+      expect(await times({ pause: 1 })).toContain("[60,60]");
+      const atEnd = ({ a, b }) => a === 10 || b === 10;
+      const { steps } = await counterexampleOf({ ...options, faults: { pause: 1 }, atEnd });
+      expect(steps.filter(({ event }) => event.kind === "pause").map(({ actor }) => actor)).toEqual(["server"]);
+    },
+  );
 });
 
 describe("faults", () => {
