@@ -221,6 +221,21 @@ describe("merged traces", () => {
     expect(dropped).toBe("all messages are not guaranteed by `pb`, so the merged trace does not guarantee them");
   });
 
+  it.each<HeaderLine["logged"]["faults"][]>([
+    [true, true, true],
+    [true, false, false],
+    [false, false, false],
+    [false, ["crash"], false],
+    [true, ["crash"], ["crash"]],
+    [["crash", "restart"], ["restart", "loss"], ["restart"]],
+    [["crash"], ["loss"], []],
+  ])("guarantee the faults that both files log: %j and %j give %j", async (one, other, both) => {
+    const order = ["vc"] as const;
+    const joined = async (first: typeof one, second: typeof one) =>
+      (await mergeWithGuarantees({ order, faults: first }, { order, faults: second })).logged.faults;
+    expect([await joined(one, other), await joined(other, one)]).toEqual([both, both]);
+  });
+
   it("keep the line order if one file has all events", async () => {
     const lines: HeaderLine = { ...header, order: ["lines"] };
     await join(
