@@ -108,7 +108,12 @@ describe("other output", () => {
   });
 
   it("that quotes or resembles an event is an error, not a violation", () => {
-    for (const other of [`DEBUG sending ${json(passed)}`, '{"level":"debug","msg":"retry","node":"a","i":1}'])
+    for (const other of [
+      `DEBUG sending ${json(passed)}`,
+      json({ level: "debug", message: passed }),
+      json({ level: "debug", msg: json(passed) }),
+      '{"level":"debug","msg":"retry","node":"a","i":1}',
+    ])
       expect(validate([header, other, passed, got, end])).toContain(
         "error: the log contradicts itself, possibly because this line was read as an event",
       );
