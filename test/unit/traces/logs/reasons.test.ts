@@ -269,6 +269,21 @@ terminal when True
     );
   });
 
+  it.each([0, 1, 3])("is passed by the vector clocks of others, although %i of its 3 numbers were used", (hidden) => {
+    const event = (node: string, i: number, x: number, vc: object) =>
+      JSON.stringify({ node, i, action: "up", set: { x, y: x }, vc });
+    // The event of p2 comes after the gap, and before the next event of p1.
+    const lines = [
+      JSON.stringify({ ...JSON.parse(first), order: ["vc"] }),
+      event("p1", 1, 1, { p1: 1 }),
+      gap,
+      event("p1", 5, 2 + hidden, { p1: 5, p2: 1 }),
+      event("p2", 1, 1, { p1: 4, p2: 1 }),
+      '{"end":{"p1":2,"p2":1}}',
+    ];
+    expect(verdictOf(checkLog(model, `${lines.join("\n")}\n`))).toBe("accepted");
+  });
+
   it("may not hide a crash of another node, because the header says that crashes are logged", () => {
     const other = run(up("p1", 1), gap, up("p1", 3), up("p2", 1), up("p2", 2, 1));
     expect(verdictOf(checkLog(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
