@@ -118,6 +118,16 @@ it.each([
   });
 });
 
+it("blames a store for a change in its closure only if it has been called", async () => {
+  const verdictWith = async (a: unknown) => {
+    let ends = 0;
+    const stores = { counter: { get: () => Math.min(ends, 0) }, other: new Plain() };
+    return (await outcomeOf({ stores, nodes: { a }, atEnd: ({ other }) => ++ends > other.value })).verdict;
+  };
+  expect(await verdictWith(({ counter }) => counter.get())).toBe("error");
+  expect(await verdictWith(({ other }) => other.get())).toBe("holds");
+});
+
 it("copies Maps, Sets, Dates, bytes, cycles and aliases", async () => {
   const list: number[] = [];
   const store = {

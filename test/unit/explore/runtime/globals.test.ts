@@ -112,6 +112,22 @@ describe("timers", () => {
     storage.disable();
   });
 
+  it.each([
+    ["the global function", (run, delay) => setTimeout(run, delay)],
+    ["a function that a library has kept", library.later],
+  ])("from %s return themselves from their methods", async (_, later) => {
+    function main() {
+      const timer = later(() => {}, 5);
+      return ["unref", "ref", "refresh", "close"].map((method) => [timer[method]() === timer, timer.hasRef()]);
+    }
+    expect(await resultOf(main)).toEqual([
+      [true, false],
+      [true, true],
+      [true, true],
+      [true, true],
+    ]);
+  });
+
   it("say whether they would keep a process alive", () =>
     withTable(
       () => void [setTimeout(() => {}, 5), setTimeout(() => {}, 5).unref(), AbortSignal.timeout(5)],
