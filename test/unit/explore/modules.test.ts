@@ -426,3 +426,21 @@ describe("a package", () => {
     expect(await endsOf(options, ({ a, b }) => a === b)).toEqual(["true"]);
   });
 });
+
+it.each([
+  ["has been evaluated", ""],
+  ["has failed before it defined all its exports", 'throw new Error("not configured");'],
+])("`mergeIdle` compares the exports of a module that %s, if a service holds its namespace", async (_, failure) => {
+  const file = project({
+    "service.mjs": `import { plugins } from "./plugins.mjs";
+      await import("./plugin.mjs").catch(() => {});
+      export const run = () => ({ flip: () => (plugins[0].state.isOn = !plugins[0].state.isOn) })`,
+    "plugins.mjs": "export const plugins = []",
+    "plugin.mjs": `import * as self from "./plugin.mjs"; import { plugins } from "./plugins.mjs";
+      export const state = { isOn: false }; plugins.push(self); ${failure} export const name = "plugin"`,
+  });
+  const client = async ({ service }) => [await service.flip(), await service.flip(), await service.flip()];
+  const options = { nodes: { service: async ({ load }) => (await load(file)).run(), client }, mergeIdle: true };
+  const outcome = await outcomeOf({ ...options, atEnd: ({ client }) => client.join() === "true,false,true" });
+  expect(outcome).toMatchObject({ verdict: "holds", assumptions: [expect.stringContaining("idle states of service")] });
+});

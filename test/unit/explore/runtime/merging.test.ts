@@ -1,6 +1,8 @@
-/** Merging of idle states, compared with the exact table. */
+/** Merging of idle states and of the orders of requests, compared with the exact table. */
+import { connect } from "node:net";
 import { Mutex } from "async-mutex";
 import { describe, expect, it } from "vitest";
+import { decode } from "../../../../src/explore/runtime/index.ts";
 import { answer, request, start, withTable } from "./drive.ts";
 
 /** Makes every sequence of `depth` requests, each after the last has ended. Returns the replies, and the idle states. */
@@ -142,4 +144,32 @@ describe("merging", () => {
       /cannot be merged.*\n {2}after its start, it replies false\n {2}after its start; a call of add\(\); a call of add\(\), it replies true/,
     );
   });
+});
+
+it.each([
+  ["kept apart", undefined],
+  ["merged", () => new Map()],
+])("a service can react to the end of a connection if the orders of requests are %s", (_, createLanes) => {
+  const port = 1;
+  const framer = { settings: "", shutdownMessage: "", next: () => undefined };
+  const routes = new Map([[port, { target: "db", store: {}, defaultPort: port, createFramer: () => framer }]]);
+  function main() {
+    const fired = [];
+    const retry = () => [10, 20].map((delay) => setTimeout(() => fired.push(delay), delay));
+    connect(port, "127.0.0.1").on("close", retry).resume();
+    return { fired: () => fired };
+  }
+  return withTable(
+    main,
+    async ({ table, take }) => {
+      let { state } = await take(table.initial(0), start);
+      const [{ call, connection }] = table.state(state).calls;
+      ({ state } = await take(state, answer(call)));
+      ({ state } = await take(state, { kind: "disconnect", connection, isAbrupt: false }));
+      for (const { timer } of table.state(state).timers) ({ state } = await take(state, { kind: "timer", timer }));
+      const { effects } = await take(state, request("fired"));
+      expect(decode(effects.find(({ kind }) => kind === "reply").value)).toEqual([10, 20]);
+    },
+    { routes, hasOutages: true, lanes: createLanes?.() },
+  );
 });
