@@ -1,4 +1,6 @@
 /** The fault `outage`, and `late` at the expiry of a key, in every kind of search. */
+import { pbkdf2 } from "node:crypto";
+import { connect } from "node:net";
 import { afterAll, describe, expect, it } from "vitest";
 import { counterexampleOf, endsOf, outcomeOf, sleep } from "../../../unit/explore/outcomes.ts";
 import { systemOf as redisSystemOf } from "./redis-scripts.ts";
@@ -94,6 +96,26 @@ describe("outage", () => {
     const both = fault === "outage" ? { outage: 2 } : { ...faults, [fault]: 1 };
     const counts = await endsOf({ ...system, faults: both }, ({ cache }) => Number(cache.count));
     expect(counts).toEqual(fault === "late" ? ["1", "2"] : ["1", "2", "3"]);
+  });
+
+  it("is new work for a node whose other work is delayed, so that a delay of it costs another `late`", async () => {
+    const { port } = cache;
+    /** Connects at `start`. Records the times at which the connection opens and ends, and at which a task completes. */
+    const watcher = (start: number) => async () => {
+      const times = {};
+      const note = (name: string) => () => Object.assign(times, { [name]: performance.now() });
+      if (start > 0) await sleep(start);
+      const socket = connect(port, "127.0.0.1", note("open")).on("error", () => {});
+      socket.on("close", note("end")).resume();
+      if (start === 0) socket.on("connect", () => pbkdf2("key", "salt", 1, 1, "sha256", note("task")));
+      else await sleep(10);
+      return times;
+    };
+    // `b` shows that the outage comes at 10, when the task of `a` is already delayed.
+    const atEnd = ({ a, b }) => `${[a.open, a.task, a.end, b.open, b.end]}` !== "0,20,20,10,10";
+    const system = { stores: { cache }, nodes: { a: watcher(0), b: watcher(10) }, atEnd };
+    expect(await outcomeOf({ ...system, faults: { outage: 1, late: 1 } })).toMatchObject({ verdict: "holds" });
+    expect(await outcomeOf({ ...system, faults: { outage: 1, late: 2 } })).toMatchObject({ verdict: "violated" });
   });
 
   it("warns if there is no server", async () => {
