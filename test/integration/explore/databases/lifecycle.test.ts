@@ -1,9 +1,10 @@
 /** Private servers: their options, what `setup` can reach, and what is left of them afterwards. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { PrivateServer } from "../../../../src/explore/databases/core/private-server.ts";
 import { postgres, redis } from "../../../../src/index.ts";
 import { createPool, script } from "../../../clients/scripts.js";
 import { outcomeOf } from "../../../unit/explore/outcomes.ts";
@@ -60,6 +61,17 @@ it("needs its password, takes data between searches, tolerates an open pool, and
 it("lets two stores create the same role", async () => {
   const stores = [await startPostgres("create role app"), await startPostgres("create role app")];
   expect(await outcomesOf(stores[1], [["set role app", "select current_user"]])).toMatchObject([{ a: ["app"] }]);
+});
+
+it("has removed a server's folder when `stop` resolves", async () => {
+  const run = "sh -c 'echo ready to accept; exec sleep 600'";
+  const command = { product: "sleep", program: "sh", prepare: "true", run, stopSignal: "KILL", refusesRoot: false };
+  const server = new PrivateServer(command as never, { env: process.env } as never);
+  onTestFinished(() => server.stop());
+  await server.ready;
+  expect([server.isRunning, existsSync(server.folder)]).toEqual([true, true]);
+  await server.stop();
+  expect([server.isRunning, existsSync(server.folder)]).toEqual([false, false]);
 });
 
 it("leaves no process and no folder after SIGKILL, although a backend is paused", async () => {
