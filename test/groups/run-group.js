@@ -1,6 +1,7 @@
 /** The command of each `group:` task in `turbo.jsonc`: builds a copy of the group's inputs, and runs its tests there. */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { relative } from "node:path";
 import { createSandbox, stubsUsedIn } from "./sandbox.js";
 import { describeGroups } from "./turbo.js";
@@ -10,8 +11,8 @@ function fail(message) {
   process.exit(1);
 }
 
-const { npm_lifecycle_event: task, TURBO_HASH: hash, LOCKSTEP_PROGRAM_VERSIONS: versions } = process.env;
-if (!hash || !versions) fail("Run a group with `npm run test:groups -- NAME`.");
+const { npm_lifecycle_event: task, TURBO_HASH: hash, UNFINISHED_GROUP: unfinished } = process.env;
+if (!hash || !unfinished) fail("Run a group with `npm run test:groups -- NAME`.");
 const name = task.replace("group:", "");
 
 const [{ files, tests }] = describeGroups([name]);
@@ -20,8 +21,10 @@ const sandbox = createSandbox(name, files);
 // A pass is cached under `hash`, so the copy must be of the files that were hashed. Later edits do not reach it.
 if (describeGroups([name])[0].hash !== hash) fail(`An input of the group ${name} has just changed. Run it again.`);
 
+// Many of these tests wait for processes and timers, so one more worker than cores keeps the cores busy.
+const workers = String(availableParallelism() + 1);
 // With `CI`, Vitest rejects `it.only`.
-const options = { cwd: sandbox, stdio: "inherit", env: { ...process.env, CI: "true" } };
+const options = { cwd: sandbox, stdio: "inherit", env: { VITEST_MAX_WORKERS: workers, ...process.env, CI: "true" } };
 const succeeds = (...words) => spawnSync("npm", ["--silent", "run", ...words], options).status === 0;
 const passes = succeeds("build") && succeeds("test:full", "--", ...tests);
 
@@ -33,3 +36,4 @@ if (used.length > 0)
   );
 if (!passes) fail(`The group ${name} failed in ${relative(".", sandbox)}, which has only its inputs from turbo.jsonc.`);
 rmSync(sandbox, { recursive: true });
+rmSync(unfinished, { recursive: true });

@@ -6,7 +6,7 @@
  * because the code under test might catch the error.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { buildSync } from "esbuild";
 
@@ -15,8 +15,9 @@ const usesFile = "stubs-used.log";
 
 /** Returns the absolute path of the copy. `files` are relative to the working directory. */
 export function createSandbox(name, files) {
-  const sandbox = resolve(".sandbox", name);
-  rmSync(sandbox, { recursive: true, force: true });
+  mkdirSync(".sandbox", { recursive: true });
+  // A new folder, because another run may be testing other inputs of the same group.
+  const sandbox = mkdtempSync(resolve(".sandbox", `${name}-`));
   for (const file of files.filter((one) => !one.includes("node_modules/")))
     cpSync(file, join(sandbox, file), { verbatimSymlinks: true });
   // Hard links, since a symbolic link would change the paths that Node reports.

@@ -1,7 +1,9 @@
 /** Calls Turborepo, which hashes the inputs that `turbo.jsonc` declares and remembers the hashes that have passed. */
 import { execFileSync, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
-import { homedir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 
 const turbo = createRequire(import.meta.url).resolve("turbo/bin/turbo");
@@ -33,9 +35,32 @@ export function describeGroups(names) {
   });
 }
 
-/** Runs one group, unless it has passed before and `force` is false. Only a pass is cached. Returns whether it passed. */
-export function runGroup(name, { force }) {
-  const words = [...commandFor([name]), `--cache=local:${force ? "w" : "rw"}`, "--ui=stream", "--log-prefix=none"];
-  words.push("--log-order=stream");
-  return spawnSync(process.execPath, words, { env: environment(), stdio: "inherit" }).status === 0;
+/** Runs a group that `describeGroups` has described, and returns whether it passed. Only a pass stays in the cache. */
+export function runGroup({ name, hash }) {
+  // Turborepo also exits with 0 if a signal stops it. So the task proves that it has finished by deleting this folder.
+  const unfinished = mkdtempSync(join(tmpdir(), "lockstep-group-"));
+  const words = [...commandFor([name]), "--cache=local:w", "--ui=stream", "--log-prefix=none", "--log-order=stream"];
+  const env = { ...environment(), UNFINISHED_GROUP: unfinished };
+  const passes = spawnSync(process.execPath, words, { env, stdio: "inherit" }).status === 0 && !existsSync(unfinished);
+  rmSync(unfinished, { recursive: true, force: true });
+  if (!passes)
+    for (const entry of readdirSync(cacheFolder).filter((one) => one.startsWith(hash)))
+      rmSync(join(cacheFolder, entry));
+  return passes;
+}
+
+/**
+ * Returns a digest of what Turborepo's hashes leave out: which files are executable, and the CRLF line endings that Git
+ * would convert.
+ */
+export function unhashedDetails() {
+  const digest = createHash("sha256");
+  for (const file of describeGroups(["package"])[0].files.sort()) {
+    const status = statSync(file, { throwIfNoEntry: false });
+    if (!status?.isFile()) continue;
+    if (status.mode & 0o100) digest.update(`${file} is executable\0`);
+    const bytes = readFileSync(file);
+    if (bytes.includes("\r\n") && !bytes.includes(0)) digest.update(`${file}\0`).update(bytes).update("\0");
+  }
+  return digest.digest("hex");
 }

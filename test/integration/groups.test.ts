@@ -3,7 +3,7 @@
  * groups run again. Only the build and the test runner are replaced: a test file is a plain script.
  */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -25,12 +25,15 @@ const files = {
   "test/e2e/docs/a.test.ts": "",
   "src/explore/index.ts": "export const explore = () => 1;",
   "docs/page.md": "",
+  "models/lines.spec": "a line\n",
   "package-lock.json": '{ "lockfileVersion": 3, "packages": {} }',
   "vitest.js": `import { buildSync } from "esbuild";
     import { runInThisContext } from "node:vm";
     for (const file of process.argv.slice(2))
       runInThisContext(buildSync({ entryPoints: [file], bundle: true, write: false }).outputFiles[0].text);`,
 };
+
+const copied = ".gitattributes .gitignore turbo.jsonc test/groups test/run-script.js test/script-options.ts".split(" ");
 
 function write(file: string, text: string, mode?: number): void {
   mkdirSync(dirname(resolve(repository, file)), { recursive: true });
@@ -62,7 +65,8 @@ function run(words: readonly string[], env = {}) {
 
 /** Returns the groups that a run would not skip, without running them. */
 function outdated(): readonly string[] {
-  const script = `import { describeGroups, integrationGroups } from "./test/groups/turbo.js";
+  const script = `import { describeGroups, integrationGroups, unhashedDetails } from "./test/groups/turbo.js";
+    process.env.LOCKSTEP_FILE_DETAILS = unhashedDetails();
     console.log(JSON.stringify(describeGroups(integrationGroups).filter((one) => !one.hasPassed).map((one) => one.name)));`;
   const options = optionsWith({ LOCKSTEP_PROGRAM_VERSIONS: versions });
   return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", script], options));
@@ -76,8 +80,7 @@ beforeAll(() => {
   const replaced = { ...scripts, build: "true", "test:full": "node vitest.js" };
   write("package.json", JSON.stringify({ name: "small", type: "module", scripts: replaced }));
   for (const [file, text] of Object.entries(files)) write(file, text);
-  for (const file of [".gitignore", "turbo.jsonc", "test/groups", "test/run-script.js", "test/script-options.ts"])
-    cpSync(file, join(repository, file), { recursive: true });
+  for (const file of copied) cpSync(file, join(repository, file), { recursive: true });
   write("node_modules/.package-lock.json", "{}");
   for (const name of ["turbo", "esbuild"])
     symlinkSync(resolve("node_modules", name), join(repository, "node_modules", name));
@@ -122,6 +125,15 @@ describe("a change", () => {
     expect(outdated()).toEqual(["explore", "package"]);
   });
 
+  it("of line endings or of a mode counts too, although Turborepo's own hash ignores both", () => {
+    change("models/lines.spec", "a line\r\n");
+    expect(outdated()).toEqual(all);
+    write("models/lines.spec", "a line\n");
+    expect(outdated()).toEqual([]);
+    chmodSync(join(repository, "models/lines.spec"), 0o755);
+    expect(outdated()).toEqual(all);
+  });
+
   it.each(["postgres", "redis-server"])("of the version of %s runs a group again", (program) => {
     const bin = join(folder, program);
     write(join(bin, program), "#!/bin/sh\necho 99.0\n", 0o755);
@@ -145,6 +157,33 @@ it("runs a group that has passed with --force, or with an empty cache", () => {
   expect(run(["--force", "apps"]).results).toEqual({ apps: "passed" });
   const empty = { TURBO_CACHE_DIR: join(folder, "empty") };
   expect(run(["apps"], empty)).toMatchObject({ status: 0, results: { apps: "passed" } });
+});
+
+it("forgets a pass if the same inputs fail with --force", () => {
+  change(checkerTest, 'if (process.env.FLAKY) throw new Error("planted");');
+  expect(run(["checker"]).results).toEqual({ checker: "passed" });
+  expect(run(["--force", "checker"], { FLAKY: "1" }).results).toEqual({ checker: "FAILED" });
+  expect(outdated()).toContain("checker");
+});
+
+it("fails if a signal stops Turborepo, which then exits with 0", () => {
+  change(
+    checkerTest,
+    `const ps = (field, pid) =>
+      String(process.getBuiltinModule("node:child_process").execSync("ps -o " + field + "= -p " + pid)).trim();
+    let pid = process.pid;
+    while (ps("comm", pid) !== "turbo") pid = Number(ps("ppid", pid));
+    process.kill(pid, "SIGTERM");
+    setTimeout(() => process.exit(1), 60_000);`,
+  );
+  expect(run(["checker"])).toMatchObject({ status: 1, results: { checker: "FAILED" } });
+});
+
+it("gives each run a copy of its own, and keeps it after a failure", () => {
+  change(checkerTest, 'throw new Error("planted");');
+  const copies = [run(["checker"]), run(["checker"])].map(({ text }) => /failed in (\S+),/.exec(text)![1]);
+  expect(new Set(copies).size).toBe(2);
+  for (const copy of copies) expect(readFileSync(join(repository, copy, checkerTest), "utf8")).toContain("planted");
 });
 
 describe("a test cannot depend on a file outside its group's inputs", () => {

@@ -25,8 +25,8 @@ const hash = (...texts: readonly (string | Buffer)[]) => {
   for (const text of texts) sum.update(text).update("\0");
   return sum.digest("hex").slice(0, 16);
 };
-/** The name prefix of all cached projects for this checkout. */
-const projectPrefix = `lockstep-installed-${hash(root)}-`;
+/** The name prefix of all cached projects, also those of other checkouts. */
+const projectPrefix = "lockstep-installed-";
 
 /** Returns the folder of a project whose `node_modules` contains only this package. */
 export async function installedProject(): Promise<string> {
