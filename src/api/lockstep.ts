@@ -94,9 +94,10 @@ async function compare(
   } = readOptions("compare", unvalidated, caller);
   signal?.throwIfAborted();
   const path = resolveProtocolModel(given, caller);
-  const selected = selectSearches(given, [search ?? []].flat());
+  const named = [search ?? []].flat();
+  const selected = selectSearches(given, named);
   if ("problem" in selected) throw fail(selected.problem);
-  const { names, inapplicable } = suitedSearches(given, path, selected.names, files);
+  const { names, inapplicable } = suitedSearches(given, path, { selected: selected.names, named }, files);
   if (replay && selected.names.length > 1)
     throw fail("`replay` is a trace of one search; name only that one in `search`");
   const { config, set, maxStates, partial, ...others } = options;

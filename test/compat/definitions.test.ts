@@ -47,19 +47,41 @@ it.each([
   expect(await run(release, `simulate ${wanted} --seeds 2`)).toEqual({ code: 0, skipped });
 });
 
+/** Writes a definition like `replaced.mjs` with these properties, and returns its name. */
+function redefined(name: string, properties: string): string {
+  const text = `import old from "./replaced.mjs";\nexport default { ...old, ${properties} };`;
+  writeFileSync(join(project, "587ab68e", name), text);
+  return name;
+}
+
 it("compare skips an inherited search that the model cannot follow", async () => {
-  const line = "compare replaced.mjs --search small --search batches --max-states 300";
-  expect(await run("587ab68e", line)).toEqual({ code: 3, skipped: [ignores("Mine")] });
+  const file = redefined("two.mjs", "searches: { small: old.searches.small, batches: old.searches.batches }");
+  expect(await run("587ab68e", `compare ${file} --max-states 300`)).toEqual({ code: 3, skipped: [ignores("Mine")] });
 });
 
-it("compare runs such a search if it is the only one requested", async () => {
-  expect(await run("587ab68e", "compare replaced.mjs --search batches")).toEqual({ code: 12, skipped: [] });
+it("compare runs such a search if the user names it, in the command or in the definition", async () => {
+  const file = redefined("renamed.mjs", "searches: { mine: { ...old.searches.batches }, small: old.searches.small }");
+  for (const wanted of [file, "replaced.mjs --search small --search batches"])
+    expect(await run("587ab68e", `compare ${wanted}`)).toEqual({ code: 12, skipped: [] });
 });
 
-it("a size that the user wrote is never skipped", async () => {
-  const text = 'import old from "./replaced.mjs";\nexport default { ...old, sizes: [{ BatchSize: 1 }] };';
-  writeFileSync(join(project, "587ab68e/own-size.mjs"), text);
-  expect(await run("587ab68e", "simulate own-size.mjs --seeds 2")).toEqual({ code: 12, skipped: [] });
+it("a skipped size takes no runs from the others", async () => {
+  const sizesOf = async (file: string) => {
+    const words = ["simulate", file, "--seeds", "4", "--workers", "1", "--json"];
+    const { output } = await program.run(join(project, "587ab68e"), words);
+    return JSON.parse(output).simulated.sizes.filter(({ runs }) => runs > 0);
+  };
+  const without = await sizesOf(redefined("without.mjs", "sizes: old.sizes.slice(0, 2)"));
+  expect(without).toHaveLength(3);
+  expect(await sizesOf("replaced.mjs")).toEqual(without);
+});
+
+it.each([
+  ["written", "[{ BatchSize: 1 }]"],
+  ["chosen", "[old.sizes[2]]"],
+])("a size that the user has %s is never skipped", async (name, sizes) => {
+  const file = redefined(`${name}.mjs`, `sizes: ${sizes}`);
+  expect(await run("587ab68e", `simulate ${file} --seeds 2`)).toEqual({ code: 12, skipped: [] });
 });
 
 const usesOfPackage = (text: string): string => text.replaceAll('use "', 'use "../node_modules/lockstep/models/');
@@ -73,7 +95,7 @@ it.each([
   ],
 ])("the inherited size runs only if the model `%s` has both parameters", async (name, text, skipped) => {
   writeFileSync(join(project, `587ab68e/${name}.spec`), usesOfPackage(text));
-  const definition = `export default { ...raft, model: "${name}.spec", sizes: raft.sizes.slice(2) };`;
+  const definition = `export default { ...raft, model: "${name}.spec", sizes: raft.sizes.slice(1) };`;
   writeFileSync(join(project, `587ab68e/${name}.mjs`), `import raft from "lockstep/protocols/raft";\n${definition}`);
   expect(await run("587ab68e", `simulate ${name}.mjs --seeds 2`)).toEqual({ code: 0, skipped });
 });

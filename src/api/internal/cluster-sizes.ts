@@ -22,8 +22,8 @@ export interface SizedSystem {
   /** The names of the settings that the user gave, which no size may change. */
   readonly pinned: readonly string[];
   lowered(set: Overrides): Model | Failure;
-  /** Says why an entry of the definition's `sizes` does not apply to the model. */
-  unsuited(entry: Overrides): string | undefined;
+  /** The entries of the definition's `sizes` that do not apply to the model, with the reasons. */
+  readonly unsuited: ReadonlyMap<Overrides, string>;
 }
 
 export interface OtherSize extends ClusterSize {
@@ -48,7 +48,7 @@ function listedSizes(system: SizedSystem, listed: readonly Overrides[]): readonl
   for (const [at, entry] of listed.entries()) {
     if (pinnedSizes.some((name) => name in entry)) continue;
     const set = Object.fromEntries(Object.entries(entry).filter(([name]) => !pinned.includes(name)));
-    const unsuited = system.unsuited(entry);
+    const unsuited = system.unsuited.get(entry);
     if (unsuited !== undefined) {
       found.push({ set: entry, isDerived: false, unsuited });
       continue;

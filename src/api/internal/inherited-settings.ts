@@ -11,12 +11,18 @@ import type { InapplicableSearch } from "../../output/report/conformance/index.t
 
 type Settings = NonNullable<Protocol["set"]>;
 
-/** Says why the model at `path` does not suit an entry of `sizes`, or the `set` of a search, if that is inherited. */
-export function unsuitedSettings(protocol: Protocol, path: string, set: Settings, files: Files): string | undefined {
-  const { sizes = [], searches = {} } = bundledOriginalOf(protocol) ?? {};
-  if (!sizes.includes(set) && !Object.values(searches).some((search) => search.set === set)) return undefined;
-  const [first] = unsuitedParameters(protocol, path, Object.keys(set), files);
-  return first && `it comes from the bundled protocol, and ${first.reason}`;
+/**
+ * Says why each inherited entry of `sizes` that the model at `path` cannot follow must be skipped. A definition that
+ * lists only such entries has chosen them, and keeps them.
+ */
+export function unsuitedSizes(protocol: Protocol, path: string, files: Files): ReadonlyMap<Settings, string> {
+  const { sizes = [] } = protocol;
+  const inherited = sizes.filter((set) => bundledOriginalOf(protocol)?.sizes?.includes(set));
+  const unsuited = inherited.flatMap((set) => {
+    const reason = reasonToSkip(protocol, path, set, files);
+    return reason === undefined ? [] : [[set, reason] as const];
+  });
+  return new Map(unsuited.length < sizes.length ? unsuited : []);
 }
 
 /** Returns the definition without the inherited entries of `set` and `runs` for parameters that its model lacks. */
@@ -34,19 +40,29 @@ export function withSuitedSettings(protocol: Protocol, path: string, files: File
   return { ...protocol, set: suited("set"), runs: suited("runs") };
 }
 
-/** Separates the selected searches that cannot apply to the model. If none applies, all of them run as requested. */
+/**
+ * Separates the inherited searches that cannot apply to the model from the other `selected` ones. A search runs anyway
+ * if the caller has `named` it, or if no other would.
+ */
 export function suitedSearches(
   protocol: Protocol,
   path: string,
-  selected: readonly string[],
+  { selected, named }: { readonly selected: readonly string[]; readonly named: readonly string[] },
   files: Files,
 ): { readonly names: readonly string[]; readonly inapplicable: readonly InapplicableSearch[] } {
   const inapplicable = selected.flatMap((name) => {
-    const reason = unsuitedSettings(protocol, path, protocol.searches?.[name]?.set ?? {}, files);
+    const set = protocol.searches?.[name]?.set;
+    const isInherited = set !== undefined && set === bundledOriginalOf(protocol)?.searches?.[name]?.set;
+    const reason = isInherited && !named.includes(name) ? reasonToSkip(protocol, path, set, files) : undefined;
     return reason === undefined ? [] : [{ name, reason }];
   });
   const names = selected.filter((name) => !inapplicable.some((one) => one.name === name));
   return names.length > 0 ? { names, inapplicable } : { names: selected, inapplicable: [] };
+}
+
+function reasonToSkip(protocol: Protocol, path: string, set: Settings, files: Files): string | undefined {
+  const [first] = unsuitedParameters(protocol, path, Object.keys(set), files);
+  return first && `it comes from the bundled protocol, and ${first.reason}`;
 }
 
 interface UnsuitedParameter {

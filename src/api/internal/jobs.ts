@@ -38,17 +38,27 @@ export interface ModelChoice extends ModelOptions {
 /** Returns the selected configurations, or diagnostics. */
 export function jobsOf(
   path: string,
-  wanted: ModelChoice,
+  options: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
-  const { model, config, set = {}, only = [], settings = [], faults = [], largeSets, needsClaims, isSearched } = wanted;
+  const {
+    model,
+    config,
+    set = {},
+    only = [],
+    settings = [],
+    faults = [],
+    largeSets,
+    needsClaims,
+    isSearched,
+  } = options;
   const given = settingTexts(set);
   const [defaults, overrides] = [parseSettings(given.set, given.fault), parseSettings(settings, faults)];
   if (!defaults.value || !overrides.value) return { diagnostics: [...defaults.diagnostics, ...overrides.diagnostics] };
   const parsed = [...defaults.value, ...overrides.value];
   const library = createLibrary(from);
   const choice = { config, all: false, only, settings: parsed, model, largeSets, needsClaims, continue: !isSearched };
-  const selected = selectJobs(path, library, { ...choice, isStored: wanted.isStored });
+  const selected = selectJobs(path, library, { ...choice, isStored: options.isStored });
   const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };

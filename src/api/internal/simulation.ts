@@ -8,7 +8,7 @@ import type { Files } from "../../host/files.ts";
 import { type Model, settingName } from "../../language/ir/index.ts";
 import { type OtherSize, otherSizesOf } from "./cluster-sizes.ts";
 import type { Definition } from "./definition.ts";
-import { unsuitedSettings } from "./inherited-settings.ts";
+import { unsuitedSizes } from "./inherited-settings.ts";
 import { prepareRuns, type RunOptions } from "./protocol-runs.ts";
 
 export interface CampaignOptions extends RunOptions {
@@ -47,13 +47,12 @@ export function prepareCampaign(
     sizes: models.sizes,
     pinned: [...given, ...(options.pinned ?? [])],
     lowered: models.withOverrides,
-    unsuited: (entry) => unsuitedSettings(definition.protocol, definition.model, entry, files),
+    unsuited: unsuitedSizes(definition.protocol, definition.model, files),
   });
   if ("diagnostics" in found) return found;
-  const runnable = ({ unsuited, ...size }: OtherSize) => ({
+  const runnable = (size: OtherSize) => ({
     ...size,
     simulator(change = (protocol: Protocol) => protocol) {
-      if (unsuited !== undefined) return unsuited;
       const resized = { ...definition, protocol: change(definition.protocol) };
       const prepared = prepareRuns(resized, atSize(runOptions, size), files);
       return "diagnostics" in prepared ? (prepared.diagnostics[0]?.message ?? "") : prepared.simulator;

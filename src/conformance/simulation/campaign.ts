@@ -21,6 +21,8 @@ export interface ClusterSize {
 }
 
 interface RunnableSize extends ClusterSize {
+  /** Why the size is skipped from the start. */
+  readonly unsuited?: string;
   /** Creates a simulator, optionally for a modified definition, or returns why that is not possible. */
   simulator(change?: (protocol: Protocol) => Protocol): Simulator | string;
 }
@@ -87,7 +89,7 @@ interface Found {
 export async function runSeeds(simulator: Simulator, campaign: Campaign): Promise<CampaignResult> {
   const { from, seeds, runner, sizes = [], validate = "none" } = campaign;
   const own = new SizeRuns(simulator, from, validate);
-  const others = sizes.map((size): OtherSize => ({ size }));
+  const others = sizes.map((size): OtherSize => ({ size, skipped: size.unsuited }));
   const started = () => [own, ...others.flatMap(({ runs }) => runs ?? [])];
   const progress = () => ({ runs: started().reduce((sum, { totals }) => sum + totals.runs, 0) });
   const ran = await runner.run(runBatches(own, others, campaign), progress);

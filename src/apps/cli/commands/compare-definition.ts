@@ -78,7 +78,8 @@ async function compare(
   const selected = selectSearches(protocol, wantedSearches(request, protocol));
   if ("problem" in selected)
     return concludeWithErrors(request, context, [{ rule: "usage", message: selected.problem }], exitCodes.usage);
-  const { names, inapplicable } = suitedSearches(protocol, found.model, selected.names, host);
+  const searchNames = { selected: selected.names, named: request.search };
+  const { names, inapplicable } = suitedSearches(protocol, found.model, searchNames, host);
   const isNameNeeded = request.search.length > 0 || selected.names.length > 1;
   const show = (isNotable: boolean, text: () => string) => {
     if (!request.json && (!request.quiet || isNotable)) print(text());

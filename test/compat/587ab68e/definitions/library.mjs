@@ -2,5 +2,6 @@ import { lockstep, simulate } from "lockstep";
 import definition from "./compaction.mjs";
 
 await simulate(definition, { seeds: 2 });
-const search = Object.keys(definition.searches).filter((name) => ["small", "batches"].includes(name));
-console.log(Object.keys((await lockstep(definition, {}, { search, maxStates: 300, partial: true })).searches).join());
+const searches = Object.fromEntries(Object.entries(definition.searches).filter(([name]) => ["small", "batches"].includes(name)));
+const report = await lockstep({ ...definition, searches }, {}, { search: "all", maxStates: 300, partial: true });
+console.log(Object.keys(report.searches).join());
