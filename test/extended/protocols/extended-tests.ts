@@ -1,6 +1,6 @@
 /**
- * The extended tests of every protocol: its slow searches, many simulated runs, other ways to find its planted bugs, and
- * mutants. Each protocol calls them from its own test file, so that they run in parallel.
+ * The extended tests of every protocol: many simulated runs, other ways to find its planted bugs, and mutants.
+ * Each protocol calls them from its own test file, so that they run in parallel.
  */
 
 import { readFileSync } from "node:fs";
@@ -17,7 +17,7 @@ import { extendedSample } from "../../sample.ts";
 import { explained } from "../../unit/protocols/subjects.ts";
 
 export async function extendedProtocolTests(name: string): Promise<void> {
-  const { subject, protocol, searches, ...checks } = await protocolChecks(name);
+  const { subject, protocol, ...checks } = await protocolChecks(name);
 
   describe(checks.title, () => {
     it("passes many simulated runs", () => checks.expectRunsToPass(subject.seeds, extendedSample.seed(1)));
@@ -34,17 +34,8 @@ export async function extendedProtocolTests(name: string): Promise<void> {
       expect(sampled?.length === 0 ? sampled : await unexplained("all")).toEqual([]);
     });
 
-    for (const search of searches.filter(({ isSlow }) => isSlow))
-      it(`conforms to its model in lock-step: ${search.title}`, async () => {
-        expect((await checks.reportOf(search)).pairs).toBe(search.pairs);
-      });
-
     for (const [what, bug] of Object.entries(subject.bugs)) {
-      if (bug.by !== "simulation" && checks.needsSlowSearch(bug))
-        it(`has its planted bug detected: ${what}`, async () => {
-          await checks.findInLockstep(bug);
-        });
-      if (bug.by === "both" || (bug.by === "simulation" && checks.needsSlowSearch(bug)))
+      if (bug.by === "both")
         it(`has its planted bug detected in simulation: ${what}`, () => checks.findInSimulation(bug));
       if (bug.lacks !== undefined)
         it(`has its planted bug detected without the contract: ${what}`, () => checks.findWithoutContract(bug));

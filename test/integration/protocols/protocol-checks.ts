@@ -62,9 +62,6 @@ export async function protocolChecks(name: string) {
     return searches.filter(({ title }) => title === search);
   }
 
-  /** Whether only a search of the extended tier finds the bug. */
-  const needsSlowSearch = (bug: PlantedBug) => searchesFor(bug).every(({ isSlow }) => isSlow);
-
   async function plant({ edits, processes }: PlantedBug): Promise<Protocol> {
     const edited = edits ? await loadEdited(root, name, edits) : protocol;
     return { ...edited, processes: { ...edited.processes, ...processes } };
@@ -104,7 +101,6 @@ export async function protocolChecks(name: string) {
     searches,
     reportOf,
     expectRunsToPass,
-    needsSlowSearch,
     findInLockstep,
     findInSimulation,
     findWithoutContract,

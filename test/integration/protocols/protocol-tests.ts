@@ -23,9 +23,8 @@ function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
 }
 
 export async function protocolTests(name: string): Promise<void> {
-  const { subject, protocol, reportOf, ...checks } = await protocolChecks(name);
+  const { subject, protocol, searches, reportOf, ...checks } = await protocolChecks(name);
   const { named, seeds, traced = [1, 2, 3], bounds, bugs } = subject;
-  const searches = checks.searches.filter(({ isSlow }) => !isSlow);
 
   describe(name, () => {
     // This test runs first. Lock-step passes the code objects with a different field order, after which V8 runs it more
@@ -65,9 +64,8 @@ export async function protocolTests(name: string): Promise<void> {
     });
 
     for (const [what, bug] of Object.entries(bugs))
-      if (!checks.needsSlowSearch(bug))
-        it(`has its planted bug detected: ${what}`, async () => {
-          await (bug.by === "simulation" ? checks.findInSimulation(bug) : checks.findInLockstep(bug));
-        });
+      it(`has its planted bug detected: ${what}`, async () => {
+        await (bug.by === "simulation" ? checks.findInSimulation(bug) : checks.findInLockstep(bug));
+      });
   });
 }

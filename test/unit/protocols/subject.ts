@@ -11,8 +11,8 @@ export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
-   * The number of product states of each of the definition's named `searches`. The integration tier runs them, except
-   * those marked as `{ pairs, isSlow: true }`, which belong to the extended tier.
+   * The number of product states of each of the definition's named `searches`. A search marked as
+   * `{ pairs, isSlow: true }` is repeated only for the planted bugs that name it.
    */
   readonly named: { readonly [search: string]: number | { readonly pairs: number; readonly isSlow: true } };
   /**
