@@ -47,7 +47,7 @@ Each folder implements one protocol with the same [public API](../../docs/tutori
 * \`check simulate NAME\` runs it in a simulation with faults.
 * \`check cluster NAME\` starts its nodes as real processes.
 
-The table shows what the tests check: the number of product states (pairs of a code state and a model state) in complete lock-step searches, the number of simulated runs, and the number of planted bugs, all of which must be found. The integration tier runs the searches and planted bugs. The few searches that are marked as slow, and most of the simulated runs, are in the extended tier. Rows marked **missing** are models without an implementation.
+The table shows what the tests check: the number of product states (pairs of a code state and a model state) in complete lock-step searches, the number of simulated runs, and the number of planted bugs, all of which must be found. The integration tier runs the searches and planted bugs. Most of the simulated runs are in the extended tier. Rows marked **missing** are models without an implementation.
 
 | protocol | model | product states | simulated runs | planted bugs (found by lock-step) | command |
 |---|---|---|---|---|---|
