@@ -108,3 +108,22 @@ it("the library skips and names them too", () => {
     stderr: expect.stringContaining("the search batches was skipped"),
   });
 });
+
+it("a value in the user's own `set` reaches a parameter of the user's, even if the bundled protocol sets the same", async () => {
+  const model = `use "quorum-replication.spec"
+model Mine from QuorumReplication
+param MinReplicas = 3
+process Replica {
+  replace on Store {
+    if MinReplicas > 1 ∧ isNewer(msg.copy, copy) { copy := msg.copy }
+    reply Stored { round: msg.round }
+  }
+}
+check small { } expect holds
+`;
+  const definition = `import quorum from "lockstep/protocols/quorum-replication";
+export default { ...quorum, model: "quorum.spec", config: "small", set: { Coordinators: 1, Operations: 1, MinReplicas: 1 } };`;
+  writeFileSync(join(project, "587ab68e/quorum.spec"), usesOfPackage(model));
+  writeFileSync(join(project, "587ab68e/quorum.mjs"), definition);
+  expect(await run("587ab68e", "compare quorum.mjs")).toEqual({ code: 12, skipped: [] });
+});

@@ -6,7 +6,13 @@ import { basename } from "node:path";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { createLibrary, type Files } from "../../host/files.ts";
 import { bundledOriginalOf, fileOfModel } from "../../host/model-path.ts";
-import { droppedParameter, gainedParameters, link, missingParameter } from "../../language/ir/index.ts";
+import {
+  declaresParameter,
+  droppedParameter,
+  gainedParameters,
+  link,
+  missingParameter,
+} from "../../language/ir/index.ts";
 import type { InapplicableSearch } from "../../output/report/conformance/index.ts";
 
 type Settings = NonNullable<Protocol["set"]>;
@@ -25,18 +31,23 @@ export function unsuitedSizes(protocol: Protocol, path: string, files: Files): R
   return new Map(unsuited.length < sizes.length ? unsuited : []);
 }
 
-/** Returns the definition without the inherited entries of `set` and `runs` for parameters that its model lacks. */
+/**
+ * Returns the definition without the inherited entries of `set` and `runs` for parameters that its model lacks. An
+ * object of the user's may be a spread copy, so it loses an entry with the bundled value too, but never one that names
+ * a parameter of the user's own.
+ */
 export function withSuitedSettings(protocol: Protocol, path: string, files: Files): Protocol {
   const original = bundledOriginalOf(protocol);
-  const names = Object.keys({ ...original?.set, ...original?.runs });
-  const missing = unsuitedParameters(protocol, path, names, files).flatMap((one) => (one.isMissing ? one.name : []));
-  if (missing.length === 0) return protocol;
-  const suited = (key: "set" | "runs"): Settings =>
-    Object.fromEntries(
-      Object.entries(protocol[key] ?? {}).filter(
-        ([name, value]) => !missing.includes(name) || original?.[key]?.[name] !== value,
-      ),
-    );
+  const unsuited = unsuitedParameters(protocol, path, Object.keys({ ...original?.set, ...original?.runs }), files);
+  if (unsuited.length === 0) return protocol;
+  const suited = (key: "set" | "runs"): Settings => {
+    const isLeftOut = (name: string, value: unknown): boolean => {
+      const kind = unsuited.find((one) => one.name === name)?.kind;
+      if (kind === "shadowed") return protocol[key] === original?.[key];
+      return kind === "absent" && original?.[key]?.[name] === value;
+    };
+    return Object.fromEntries(Object.entries(protocol[key] ?? {}).filter(([name, value]) => !isLeftOut(name, value)));
+  };
   return { ...protocol, set: suited("set"), runs: suited("runs") };
 }
 
@@ -68,8 +79,8 @@ function reasonToSkip(protocol: Protocol, path: string, set: Settings, files: Fi
 interface UnsuitedParameter {
   readonly name: string;
   readonly reason: string;
-  /** False if the model has the parameter, but a replacement ignores it. */
-  readonly isMissing: boolean;
+  /** The model has no parameter of this name, or has its own, or has the bundled one and ignores it in a replacement. */
+  readonly kind: "absent" | "shadowed" | "ignored";
 }
 
 function unsuitedParameters(
@@ -84,9 +95,11 @@ function unsuitedParameters(
   const program = gained.length > 0 ? link(path, createLibrary(files)).value : undefined;
   const unit = program?.units.find(({ kind }) => kind === "model");
   if (!program || !unit) return [];
-  return gained.flatMap((name) => {
+  return gained.flatMap((name): readonly UnsuitedParameter[] => {
     const missing = missingParameter(program, unit, file, name);
     const reason = missing ?? droppedParameter(program, unit, name);
-    return reason === undefined ? [] : [{ name, reason, isMissing: missing !== undefined }];
+    if (reason === undefined) return [];
+    if (missing === undefined) return [{ name, reason, kind: "ignored" }];
+    return [{ name, reason, kind: declaresParameter(unit, name) ? "shadowed" : "absent" }];
   });
 }

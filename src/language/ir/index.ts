@@ -85,7 +85,12 @@ export type { LoweringListener } from "./names/listener.ts";
 export { configurations, defaultConfiguration, expectedViolations } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { declaredBy, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
-export { droppedParameter, gainedParameters, missingParameter } from "./program/gained-parameters.ts";
+export {
+  declaresParameter,
+  droppedParameter,
+  gainedParameters,
+  missingParameter,
+} from "./program/gained-parameters.ts";
 export { importedParameters, parameterNamesOf } from "./program/imported-parameters.ts";
 export type { Configuration, Library, Program, ReleasedText } from "./program/program.ts";
 export { settingName } from "./program/settings.ts";
