@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { relative } from "node:path";
 import { createSandbox, stubsUsedIn } from "./sandbox.js";
 import { describeGroups } from "./turbo.js";
 
@@ -34,6 +33,6 @@ if (used.length > 0)
     `The group ${name} used source files that are not among its inputs:\n${used.map((one) => `  ${one}\n`).join("")}` +
       "In turbo.jsonc, move the test to a group that has them, or add them to this group.",
   );
-if (!passes) fail(`The group ${name} failed in ${relative(".", sandbox)}, which has only its inputs from turbo.jsonc.`);
+if (!passes) fail(`The group ${name} failed in ${sandbox}, which has only its inputs from turbo.jsonc.`);
 rmSync(sandbox, { recursive: true });
 rmSync(unfinished, { recursive: true });

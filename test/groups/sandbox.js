@@ -2,12 +2,23 @@
  * Copies the inputs of a group to a folder of its own, so that its tests cannot depend on any other file.
  *
  * The library and the command line import all their parts, also those that a group does not use. So a source file that
- * is not an input becomes a stub with the same exports. Any use of an export throws, and is also recorded in a file,
- * because the code under test might catch the error.
+ * is not an input becomes a stub with the same exports. Calling or reading an export throws, and is also recorded in
+ * a file, because the code under test might catch the error.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, relative } from "node:path";
 import { buildSync } from "esbuild";
 
 const packageFolders = ["node_modules", "test/clients/node_modules", "test/clients/prisma-6/node_modules"];
@@ -15,16 +26,17 @@ const usesFile = "stubs-used.log";
 
 /** Returns the absolute path of the copy. `files` are relative to the working directory. */
 export function createSandbox(name, files) {
-  mkdirSync(".sandbox", { recursive: true });
-  // A new folder, because another run may be testing other inputs of the same group.
-  const sandbox = mkdtempSync(resolve(".sandbox", `${name}-`));
+  // A new folder, because another run may be testing other inputs of the same group. It is outside the checkout,
+  // because Lockstep also looks for a model in parent folders.
+  const sandbox = realpathSync(mkdtempSync(join(tmpdir(), `lockstep-${name}-`)));
   for (const file of files.filter((one) => !one.includes("node_modules/")))
     cpSync(file, join(sandbox, file), { verbatimSymlinks: true });
-  // Hard links, since a symbolic link would change the paths that Node reports.
+  // Hard links where possible, since a symbolic link would change the paths that Node reports.
   for (const folder of packageFolders.filter((one) => files.includes(`${one}/.package-lock.json`))) {
     const entries = readdirSync(folder).filter((entry) => !/^\.(?:cache|vite)/.test(entry));
     mkdirSync(join(sandbox, folder));
-    execFileSync("cp", ["-al", ...entries, join(sandbox, folder)], { cwd: folder });
+    const isLinkable = statSync(folder).dev === statSync(sandbox).dev;
+    execFileSync("cp", [isLinkable ? "-al" : "-a", ...entries, join(sandbox, folder)], { cwd: folder });
   }
   // The bundled protocols are found by listing their folder, and so need no stubs.
   mkdirSync(join(sandbox, "src/protocols"), { recursive: true });
@@ -58,7 +70,7 @@ function stubsOf(files, log) {
   return [...stubs, ["src/stub.ts", stubFactory(log)]];
 }
 
-/** The handler of the proxy is a proxy too, so every operation on a stub is a use. A browser has no `process`. */
+/** The handler of the proxy is a proxy too, so every operation that a proxy can trap is a use. A browser has no `process`. */
 const stubFactory = (log) => `export function stub(name) {
   function use() {
     globalThis.process?.getBuiltinModule("node:fs").appendFileSync(${JSON.stringify(log)}, name + "\\n");

@@ -1,7 +1,7 @@
 /** Calls Turborepo, which hashes the inputs that `turbo.jsonc` declares and remembers the hashes that have passed. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -50,8 +50,8 @@ export function runGroup({ name, hash }) {
 }
 
 /**
- * Returns a digest of what Turborepo's hashes leave out: which files are executable, and the CRLF line endings that Git
- * would convert.
+ * Returns a digest of what Turborepo's hashes leave out: which files are executable, the CRLF line endings that Git would
+ * convert, and the contents behind symbolic links.
  */
 export function unhashedDetails() {
   const digest = createHash("sha256");
@@ -60,7 +60,8 @@ export function unhashedDetails() {
     if (!status?.isFile()) continue;
     if (status.mode & 0o100) digest.update(`${file} is executable\0`);
     const bytes = readFileSync(file);
-    if (bytes.includes("\r\n") && !bytes.includes(0)) digest.update(`${file}\0`).update(bytes).update("\0");
+    const hasCrlf = bytes.includes("\r\n") && !bytes.includes(0);
+    if (hasCrlf || lstatSync(file).isSymbolicLink()) digest.update(`${file}\0`).update(bytes).update("\0");
   }
   return digest.digest("hex");
 }

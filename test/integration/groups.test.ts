@@ -53,7 +53,7 @@ const inherited = Object.fromEntries(Object.entries(process.env).filter(([name])
 const optionsWith = (env = {}) => ({
   cwd: repository,
   encoding: "utf8",
-  env: { ...inherited, TURBO_CACHE_DIR: cache, ...env },
+  env: { ...inherited, TURBO_CACHE_DIR: cache, TMPDIR: folder, ...env },
 });
 
 /** Returns the exit code, the output, and the result of each group. */
@@ -183,13 +183,22 @@ it("gives each run a copy of its own, and keeps it after a failure", () => {
   change(checkerTest, 'throw new Error("planted");');
   const copies = [run(["checker"]), run(["checker"])].map(({ text }) => /failed in (\S+),/.exec(text)![1]);
   expect(new Set(copies).size).toBe(2);
-  for (const copy of copies) expect(readFileSync(join(repository, copy, checkerTest), "utf8")).toContain("planted");
+  for (const copy of copies) expect(readFileSync(join(copy, checkerTest), "utf8")).toContain("planted");
 });
 
 describe("a test cannot depend on a file outside its group's inputs", () => {
   it("by reading it", () => {
     change(protocolTest, 'process.getBuiltinModule("node:fs").readFileSync("docs/page.md");');
     expect(run(["protocols"])).toMatchObject({ status: 1, text: expect.stringContaining("ENOENT") });
+  });
+
+  it("by looking for it in parent folders, as Lockstep does for a model", () => {
+    change(
+      protocolTest,
+      `const { existsSync } = process.getBuiltinModule("node:fs");
+      if (["..", "../..", "../../.."].some((up) => existsSync(up + "/docs/page.md"))) throw new Error("found");`,
+    );
+    expect(run(["protocols"]).results).toEqual({ protocols: "passed" });
   });
 
   it("by calling it, even if it catches the error", () => {
