@@ -92,7 +92,14 @@ export {
   missingParameter,
 } from "./program/gained-parameters.ts";
 export { importedParameters, parameterNamesOf } from "./program/imported-parameters.ts";
-export type { Configuration, Library, Program, ReleasedText } from "./program/program.ts";
+export {
+  type Configuration,
+  type Library,
+  noModelError,
+  type Program,
+  type ProofConfiguration,
+  type ReleasedText,
+} from "./program/program.ts";
 export { settingName } from "./program/settings.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";

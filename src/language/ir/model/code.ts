@@ -58,6 +58,8 @@ export type Stmt =
       readonly where?: Expr;
       readonly body: readonly Stmt[];
       readonly unordered: boolean;
+      /** Only for a loop with one binder, whose domain is a range of integers, and without `where`. */
+      readonly invariants?: readonly LoopInvariant[];
       readonly span: Span;
     }
   /** Creates one branch for each choice. For a `pick` written without a body, `body` is the rest of the block. */
@@ -81,11 +83,32 @@ export type Stmt =
   | { readonly kind: "discard"; readonly network: number; readonly from: Expr; readonly to: Expr; readonly span: Span }
   /** Discards the branch if the condition is false. With `cuts`, the branch counts as cut by a bound instead. */
   | { readonly kind: "require"; readonly condition: Expr; readonly cuts?: true; readonly span: Span }
-  | { readonly kind: "assert"; readonly condition: Expr; readonly why: string; readonly span: Span }
+  | {
+      readonly kind: "assert";
+      readonly condition: Expr;
+      readonly why: string;
+      /** Set for the statements by which a search evaluates a loop invariant. A proof must not assume them. */
+      readonly checksLoopInvariant?: true;
+      readonly span: Span;
+    }
   /** Runs the procedure's body with its parameters bound. A `leave` in the body exits only the procedure. */
   | { readonly kind: "call"; readonly procedure: Procedure; readonly arguments: readonly Expr[]; readonly span: Span }
   /** Exits the innermost procedure, or else the step. */
   | { readonly kind: "leave"; readonly span: Span };
+
+/**
+ * A formula that holds before each iteration of a loop over `low..high`, and after the loop. Each `old(e)` in it is a
+ * local, which a `let` before the loop binds.
+ */
+export interface LoopInvariant {
+  readonly name: string;
+  /** Stands for the value of the next iteration in `formula`. After the loop, it is `max(low, high + 1)`. */
+  readonly next: Local;
+  readonly formula: Expr;
+  /** With `using`: the names of the properties that its proof assumes. */
+  readonly uses?: readonly string[];
+  readonly span: Span;
+}
 
 /**
  * `caseIndex` is the index of a case of the subject's type (for options, 0 is None and 1 is Some), or undefined for
@@ -166,6 +189,13 @@ export type StateRead = Typed &
          * count, and it may become false again.
          */
         readonly inFlight?: true;
+        /** `copies(…)`, with `inFlight`: the value is the number of matching messages, including duplicates. */
+        readonly copies?: true;
+        /**
+         * `inFlight(A before B)`, on a `fifo` network: a message matches only if one that matches this pattern is behind
+         * it in the same channel.
+         */
+        readonly before?: { readonly message: Message; readonly fields: readonly (Expr | undefined)[] };
         readonly message: Message;
         readonly fields: readonly (Expr | undefined)[];
         readonly from?: Expr;

@@ -16,12 +16,14 @@ import type { Expr } from "./code.ts";
 import type { Action, Binder, Citation, Local, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
 import type { Sampling } from "./sampling.ts";
+import type { Sizes } from "./sizes.ts";
 import type { ProcessKind, Type } from "./types.ts";
 
 export type * from "./behaviours.ts";
 export type * from "./code.ts";
 export type * from "./declarations.ts";
 export type * from "./histories.ts";
+export type * from "./sizes.ts";
 
 /** How a model stores values beyond its declared types while code is checked against it. Only the interpreter supports it. */
 interface Widening {
@@ -45,6 +47,8 @@ export interface Model {
   readonly cites: readonly Citation[];
   /** The parameters in declaration order, with their values in this configuration. */
   readonly parameters: readonly Parameter[];
+  /** Set if the model is lowered for a proof. It also covers the abstract models of refinements. */
+  readonly sizes?: Sizes;
   readonly widening?: Widening;
   /** Set for random walks and their traces. The evaluators then find only some of the steps of a state. */
   readonly sampling?: Sampling;
@@ -203,6 +207,10 @@ export interface Property {
   readonly kind: "invariant" | "step invariant" | "reachable" | "refinement";
   /** A boolean formula. For a refinement, the tuple that maps a state to its abstract state (see `Abstraction`). */
   readonly formula: Expr;
+  /** Set for a `lemma`, which exists for a proof. A search treats it like any other invariant. */
+  readonly isLemma?: true;
+  /** For a lemma with `using`: the names of the properties that its proof assumes. */
+  readonly uses?: readonly string[];
   /** For a refinement: the abstract model. */
   readonly abstraction?: Abstraction;
   /** The theory that it was declared in, if any. */

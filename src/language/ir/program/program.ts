@@ -47,6 +47,18 @@ export interface Configuration {
   readonly span: Span;
 }
 
+/** A `proof NAME { … } proves …` of a model. */
+export interface ProofConfiguration {
+  readonly name: string;
+  readonly settings: readonly Setting[];
+  /** The names after `proves`, each with the names after its `using`. If absent, the proof claims everything. */
+  readonly claims?: readonly { readonly name: string; readonly uses?: readonly string[] }[];
+  readonly span: Span;
+}
+
+/** The name by which `proves` and `--only` select the claim that no run has a model error. */
+export const noModelError = "noModelError";
+
 /**
  * The file access that `link` needs. `resolve` turns a `use` into a path, and `load` returns the parsed file, or
  * undefined if it does not exist.
