@@ -1,0 +1,85 @@
+/** The request and the result of a proof by induction, and what the proof needs from its caller. */
+import type { Span } from "../../base/source/index.ts";
+import type { Finding } from "../../checker/counterexample/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+
+export interface InductionRequest {
+  /** Lowered for a proof, so it has `sizes`. */
+  readonly model: Model;
+  /** The names of the properties, lemmas and loop invariants to prove, and `noModelError` if that is claimed. */
+  readonly claims: readonly string[];
+  /** The properties, other than lemmas, that a proof may assume if it also proves them. Includes those in `claims`. */
+  readonly available: readonly string[];
+  /** The `using` lists of the `proof` declaration, by claim. */
+  readonly uses: ReadonlyMap<string, readonly string[]>;
+  /** Restricts the proof to the actions with these ids, so that no claim is proved. */
+  readonly actions?: readonly number[];
+  readonly seed: number;
+  /** Multiplies the resource limit of each query. The default is 1. */
+  readonly effort: number;
+}
+
+export interface InductionEnvironment {
+  /** Runs an SMT-LIB script in a fresh solver context, and returns all that the solver prints. */
+  solve(script: string): Promise<string>;
+  /** Lowers the model for a search, with these values of arbitrary parameters. Undefined if that does not compile. */
+  instantiate(values: ReadonlyMap<string, number>): Model | undefined;
+  /** Called before each obligation. `done` and `total` count claims; `total` grows as lemmas turn out to be needed. */
+  onProgress?(progress: { claim: string; step: string; done: number; total: number }): void;
+  /** Called once for each obligation, with a standard script: the one that was `unsat`, or else the most complete. */
+  onQuery?(query: { claim: string; step: string; script: string; isProved: boolean }): void;
+}
+
+export type ClaimKind =
+  | "invariant"
+  | "step invariant"
+  | "refinement"
+  | "lemma"
+  | "step lemma"
+  | "loop invariant"
+  | "no model error";
+
+/** A state that satisfies the hypotheses of a claim, and one step that breaks it. The state may be unreachable. */
+export interface InductionCounterexample {
+  /** The values of the arbitrary parameters. */
+  readonly values: ReadonlyMap<string, number>;
+  /** Confirmed by the interpreter. Its trace starts in that state, and has no step if the state itself is at fault. */
+  readonly finding: Finding;
+  /** Whether the state is an initial state, which makes the finding a real violation. */
+  readonly isInitial: boolean;
+  /** The names of the properties that hold in the state. */
+  readonly assumed: readonly string[];
+  /** Lemmas that are false in the state, but that the claim's `using` omits. */
+  readonly omitted: readonly string[];
+}
+
+/** `step` is the name of an action, such as `Server.on Vote`, or `the initial state` or `any state`. */
+export type ClaimOutcome =
+  | { readonly status: "proved" }
+  /** Its own obligations hold, but they assume these claims, which are not proved. */
+  | { readonly status: "depends"; readonly on: readonly string[] }
+  /** The obligations of the selected actions hold. */
+  | { readonly status: "partial" }
+  | { readonly status: "not inductive"; readonly step: string; readonly counterexample: InductionCounterexample }
+  /** The solver found no proof, and none of the instances in `tried` has a confirmed counterexample. */
+  | {
+      readonly status: "unknown";
+      readonly step: string;
+      readonly tried: readonly ReadonlyMap<string, number>[];
+      /** The loops in this step that the proof lets do anything to their variables, because they have no invariant. */
+      readonly approximatedLoops: readonly Span[];
+    }
+  /** `construct` is a noun phrase, such as "a recursive definition". */
+  | { readonly status: "unsupported"; readonly construct: string; readonly at: Span };
+
+export type ClaimResult = { readonly name: string; readonly kind: ClaimKind; readonly span?: Span } & ClaimOutcome;
+
+export interface Induction {
+  /** The requested claims, and those that their proofs assume, in the order of the proof. */
+  readonly claims: readonly ClaimResult[];
+  /** The number of obligations that were sent to the solver. */
+  readonly obligations: number;
+}
+
+/** The solver reported an error, or its output cannot be read. Nothing is proved. */
+export class SolverError extends Error {}
