@@ -1,0 +1,142 @@
+/** The two ways to run Z3, each in processes that can be killed: the `z3-solver` package, and a native program. */
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { createRequire } from "node:module";
+import { SolverError } from "../../prover/induction/result.ts";
+import { parentWatchdog } from "../exit-with-parent.ts";
+
+export interface SolverProcess {
+  /** Names the solver and its version. */
+  readonly version: string;
+  /** Runs one script at a time, in a fresh context. Rejects with a `SolverError` if the process ends without an answer. */
+  run(script: string): Promise<string>;
+  kill(): void;
+}
+
+/** The solver is not installed, or cannot be started. */
+export class MissingSolverError extends Error {}
+
+const maxMegabytes = 800;
+
+/** In a process group of its own, Z3 does not receive the terminal's Ctrl-C, to which it would answer `unknown`. */
+const isolated = { detached: process.platform !== "win32", windowsHide: true };
+
+/** Collects the last line that a process writes to stderr, and returns a function that describes its end. */
+function watchFailure(child: ChildProcess): (how: string | number | null) => SolverError {
+  let errors = "";
+  child.stderr?.setEncoding("utf8").on("data", (text) => {
+    errors = (errors + text).slice(-2000);
+  });
+  return (how) => {
+    const line = errors.trim().split("\n").at(-1)?.slice(0, 200);
+    const reason = typeof how === "number" ? `exit code ${how}` : how;
+    return new SolverError(`the solver ended without an answer (${reason})${line ? `: ${line}` : ""}`);
+  };
+}
+
+/**
+ * The program of the child process. The package's own wrapper would start a thread for each script, and pass the script on
+ * the stack. `set-option` changes global parameters, which outlive a context.
+ */
+const server = (module: string): string => `
+  new (require("node:worker_threads").Worker)(${JSON.stringify(parentWatchdog(process.pid, "process.pid"))}, { eval: true }).unref();
+  const fail = (error) => { console.error(String(error?.message ?? error)); process.exit(1); };
+  const loaded = require(${JSON.stringify(module)})();
+  process.on("disconnect", () => process.exit());
+  process.on("message", (script) => loaded.then((z3) => {
+    z3._Z3_global_param_reset_all();
+    z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", "${maxMegabytes}"]);
+    const config = z3._Z3_mk_config(), context = z3._Z3_mk_context(config);
+    z3._Z3_del_config(config);
+    z3._set_noop_error_handler(context);
+    const bytes = Buffer.from(script + "\\0"), address = z3._malloc(bytes.length);
+    z3.HEAPU8.set(bytes, address);
+    const output = z3.ccall("Z3_eval_smtlib2_string", "string", ["number", "number"], [context, address]);
+    const code = z3._Z3_get_error_code(context);
+    z3._free(address);
+    z3._Z3_del_context(context);
+    process.send(code === 0 || output.includes("(error") ? output : output + '(error "Z3 error code ' + code + '")\\n');
+  }).catch(fail));`;
+
+/** Z3 as WebAssembly. One process serves all scripts, and starts with the first. */
+export function packagedSolver(): SolverProcess {
+  const load = createRequire(import.meta.url);
+  let version: string;
+  let module: string;
+  try {
+    version = (load("z3-solver/package.json") as { version: string }).version;
+    module = load.resolve("z3-solver/build/z3-built.js");
+  } catch {
+    throw new MissingSolverError("the optional package z3-solver is not installed");
+  }
+  let child: ChildProcess | undefined;
+  let waiting: { resolve(output: string): void; reject(error: Error): void } | undefined;
+  const kill = () => {
+    child?.kill("SIGKILL");
+    child = undefined;
+    waiting?.reject(new SolverError("the solver was stopped"));
+  };
+  const start = () => {
+    const started = spawn(process.execPath, ["--input-type=commonjs", "-e", server(module)], {
+      ...isolated,
+      env: { ...process.env, NODE_OPTIONS: undefined, NODE_EXTRA_CA_CERTS: undefined },
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      serialization: "advanced",
+    });
+    const failure = watchFailure(started);
+    const end = (how: string | number | null) => {
+      if (child !== started) return;
+      waiting?.reject(failure(how));
+      kill();
+    };
+    return started
+      .on("message", (output) => child === started && waiting?.resolve(String(output)))
+      .on("error", (error) => end(error.message))
+      .on("close", (code, signal) => end(signal ?? code));
+  };
+  return {
+    version: `z3-solver ${version}`,
+    run: (script) =>
+      new Promise((resolve, reject) => {
+        waiting = { resolve, reject };
+        child ??= start();
+        child.send(script);
+      }),
+    kill,
+  };
+}
+
+/** A native Z3, with one process for each script. */
+export function nativeSolver(program: string): SolverProcess {
+  let printed: string;
+  try {
+    printed = execFileSync(program, ["--version"], { encoding: "utf8", stdio: "pipe", timeout: 30_000 });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new MissingSolverError(`cannot run ${program}${code === "ENOENT" ? ": no such program" : ""}`);
+  }
+  const version = /^Z3 version (\S+)/.exec(printed)?.[1];
+  if (version === undefined) throw new MissingSolverError(`${program} is not Z3`);
+  let child: ChildProcess | undefined;
+  return {
+    version: `z3 ${version}`,
+    run: (script) =>
+      new Promise((resolve, reject) => {
+        const started = spawn(program, ["-smt2", "-in", `-memory:${maxMegabytes}`], isolated);
+        child = started;
+        const failure = watchFailure(started);
+        let output = "";
+        started.stdout.setEncoding("utf8").on("data", (text) => {
+          output += text;
+        });
+        started.on("error", (error) => reject(failure(error.message)));
+        started.on("close", (code, signal) => {
+          // Z3 exits with 1 if it has reported an error in the script.
+          if (code === 0 || (code === 1 && output.includes("(error"))) resolve(output);
+          else reject(failure(signal ?? code));
+        });
+        // If the process ends early, `close` reports that.
+        started.stdin.on("error", () => {}).end(script);
+      }),
+    kill: () => void child?.kill("SIGKILL"),
+  };
+}

@@ -1,0 +1,44 @@
+/** The solver of `prove`: a Z3 process behind a cache of its answers. */
+import { SolverError } from "../../prover/induction/result.ts";
+import { AnswerCache } from "./answer-cache.ts";
+import { nativeSolver, packagedSolver } from "./solver-process.ts";
+
+export interface SolverOptions {
+  /** A native Z3 to use instead of the `z3-solver` package. */
+  readonly z3?: string;
+  /** The result of `cacheFolders`. Without any, answers are not kept between runs. */
+  readonly cacheFolders?: readonly string[];
+}
+
+export interface Solver {
+  readonly version: string;
+  /** Runs an SMT-LIB script in a fresh context, and returns all output. Rejects with a `SolverError` after a crash or `close`. */
+  solve(script: string): Promise<string>;
+  /** Kills the solver and saves the cache. Until then, the solver keeps this process alive. */
+  close(): void;
+}
+
+/** Starts no solver until a script is not in the cache. Throws a `MissingSolverError` if there is none. */
+export function openSolver({ z3, cacheFolders = [] }: SolverOptions = {}): Solver {
+  const solver = z3 === undefined ? packagedSolver() : nativeSolver(z3);
+  const cache = new AnswerCache(cacheFolders, solver.version);
+  let isClosed = false;
+  let previous: Promise<unknown> = Promise.resolve();
+  return {
+    version: solver.version,
+    solve(script) {
+      const output = previous.then(() => {
+        if (isClosed) throw new SolverError("the solver was stopped");
+        return cache.answer(script, () => solver.run(script));
+      });
+      // After an error, the solver's memory may be damaged or full, so the next script gets a new process.
+      previous = output.then((text) => text.includes("(error") && solver.kill(), solver.kill);
+      return output;
+    },
+    close() {
+      isClosed = true;
+      solver.kill();
+      cache.save();
+    },
+  };
+}
