@@ -93,7 +93,7 @@ export const semanticRules = {
   "in-flight-read": {
     title: "Code inspects the network",
     explanation:
-      "No process can see which messages are in flight, so `inFlight` is not allowed in guards, statements, initial values or parameters, nor in a define that they use. Use it in invariants, temporal properties, `reachable`, `terminal`, `constraint`, mappings and scenarios. In code, keep what the process has sent and received in a field.",
+      "No process can see which messages are in flight, so `inFlight` and `copies` are not allowed in guards, statements, initial values or parameters, nor in a define that they use. Use it in invariants, temporal properties, `reachable`, `terminal`, `constraint`, mappings and scenarios. In code, keep what the process has sent and received in a field.",
   },
   "inbox-outside-round": {
     title: "Round handlers and message handlers are mixed",
@@ -193,6 +193,11 @@ export const semanticRules = {
     title: "Invalid `return`",
     explanation:
       "Only the operations of an object return a value. Procedures and actions may exit early with a bare `return`. A step of a task exits with `goto`.",
+  },
+  "message-order": {
+    title: "`before` requires `inFlight` and a `network fifo`",
+    explanation:
+      "`inFlight(A from p to q before B)` tests whether a channel holds an A somewhere ahead of a B. Only a `network fifo` keeps messages in order, and both messages must be on the same one. They share the channel, so `from` and `to` are written once, after the first message. `sent` and `copies` do not take `before`.",
   },
   "sent-needs-set": {
     title: "`sent` requires a `network set`",

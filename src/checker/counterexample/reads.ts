@@ -99,7 +99,7 @@ const isBuiltIn = (expression: Expr): boolean =>
 
 /** Whether the value is worth showing: the expression reads the state and is not a constant. */
 export const isWorthShowing = (expression: Expr): boolean =>
-  [
+  ([
     "read",
     "field",
     "index",
@@ -112,7 +112,8 @@ export const isWorthShowing = (expression: Expr): boolean =>
     "old",
     "builtin",
     "choose",
-  ].includes(expression.kind) &&
+  ].includes(expression.kind) ||
+    (expression.kind === "sent" && expression.copies === true)) &&
   !isStateless(expression) &&
   !isTooLargeToBuild(expression);
 

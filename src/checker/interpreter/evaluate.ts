@@ -22,7 +22,7 @@ import { recurse } from "./expressions/recursion.ts";
 import { sampleOf } from "./expressions/samples.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
 import { fail } from "./states/failure.ts";
-import { isInFlight, wasSent } from "./states/network.ts";
+import { copiesInFlight, isInFlight, isInFlightBefore, wasSent } from "./states/network.ts";
 import type { Universe } from "./states/universe.ts";
 import { bagOf } from "./values/domains.ts";
 import { type CaseValue, none, some, type Value, variant } from "./values/values.ts";
@@ -155,6 +155,11 @@ function compute(expr: Expr, scope: Scope): Value {
         from: expr.from && (evaluate(expr.from, scope) as string),
         to: expr.to && (evaluate(expr.to, scope) as string),
       };
+      if (expr.copies) return copiesInFlight(scope.view, pattern);
+      if (expr.before) {
+        const fields = expr.before.fields.map((field) => field && evaluate(field, scope));
+        return isInFlightBefore(scope.view, pattern, { message: expr.before.message, fields });
+      }
       return expr.inFlight ? isInFlight(scope.view, pattern) : wasSent(scope.universe, scope.view, pattern);
     }
     case "inbox": {

@@ -29,8 +29,11 @@ export function eachRead(holder: CodeHolder, reader: ReadVisitor): void {
     if (visited.has(code)) return;
     visited.add(code);
     if (code.kind === "read") reader.read(code.variable, isOwn && code.owner?.kind === "self");
-    else if (code.kind === "sent") reader.peek(code.kind, code.message, isOwn && code.from?.kind === "self");
-    else if (code.kind === "enabled" || code.kind === "urgent") reader.peek(code.kind);
+    else if (code.kind === "sent") {
+      const own = isOwn && code.from?.kind === "self";
+      reader.peek(code.kind, code.message, own);
+      if (code.before) reader.peek(code.kind, code.before.message, own);
+    } else if (code.kind === "enabled" || code.kind === "urgent") reader.peek(code.kind);
     const keepsSelf = code.kind !== "apply" || code.self === undefined || code.self.kind === "self";
     for (const part of calledBodyOf(code)) visit(part, isOwn && keepsSelf);
     for (const part of childrenOf(code)) visit(part, isOwn);

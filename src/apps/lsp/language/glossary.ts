@@ -51,7 +51,8 @@ export const builtIn = {
     closure(pairs) # The transitive closure: the pairs (a, b) such that a path of one or more pairs leads from a to b.
     fresh(Type) # In \`pick n in fresh(Type)\`: the values that were never drawn. The step is cut if there are none.
     known(value) # Whether the attacker can derive the value. Allowed only in properties and ghosts.
-    inFlight(Message) # Whether a matching message is in flight. Filter by fields, \`from\` and \`to\`.`,
+    inFlight(Message) # Whether a matching message is in flight. Filter by fields, \`from\` and \`to\`.
+    copies(Message) # The number of matching messages in flight, including duplicates. Filter by fields, \`from\` and \`to\`.`,
   ),
   bool: table("type", "Bool # True or False."),
   types: table(
@@ -201,6 +202,7 @@ const keywords = `
   reply # reply M { field: e } # Sends a message to the sender of the message being handled.
   sent # sent(M { field: e } from p to q) # Whether a matching message was ever sent. Requires a \`network set\`.
   inFlight # inFlight(M { field: e } from p to q) # Whether a matching message is in flight, on any network. Allowed only in properties.
+  before # inFlight(A from p to q before B) # Whether a channel of a \`network fifo\` holds an A somewhere ahead of a B.
   from to # from … to … # The source and the destination.
   insert into # insert x into set # Adds an item to a set or a bag.
   append # append x to sequence # Adds an item at the end.

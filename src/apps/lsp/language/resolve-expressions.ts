@@ -270,6 +270,7 @@ export class ExpressionResolver {
         return [node.subject];
       case "sent":
         this.message(scope, node.message);
+        if (node.before) this.message(scope, node.before);
         return [node.from, node.to];
       case "record": {
         const fields = [...fieldSymbols(expected.get(node.span)), ...fieldSymbols(types.get(node.span))];
@@ -358,7 +359,7 @@ export class ExpressionResolver {
       return given.flatMap((one) => this.#action(scope, one));
     const [first, ...rest] = given;
     if (first?.kind !== "name" || !called || !builtIn.functions.includes(called)) return given;
-    if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), this.messages);
+    if (["inbox", "inFlight", "copies"].includes(callee.name)) this.refer(asName(first), this.messages);
     else if (["idle", "linearizable"].includes(callee.name))
       this.refer(asName(first), withRole(this.symbols, "history"));
     else return given;

@@ -30,7 +30,7 @@ import { fold, letIn } from "./locals.ts";
 import { lookUpItem } from "./lookup.ts";
 import { quantify } from "./quantifiers.ts";
 import { recurse } from "./recursion.ts";
-import { wasSent } from "./sent.ts";
+import { queryNetwork } from "./sent.ts";
 
 export function evaluateForm(expr: Expr, scope: Scope): Value {
   const { routine } = scope;
@@ -133,7 +133,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
     case "builtin":
       return builtin(expr, scope);
     case "sent":
-      return truth(wasSent(expr, scope));
+      return queryNetwork(expr, scope);
     case "inbox": {
       const inbox = scope.inboxes?.get(expr.message);
       assert(inbox, "an inbox occurs only inside a round");

@@ -1,12 +1,30 @@
-/** Compiles `sent(…)`, `inFlight(…)` and tests for Byzantine processes. */
-import type { Expr, Message } from "../../../language/ir/index.ts";
+/** Compiles `sent(…)`, `inFlight(…)`, `copies(…)` and tests for Byzantine processes. */
+import { assert } from "../../../base/support/index.ts";
+import { type Expr, integer, type Message } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
-import { offsetBy, type Value } from "../code/representation.ts";
-import type { Scope } from "../code/routine.ts";
-import { cellOf, hold, part, scalar, stored } from "../code/values.ts";
-import { type BitsPlan, type ChannelsPlan, contentType, type SlotsPlan } from "../layout/plan.ts";
-import { someBitIsSet } from "../network/bits.ts";
-import { channelAt, decode, eachSlotWith, endOrdinal, fieldOfCode, planOf } from "../network/envelopes.ts";
+import { type Address, offsetBy, type Value } from "../code/representation.ts";
+import type { Routine, Scope } from "../code/routine.ts";
+import { cellOf, hold, part, scalar, stored, truth } from "../code/values.ts";
+import {
+  type BitsPlan,
+  type ChannelsPlan,
+  type CodeField,
+  contentType,
+  type NetworkPlan,
+  type SlotsPlan,
+} from "../layout/plan.ts";
+import { countSetBits, someBitIsSet } from "../network/bits.ts";
+import {
+  channelAt,
+  decode,
+  eachSlot,
+  eachSlotWith,
+  endOrdinal,
+  fieldOfCode,
+  maskOfFields,
+  planOf,
+  tagBits,
+} from "../network/envelopes.ts";
 import { canMatch, knownBits, someSlotMatches } from "../network/matching.ts";
 import { convert, fits } from "../values/conversion.ts";
 import { eachOf } from "../values/enumeration.ts";
@@ -56,33 +74,39 @@ function isForgeable(message: Message, from: Value | undefined, scope: Scope): C
   return isSender && isForger ? i32.and(isSender, isForger) : isForger;
 }
 
-export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Code {
+export function queryNetwork(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Value {
   const { routine } = scope;
-  const { message } = expr;
-  const fields = expr.fields.map((field) => field && hold(routine, evaluate(field, scope)));
-  const from = expr.from && hold(routine, evaluate(expr.from, scope));
-  const to = expr.to && hold(routine, evaluate(expr.to, scope));
-  const before = [fields.map((field) => field?.before ?? []), from?.before ?? [], to?.before ?? []];
-
-  const tests = fields.flatMap((field, at) => {
-    const type = message.fields[at]?.type;
-    const test = field && type && fits(routine, field.value, type);
-    return test ? [test] : [];
-  });
-  const wellTyped = tests.reduceRight<Code>((rest, test) => when(test, rest, i32.const(0), "i32"), i32.const(1));
-  const claimed = expr.inFlight ? undefined : isForgeable(message, from?.value, scope);
-  const wanted: Pattern = {
-    message,
-    // The conversion is safe, because the search runs only if every field fits its type.
-    fields: fields.map((field, at) => {
-      const type = message.fields[at]?.type;
-      return field && type ? convert(routine, field.value, type) : undefined;
-    }),
-    from: from?.value,
-    to: to?.value,
+  const operands: Code[] = [];
+  const tests: Code[] = [];
+  const operand = (given: Expr): Value => {
+    const { before, value } = hold(routine, evaluate(given, scope));
+    operands.push(before);
+    return value;
   };
-  const found = isInNetwork(wanted, scope);
-  return [before, when(wellTyped, claimed ? i32.or(claimed, found) : found, i32.const(0), "i32")];
+  const contentOf = ({ message, fields }: Pick<typeof expr, "message" | "fields">): Pattern => ({
+    message,
+    fields: message.fields.map(({ type }, at) => {
+      const field = fields[at];
+      if (!field) return undefined;
+      const value = operand(field);
+      const test = fits(routine, value, type);
+      if (test) tests.push(test);
+      // The conversion is safe, because the search runs only if every field fits its type.
+      return convert(routine, value, type);
+    }),
+  });
+  const wanted = { ...contentOf(expr), from: expr.from && operand(expr.from), to: expr.to && operand(expr.to) };
+  const later = expr.before && contentOf(expr.before);
+  const wellTyped = tests.reduceRight<Code>((rest, test) => when(test, rest, i32.const(0), "i32"), i32.const(1));
+  const answer = (search: Code): Code => [operands, when(wellTyped, search, i32.const(0), "i32")];
+
+  const plan = planOf(routine, expr.message);
+  for (const { message } of later ? [wanted, later] : [wanted]) routine.readsOf(scope.state)?.addMessage(message, plan);
+  if (expr.copies) return scalar(integer(0, maxCopies(plan)), answer(countInNetwork(wanted, plan, scope)));
+  if (later) return truth(answer(isAheadOf(wanted, later, plan, scope)));
+  const claimed = expr.inFlight ? undefined : isForgeable(expr.message, wanted.from, scope);
+  const found = isInNetwork(wanted, plan, scope);
+  return truth(answer(claimed ? i32.or(claimed, found) : found));
 }
 
 interface Pattern {
@@ -93,12 +117,10 @@ interface Pattern {
 }
 
 /** Tests whether some envelope matches. Bitsets and narrow slots are tested without branches. */
-function isInNetwork(wanted: Pattern, scope: Scope): Code {
+function isInNetwork(wanted: Pattern, plan: NetworkPlan, scope: Scope): Code {
   const { routine } = scope;
   const { message, fields, from, to } = wanted;
-  const plan = planOf(routine, message);
-  routine.readsOf(scope.state)?.addMessage(message, plan);
-  if (plan.kind === "bits") return isInBitset(wanted, plan, scope);
+  if (plan.kind === "bits") return queryBitset(wanted, plan, scope, someBitIsSet);
   if (plan.kind === "slots" && canMatch(plan)) {
     const held = fields.map((field) => field && hold(routine, field));
     const known = {
@@ -113,30 +135,69 @@ function isInNetwork(wanted: Pattern, scope: Scope): Code {
   return block(done, [searchNetwork(wanted, plan, scope, [i32.const(1), jump(done)]), i32.const(0)], "i32");
 }
 
+/** An upper bound on the number of envelopes that a network's representation can hold. */
+const maxCopies = (plan: NetworkPlan): number =>
+  plan.kind === "slots" ? plan.slots : plan.kind === "bits" ? plan.count : plan.cells;
+
+/** Counts the envelopes that match. Each duplicate has its own slot. */
+function countInNetwork(wanted: Pattern, plan: NetworkPlan, scope: Scope): Code {
+  if (plan.kind === "bits") return queryBitset(wanted, plan, scope, countSetBits);
+  const sum = scope.routine.local();
+  const add = local.set(sum, i32.add(local.get(sum), i32.const(1)));
+  return [local.set(sum, i32.const(0)), searchNetwork(wanted, plan, scope, add), local.get(sum)];
+}
+
+/** Tests whether a channel holds a match of `first` ahead of a match of `later`. A channel's slots are in send order. */
+function isAheadOf(first: Pattern, later: Pattern, plan: NetworkPlan, { routine, state }: Scope): Code {
+  assert(plan.kind === "slots", "a FIFO network is stored in slots");
+  // The channel of the last match of `first`. No channel is -1, because the tag's bits are masked out.
+  const ahead = routine.local();
+  const done = new Label("before");
+  const search = eachSlot(routine, state, plan, (at) => {
+    const masked = (...fields: CodeField[]) => i32.and(i32.load(at.base, at.offset), i32.const(maskOfFields(fields)));
+    const channel = masked(plan.from, plan.to);
+    const whenHolds = (wanted: Pattern, yes: Code): Code =>
+      when(
+        i32.eq(masked(plan.tag), i32.const(tagBits(plan, wanted.message))),
+        whenSlotMatches(routine, wanted, plan, at, yes),
+      );
+    return [
+      when(i32.eq(channel, local.get(ahead)), whenHolds(later, [i32.const(1), jump(done)])),
+      whenHolds(first, local.set(ahead, channel)),
+    ];
+  });
+  return block(done, [local.set(ahead, i32.const(-1)), search, i32.const(0)], "i32");
+}
+
+function contentMatches(routine: Routine, { message, fields }: Pattern, content: Value): Code {
+  return message.fields.reduceRight<Code>((rest, field, at) => {
+    const value = fields[at];
+    if (!value) return rest;
+    const { offset } = routine.unit.shapes.fieldOffset(contentType(message), field.name);
+    const same = equalValues(routine, part(routine, content, field.type, offset), value);
+    return when(same, rest, i32.const(0), "i32");
+  }, i32.const(1));
+}
+
+/** Runs `yes` if the slot at `at`, which must hold the pattern's message, matches. */
+function whenSlotMatches(routine: Routine, wanted: Pattern, plan: SlotsPlan, at: Address, yes: Code): Code {
+  const { message, from, to } = wanted;
+  const first = i32.load(at.base, at.offset);
+  const ends = i32.and(
+    from ? i32.eq(fieldOfCode(first, plan.from), cellOf(from)) : i32.const(1),
+    to ? i32.eq(fieldOfCode(first, plan.to), cellOf(to)) : i32.const(1),
+  );
+  const content = decode(routine, plan, message, at);
+  return when(ends, [content.before, when(contentMatches(routine, wanted, content.value), yes)]);
+}
+
 /** Decodes envelopes one by one, and runs `yes` for those that match. */
 function searchNetwork(wanted: Pattern, plan: SlotsPlan | ChannelsPlan, scope: Scope, yes: Code): Code {
   const { routine } = scope;
-  const { message, fields, from, to } = wanted;
+  const { message, from, to } = wanted;
+  if (plan.kind === "slots")
+    return eachSlotWith(routine, scope.state, plan, message, (at) => whenSlotMatches(routine, wanted, plan, at, yes));
   const type = contentType(message);
-  const matches = (content: Value): Code =>
-    message.fields.reduceRight<Code>((rest, field, at) => {
-      const value = fields[at];
-      if (!value) return rest;
-      const { offset } = routine.unit.shapes.fieldOffset(type, field.name);
-      const same = equalValues(routine, part(routine, content, field.type, offset), value);
-      return when(same, rest, i32.const(0), "i32");
-    }, i32.const(1));
-  if (plan.kind === "slots") {
-    return eachSlotWith(routine, scope.state, plan, message, (at) => {
-      const first = i32.load(at.base, at.offset);
-      const ends = [
-        from ? i32.eq(fieldOfCode(first, plan.from), cellOf(from)) : i32.const(1),
-        to ? i32.eq(fieldOfCode(first, plan.to), cellOf(to)) : i32.const(1),
-      ].reduce((sum, test) => i32.and(sum, test));
-      const content = decode(routine, plan, message, at);
-      return when(ends, [content.before, when(matches(content.value), yes)]);
-    });
-  }
   const within = (end: Message["from"], given: Value | undefined, body: (member: Value) => Code): Code => {
     if (!given) return eachOf(routine, end, body);
     const test = fits(routine, given, end);
@@ -155,7 +216,7 @@ function searchNetwork(wanted: Pattern, plan: SlotsPlan | ChannelsPlan, scope: S
       const content: Value = routine.unit.shapes.isScalar(type)
         ? scalar(type, i32.load(inside.base, inside.offset), true)
         : stored(type, inside);
-      return [before, when(i32.load(at.base, at.offset), when(matches(content), yes))];
+      return [before, when(i32.load(at.base, at.offset), when(contentMatches(routine, wanted, content), yes))];
     }),
   );
 }
@@ -164,7 +225,12 @@ function searchNetwork(wanted: Pattern, plan: SlotsPlan | ChannelsPlan, scope: S
  * An envelope's bit index is a mixed-radix number: sender, receiver, fields. The given digits add up to the first
  * candidate, and the other candidates are at constant offsets from it.
  */
-function isInBitset({ message, fields, from, to }: Pattern, plan: BitsPlan, scope: Scope): Code {
+function queryBitset(
+  { message, fields, from, to }: Pattern,
+  plan: BitsPlan,
+  scope: Scope,
+  query: typeof someBitIsSet,
+): Code {
   const { routine } = scope;
   const digits = [
     { type: message.from, value: from && { ...from, type: message.from } },
@@ -184,6 +250,6 @@ function isInBitset({ message, fields, from, to }: Pattern, plan: BitsPlan, scop
   const tests = [from && fits(routine, from, message.from), to && fits(routine, to, message.to)];
   return tests.reduce<Code>(
     (code, test) => (test ? when(test, code, i32.const(0), "i32") : code),
-    someBitIsSet(scope, plan, first, offsets),
+    query(scope, plan, first, offsets),
   );
 }

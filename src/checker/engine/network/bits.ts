@@ -34,13 +34,25 @@ export function someBitIsSet(scope: Scope, plan: BitsPlan, first: Code, offsets:
     const { at, bit } = bitAt(routine, scope, plan, local.get(start));
     return [local.set(start, first), testBit(at, bit)];
   }
+  const windows = windowsAt(state, plan, local.get(start), offsets);
+  return [local.set(start, first), i32.eqz(i64.eqz(windows.reduce((some, bits) => i64.or(some, bits))))];
+}
+
+/** Counts the bits that are set at the `offsets` from the index `first`. */
+export function countSetBits({ routine, state }: Scope, plan: BitsPlan, first: Code, offsets: readonly number[]): Code {
+  const start = routine.local();
+  const counts = windowsAt(state, plan, local.get(start), offsets).map((bits) => i32.wrap(i64.popcnt(bits)));
+  return [local.set(start, first), counts.reduce((sum, count) => i32.add(sum, count), i32.const(0))];
+}
+
+/** Loads the windows that hold the bits at the `offsets` from the index `start`, which must be repeatable. */
+function windowsAt(state: Code, plan: BitsPlan, start: Code, offsets: readonly number[]): readonly Code[] {
   const masks = new Map<number, bigint>();
   for (const offset of offsets) {
     const window = Math.floor(offset / windowBits);
     masks.set(window, (masks.get(window) ?? 0n) | (1n << BigInt(offset % windowBits)));
   }
-  const windows = [...masks].map(([at, mask]) => windowAt(state, plan, local.get(start), mask, at * windowBytes));
-  return [local.set(start, first), i32.eqz(i64.eqz(windows.reduce((some, bits) => i64.or(some, bits))))];
+  return [...masks].map(([at, mask]) => windowAt(state, plan, start, mask, at * windowBytes));
 }
 
 /**

@@ -297,6 +297,21 @@ export function wasSent(universe: Universe, view: View, pattern: Pattern): boole
 export const isInFlight = (view: View, pattern: Pattern): boolean =>
   view.networks[pattern.message.network]!.some(isLike(pattern));
 
+/** The number of matching envelopes in the network, including duplicates. */
+export const copiesInFlight = (view: View, pattern: Pattern): number =>
+  view.networks[pattern.message.network]!.filter(isLike(pattern)).reduce((sum, { count }) => sum + count, 0);
+
+/** Whether a channel of a FIFO network holds an envelope that matches `first` ahead of one that matches `later`. */
+export function isInFlightBefore(view: View, first: Pattern, later: Pattern): boolean {
+  const [isFirst, isLater] = [isLike(first), isLike(later)];
+  let ahead: Envelope | undefined;
+  for (const item of view.networks[first.message.network]!) {
+    if (ahead && sameChannel(ahead, item.envelope) && isLater(item)) return true;
+    if (isFirst(item)) ahead = item.envelope;
+  }
+  return false;
+}
+
 export const mayBeForged = (universe: Universe, view: View, { message, from }: Pattern): boolean =>
   (from === undefined || byzantineMembers(universe, view).has(from)) &&
   forgersOf(universe, view, message).some((member) => from === undefined || from === member);

@@ -425,7 +425,8 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   })),
   fresh,
   known: isKnown,
-  inFlight: inFlightCall,
+  inFlight: inFlightCall("inFlight"),
+  copies: inFlightCall("copies"),
 } satisfies Record<string, BuiltIn>);
 
 export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));

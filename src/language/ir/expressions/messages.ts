@@ -1,10 +1,10 @@
-/** Lowers message values and the message queries `sent(…)`, `inFlight(…)` and `inbox(M)`. */
+/** Lowers message values and the message queries `sent(…)`, `inFlight(…)`, `copies(…)` and `inbox(M)`. */
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { isTrackedReply } from "../model/replies.ts";
-import { bool, type Type } from "../model/types.ts";
+import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { coerce, expression, typed, wrongCount } from "./expected.ts";
@@ -69,13 +69,15 @@ export function completeFields(context: Context, scope: Scope, sent: Message, va
   return fields.map((field) => field ?? context.poison(value.span));
 }
 
-export function sentExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "sent" }>): Expr {
+type Query = Extract<Expression, { kind: "sent" }>;
+
+export function sentExpression(context: Context, scope: Scope, node: Query): Expr {
   const { span } = node;
   const message = findMessage(context, scope, node.message);
   if (!message) return context.poison(span);
   if (node.inFlight) {
     if (scope.usage) scope.usage.inFlight = true;
-    if (!scope.inFlight) reportInFlightOutsideProperty(context, span, "`inFlight`");
+    if (!scope.inFlight) reportInFlightOutsideProperty(context, span, node.copies ? "`copies`" : "`inFlight`");
   } else if (scope.names.hidden.attacker?.messages.includes(message)) {
     context.report("attacker", span, `\`sent\` would miss the ${message.name} messages that the attacker forges`, {
       hint: "receive the message in a handler; properties can use `inFlight(…)` for messages that were really sent",
@@ -84,7 +86,7 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
     context.report("drops-replies", span, `\`sent\` would also see the ${message.name} replies that a crash drops`, {
       hint: "receive the reply in a handler; properties can use `inFlight(…)`",
     });
-  } else if (scope.names.networks[message.network]?.discipline !== "set") {
+  } else if (!node.before && scope.names.networks[message.network]?.discipline !== "set") {
     context.report(
       "sent-needs-set",
       span,
@@ -97,26 +99,64 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
     );
   }
   // No message in flight has a field outside its type, so asking for such a value is false, not a model error.
-  const fields = messageFields(context, scope, message, node.message).map((field) =>
-    node.inFlight && field?.kind === "checked" ? field.operand : field,
-  );
+  const fieldsOf = (asked: Message, value: MessageValue) =>
+    messageFields(context, scope, asked, value).map((field) =>
+      node.inFlight && field?.kind === "checked" ? field.operand : field,
+    );
+  const fields = fieldsOf(message, node.message);
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
-  return { kind: "sent", ...(node.inFlight && { inFlight: true }), message, fields, from, to, type: bool, span };
+  const query = { kind: "sent", ...(node.inFlight && { inFlight: true }), message, fields, from, to, span } as const;
+  if (node.before) {
+    const later = findMessage(context, scope, node.before);
+    if (!later) return context.poison(span);
+    const before = { message: later, fields: fieldsOf(later, node.before) };
+    return checkOrder(context, scope, node, message, later) ? { ...query, before, type: bool } : context.poison(span);
+  }
+  // The type has no upper bound, so that it holds for every capacity and number of processes.
+  return node.copies ? { ...query, copies: true, type: integer(0, Infinity) } : { ...query, type: bool };
 }
 
-/** Lowers `inFlight(M)`, which is parsed as a call, if the model does not define its own `inFlight`. */
-export function inFlightCall(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
-  const [only] = node.arguments;
-  if (only?.kind !== "name" || node.arguments.length > 1) {
-    context.report("argument-count", node.span, "`inFlight` takes a single message name", {
-      expected: "inFlight(M { field: e } from p to q)",
-    });
-    return context.poison(node.span);
-  }
-  const message = { name: { text: only.name, span: only.span }, fields: [], span: only.span };
-  return sentExpression(context, scope, { kind: "sent", inFlight: true, message, span: node.span });
+/** Whether `first before later` has a meaning in this query. Reports it if not. */
+function checkOrder(context: Context, scope: Scope, node: Query, first: Message, later: Message): boolean {
+  const refuse = (problem: string, hint: string): boolean => {
+    context.report("message-order", node.span, problem, { hint });
+    return false;
+  };
+  if (node.copies || !node.inFlight)
+    return refuse(
+      `\`before\` is not allowed in \`${node.copies ? "copies" : "sent"}\``,
+      `to test the order of messages on a \`network fifo\`, write \`inFlight(${first.name} before ${later.name})\``,
+    );
+  const unordered = [first, later].find(({ network }) => scope.names.networks[network]?.discipline !== "fifo");
+  if (unordered)
+    return refuse(
+      `\`before\` requires ${unordered.name} to be on a \`network fifo\`, which keeps messages in order`,
+      `to test whether both are in flight, write \`inFlight(${first.name}) and inFlight(${later.name})\``,
+    );
+  if (first.network !== later.network)
+    return refuse(
+      `${first.name} and ${later.name} are on different networks, so neither is before the other`,
+      "list both in the `carries` of one `network fifo`",
+    );
+  return true;
 }
+
+/** Lowers `inFlight(M)` or `copies(M)`, which is parsed as a call, if the model does not define that name itself. */
+export const inFlightCall =
+  (name: "inFlight" | "copies") =>
+  (context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr => {
+    const [only] = node.arguments;
+    if (only?.kind !== "name" || node.arguments.length > 1) {
+      context.report("argument-count", node.span, `\`${name}\` takes a single message name`, {
+        expected: `${name}(M { field: e } from p to q)`,
+      });
+      return context.poison(node.span);
+    }
+    const message = { name: { text: only.name, span: only.span }, fields: [], span: only.span };
+    const query: Query = { kind: "sent", inFlight: true, message, span: node.span };
+    return sentExpression(context, scope, name === "copies" ? { ...query, copies: true } : query);
+  };
 
 export function reportInFlightOutsideProperty(context: Context, span: Span, subject: string): void {
   context.report("in-flight-read", span, `${subject} inspects the network, which only properties may do`, {

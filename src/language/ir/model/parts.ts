@@ -80,7 +80,7 @@ export function partsOf(expr: Expr): readonly Expr[] {
     case "with":
       return [expr.base, ...expr.changes.flatMap(({ path, value }) => [...indices(path), value])];
     case "sent":
-      return present([...expr.fields, expr.from, expr.to]);
+      return present([...expr.fields, expr.from, expr.to, ...(expr.before?.fields ?? [])]);
     case "enabled":
       return present([expr.process]);
     case "taken":

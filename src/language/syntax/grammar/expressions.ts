@@ -140,11 +140,8 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
         { ALT: () => this.SUBRULE(this.conditional) },
         { ALT: () => this.SUBRULE(this.matchExpression) },
         { ALT: () => this.SUBRULE(this.sent) },
-        {
-          GATE: () =>
-            this.sees(2, LeftParen) && this.sees(3, NameToken) && this.sees(4, LeftBrace, keywords.from, keywords.to),
-          ALT: () => this.SUBRULE(this.inFlight),
-        },
+        { GATE: () => this.#seesMessagePattern(), ALT: () => this.SUBRULE(this.inFlight) },
+        { GATE: () => first.image === "copies" && this.#seesMessagePattern(), ALT: () => this.SUBRULE(this.#copies) },
         { ALT: () => this.SUBRULE(this.#letExpression) },
         { GATE: () => this.#seesGenerator("fold"), ALT: () => this.SUBRULE(this.#fold) },
         { GATE: () => this.#seesGenerator("min", "max"), ALT: () => this.SUBRULE(this.#extreme) },
@@ -170,6 +167,15 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
       ],
     });
   });
+
+  /** Whether the next tokens are `name(M …)` with more than a bare message name, which would be a call. */
+  #seesMessagePattern(): boolean {
+    return (
+      this.sees(2, LeftParen) &&
+      this.sees(3, NameToken) &&
+      this.sees(4, LeftBrace, keywords.from, keywords.to, keywords.before)
+    );
+  }
 
   /** Whether the next tokens are `name(… for …)` with one of these names. Without `for`, they are a call. */
   #seesGenerator(...names: readonly string[]): boolean {
@@ -276,22 +282,43 @@ export abstract class ExpressionGrammar extends CollectionGrammar {
     return { from, to };
   });
 
-  protected readonly sent = this.RULE("sentExpression", (): Expression => {
-    const first = this.CONSUME(keywords.sent);
+  /** `(M { … } [from p] [to q] [before N { … }])`. Lowering reports a `before` that is not in `inFlight`. */
+  readonly #messagePattern = this.RULE("messagePattern", () => {
     this.CONSUME(LeftParen);
     const message = this.SUBRULE(this.messageValue);
     const { from, to } = this.SUBRULE(this.ends);
+    const before = this.OPTION(() => {
+      this.CONSUME(keywords.before);
+      const later = this.SUBRULE2(this.messageValue);
+      if (!this.RECORDING_PHASE && this.sees(1, keywords.from, keywords.to)) {
+        this.reportError({
+          rule: "message-order",
+          span: tokenSpan(this.source, this.LA(1)),
+          message: "both messages are in the same channel, so `from` and `to` go in front of `before`",
+          expected: "inFlight(A from p to q before B)",
+        });
+        this.SUBRULE2(this.ends);
+      }
+      return later;
+    });
     this.CONSUME(RightParen);
-    return { kind: "sent", message, from, to, span: this.spanFrom(first) };
+    return { message, from, to, ...(before && { before }) };
+  });
+
+  protected readonly sent = this.RULE("sentExpression", (): Expression => {
+    const first = this.CONSUME(keywords.sent);
+    return { kind: "sent", ...this.SUBRULE(this.#messagePattern), span: this.spanFrom(first) };
   });
 
   protected readonly inFlight = this.RULE("inFlightExpression", (): Expression => {
     const first = this.CONSUME(keywords.inFlight);
-    this.CONSUME(LeftParen);
-    const message = this.SUBRULE(this.messageValue);
-    const { from, to } = this.SUBRULE(this.ends);
-    this.CONSUME(RightParen);
-    return { kind: "sent", inFlight: true, message, from, to, span: this.spanFrom(first) };
+    return { kind: "sent", inFlight: true, ...this.SUBRULE(this.#messagePattern), span: this.spanFrom(first) };
+  });
+
+  readonly #copies = this.RULE("copiesExpression", (): Expression => {
+    const first = this.CONSUME(NameToken);
+    const pattern = this.SUBRULE(this.#messagePattern);
+    return { kind: "sent", inFlight: true, copies: true, ...pattern, span: this.spanFrom(first) };
   });
 
   protected readonly aggregate = this.RULE("aggregate", (): Expression => {

@@ -134,6 +134,7 @@ const contextualWords = [
   "sum",
   "choose",
   "inFlight",
+  "before",
   "fold",
   "var",
 ] as const;

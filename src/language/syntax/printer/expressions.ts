@@ -192,9 +192,10 @@ export abstract class ExpressionPrinter extends ListPrinter {
       const message = this.message(e.message);
       const from = e.from ? [" from ", this.expression(e.from)] : [];
       const to = e.to ? [" to ", this.expression(e.to)] : [];
+      const before = e.before ? [" before ", this.message(e.before)] : [];
       // Without its braces, `inFlight(M {})` would be parsed as a call.
-      const braces = e.inFlight && e.message.fields.length === 0 && !e.from && !e.to ? " {}" : [];
-      return [e.inFlight ? "inFlight(" : "sent(", message, braces, from, to, ")"];
+      const braces = e.inFlight && e.message.fields.length === 0 && !e.from && !e.to && !e.before ? " {}" : [];
+      return [e.copies ? "copies(" : e.inFlight ? "inFlight(" : "sent(", message, braces, from, to, before, ")"];
     }
     if (e.value) {
       const value = this.expression(e.value);

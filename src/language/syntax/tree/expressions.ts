@@ -125,6 +125,10 @@ export type Expression =
       readonly kind: "sent";
       /** Written `inFlight(…)`. With a bare message name it is parsed as a call, because a model may define that name. */
       readonly inFlight?: true;
+      /** Written `copies(…)`. `inFlight` is set too, and a bare message name is parsed as a call in the same way. */
+      readonly copies?: true;
+      /** The `B` of `inFlight(A before B)`. */
+      readonly before?: MessageValue;
       readonly message: MessageValue;
       readonly from?: Expression;
       readonly to?: Expression;

@@ -9,7 +9,7 @@ export interface Accesses {
   readonly shared: Set<Variable>;
   /** The variables that it may write for another owner than `self`. */
   readonly writtenByOthers: Set<Variable>;
-  /** The messages that `sent`, `inFlight` or an inbox asks about. */
+  /** The messages that `sent`, `inFlight`, `copies` or an inbox asks about. */
   readonly queried: Set<Message>;
   readonly sent: Set<Message>;
   /** The names of the record fields that it reads. */
@@ -67,6 +67,9 @@ function record(node: Code, found: Accesses): void {
       break;
     }
     case "sent":
+      found.queried.add(node.message);
+      if (node.before) found.queried.add(node.before.message);
+      break;
     case "inbox":
       found.queried.add(node.message);
       break;
