@@ -81,6 +81,11 @@ export const semanticRules = {
     explanation:
       "Ghost variables record history for use in properties, and do not exist in an implementation. If an action could read one, the protocol could not be implemented. Only properties and other ghosts may read a ghost.",
   },
+  "ghost-update": {
+    title: "An `after` does more than update ghosts",
+    explanation:
+      "An `after` records history and must leave the model's behaviours as they are. It can assign only to ghosts and to its own `var`s, and cannot send, choose, block, fail an assertion or call a procedure. In a variant, it cannot assign to a ghost of the base, because that would change what the base's properties mean.",
+  },
   "goto-outside-task": {
     title: "`goto` outside a task",
     explanation: "`goto` jumps to a step of a `task`, so it is allowed only inside a task.",
@@ -167,7 +172,7 @@ export const semanticRules = {
   "property-form": {
     title: "This kind of property cannot be declared here",
     explanation:
-      "A theory declares `axiom` and `step axiom`. A model declares `invariant`, `step invariant`, `property`, `reachable` and `possible`.",
+      "A theory declares `axiom` and `step axiom`. A model declares `invariant`, `step invariant`, `property`, `reachable` and `possible`, and for a proof `lemma`, `step lemma` and `loop invariant`. `using` names invariants, step invariants and lemmas; `proves` can also name refinements and `noModelError`.",
   },
   recursion: {
     title: "Invalid recursion",

@@ -82,7 +82,7 @@ export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";
-export { configurations, defaultConfiguration, expectedViolations } from "./program/configurations.ts";
+export { configurations, defaultConfiguration, expectedViolations, proofsOf } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { declaredBy, exportsOf, mentionedIn, visibleTheories } from "./program/exports.ts";
 export {

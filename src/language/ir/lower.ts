@@ -6,6 +6,7 @@
 import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../../base/source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
+import { attachToCode } from "./code/attachments.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
 import { checkBounded } from "./declarations/bounded.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
@@ -37,6 +38,7 @@ import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { fairnessApplies } from "./properties/fairness-condition.ts";
+import { checkProofs } from "./properties/proofs.ts";
 import { type Claims, citations } from "./properties/properties.ts";
 import { warnOfUnmappedParameters } from "./properties/refinement.ts";
 import { lowerRun } from "./properties/scenarios.ts";
@@ -85,6 +87,9 @@ function lowerUnit(
   const importedValues = new ImportedValues(context, whole, chosen);
   context.theorySettings = theorySettings ?? importedValues.theorySettings();
   const declared = declare(context, unit, chosen, given);
+  attachToCode(context, program, unit, declared);
+  // The abstract model of a refinement contributes no claims.
+  if (given) declared.names.loopInvariants.clear();
   if (observesResets) observeResets(declared.names);
   lowerStructured(context, declared.names, declared.structured);
   if (unit.kind === "model") {
@@ -157,6 +162,7 @@ function lowerUnit(
   reportClashingMembers(context, declared.names);
   if (!given && !skipsImportedAssumptions) importedValues.checkAssumptions(context.imported);
   if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
+  if (!given) checkProofs(context, unit, declared, claims, adjustableSettings);
   context.runPostponed();
   return context.diagnostics.length > 0
     ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }

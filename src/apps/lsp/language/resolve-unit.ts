@@ -125,6 +125,10 @@ export class UnitResolver extends SpecificationResolver {
       case "check":
         this.check(node);
         break;
+      case "proof":
+      case "after":
+      case "loop invariant":
+        break;
       case "run":
         for (const step of node.steps) {
           if (step.kind === "expect") this.expressions(scope, step.condition);

@@ -39,7 +39,9 @@ export const kindOfRole = {
   step: "action",
   property: "property",
   group: "property",
+  "loop invariant": "property",
   check: "check",
+  proof: "check",
   run: "scenario",
 } as const satisfies Record<string, SymbolKind>;
 

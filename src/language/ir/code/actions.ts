@@ -29,7 +29,7 @@ import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { bindHidden, codeScope, declareLocal, type Scope } from "../names/scope.ts";
-import { block, setProgramCounter } from "./statements.ts";
+import { setProgramCounter, wholeBody } from "./statements.ts";
 
 interface CodeActions {
   readonly actions: readonly ActionDraft[];
@@ -88,7 +88,7 @@ function lowerAction(
   const { binders, inner } = bindAll(context, codeScope(names, kind), node.binders);
   const guard = node.guard && condition(context, inner, node.guard);
   const bound = node.bound && condition(context, inner, node.bound);
-  const body = block(context, { sends }, inner, node.body);
+  const body = wholeBody(context, { sends }, inner, node.body);
   const conditions = kind ? processConditions(names, kind, node.span) : [];
   return draft(node.name.text, "action", node.span, {
     body,
@@ -135,10 +135,9 @@ function lowerTask(
     };
     const isAtStep: Expr = { kind: "is", operand: read, caseIndex: at, type: bool, span: step.span };
     const guard = step.guard && condition(context, scope, step.guard);
-    const body = [
-      ...block(context, { control, sends }, scope, step.body),
+    const body = wholeBody(context, { control, sends }, scope, step.body, [
       setProgramCounter(control, at + 1, scope, step.span),
-    ];
+    ]);
     const conditions = [
       ...processConditions(names, kind, step.span),
       { condition: isAtStep, blocked: `${node.name.text} is not at ${step.name.text}` },
@@ -198,7 +197,7 @@ function lowerHandler(
   const guard = node.guard && condition(context, scope, node.guard);
   const bound = node.bound && condition(context, scope, node.bound);
   const attack = underAttack(context, names, receives);
-  const body = [...attack.body, ...block(context, { sends }, scope, node.body)];
+  const body = [...attack.body, ...wholeBody(context, { sends }, scope, node.body)];
   const conditions = [
     ...processConditions(names, kind, node.span),
     ...connected(names, receives, kind, node.span),
@@ -286,7 +285,7 @@ function lowerRestart(
     context.report("restart-guard", node.guard.span, "`on restart` cannot have a guard, because it always runs", {
       hint: "use `if` in its body",
     });
-  return block(context, { sends }, codeScope(names, kind), node.body);
+  return wholeBody(context, { sends }, codeScope(names, kind), node.body);
 }
 
 function lowerRound(
@@ -305,7 +304,7 @@ function lowerRound(
       ? typed(context, scope, node.event.index, integer(0, network?.rounds ?? 0), "the round")
       : undefined;
   const guard = node.guard && condition(context, scope, node.guard);
-  const body = block(context, { sends }, scope, node.body);
+  const body = wholeBody(context, { sends }, scope, node.body);
   const conditions = processConditions(names, kind, node.span).map((one) => one.condition);
   return { process: kind, conditions, guard, index, reads: [...reads], body, span: node.span };
 }

@@ -9,7 +9,7 @@ import type { Context } from "../names/context.ts";
 import type { Names, ProcedureEntry } from "../names/names.ts";
 import { codeScope, declareLocal } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
-import { type BlockContext, block } from "./statements.ts";
+import { type BlockContext, wholeBody } from "./statements.ts";
 
 export function elaborateProcedure(
   context: Context,
@@ -37,7 +37,7 @@ export function elaborateProcedure(
     parameters.push(local);
     scope = declareLocal(context, scope, parameter.name, local);
   }
-  const body = block(context, { sends: code.sends }, scope, node.body);
+  const body = wholeBody(context, { sends: code.sends }, scope, node.body);
   entry.procedure = {
     id: context.number(),
     name: node.name.text,

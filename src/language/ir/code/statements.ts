@@ -24,6 +24,8 @@ import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
 import { assign, changeCollection, resetTimer } from "./assignments.ts";
 import { deferSet } from "./deferred-sets.ts";
+import { ghostUpdates } from "./ghost-updates.ts";
+import { withInvariants } from "./loop-invariants.ts";
 import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
@@ -35,10 +37,24 @@ export interface BlockContext {
   readonly result?: Variable;
   /** Called for every message type that is sent, to check later that it has a handler. */
   readonly sends?: (message: Message) => void;
+  /** The ghost updates that run before a `return` or `goto` leaves the body. */
+  readonly beforeLeaving?: readonly Stmt[];
 }
 
 export function block(context: Context, code: BlockContext, scope: Scope, node: Block): Stmt[] {
   return list(context, code, scope, node.statements, 0);
+}
+
+/** Lowers the body of an action, handler, step or procedure with its `after` declarations. These follow `ending`. */
+export function wholeBody(
+  context: Context,
+  code: BlockContext,
+  scope: Scope,
+  node: Block,
+  ending: readonly Stmt[] = [],
+): Stmt[] {
+  const { atStart, atEnd } = ghostUpdates(context, scope, node, (inner, update) => block(context, {}, inner, update));
+  return [...atStart, ...block(context, { ...code, beforeLeaving: atEnd }, scope, node), ...ending, ...atEnd];
 }
 
 function list(context: Context, code: BlockContext, scope: Scope, nodes: readonly Statement[], from: number): Stmt[] {
@@ -150,16 +166,8 @@ function statement(context: Context, code: BlockContext, scope: Scope, node: Sta
       const unordered = binders.some(
         (binder) => binder.domain.type.kind !== "seq" && hasInterchangeable(binder.local.type),
       );
-      return [
-        {
-          kind: "for",
-          binders,
-          where,
-          body: block(context, code, repeated(inner, binders), node.body),
-          unordered,
-          span,
-        },
-      ];
+      const body = block(context, code, repeated(inner, binders), node.body);
+      return withInvariants(context, scope, node, { kind: "for", binders, where, body, unordered, span });
     }
     case "pick":
       return pick(context, scope, node, (inner) => (node.body ? block(context, code, inner, node.body) : []));
@@ -353,7 +361,11 @@ function goto(
     });
     return [];
   }
-  return [setProgramCounter(control, caseIndex, scope, node.span), { kind: "leave", span: node.span }];
+  return [
+    setProgramCounter(control, caseIndex, scope, node.span),
+    ...(code.beforeLeaving ?? []),
+    { kind: "leave", span: node.span },
+  ];
 }
 
 /** Sets the program counter of the current process's task to the step `caseIndex`. */
@@ -390,5 +402,5 @@ function leave(
   } else if (code.control) {
     context.report("return-value", node.span, "`return` is not allowed in a step of a task; use `goto`");
   }
-  return [{ kind: "leave", span: node.span }];
+  return [...(code.beforeLeaving ?? []), { kind: "leave", span: node.span }];
 }

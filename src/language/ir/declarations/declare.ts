@@ -93,7 +93,7 @@ export function declare(
 }
 
 const isCode = (node: { readonly kind: string }): node is CodeDeclaration =>
-  ["handler", "action", "task", "procedure", "define"].includes(node.kind);
+  ["handler", "action", "task", "procedure", "define", "after", "loop invariant"].includes(node.kind);
 
 /** Reports duplicate action, task, step and scenario names. Each must be unique in its process or at the top level. */
 function reportDuplicateSteps(

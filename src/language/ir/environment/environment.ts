@@ -53,6 +53,7 @@ export function declareEnvironment(
   firstId: number,
 ): Environment {
   const { names } = declared;
+  removeLimitsSetToAny(context, names, settings);
   const hidden: MutableVariable[] = [];
   const add: Add = (name, type, role, initial, span, process) => {
     const variable: MutableVariable = {
@@ -133,6 +134,22 @@ export function declareEnvironment(
   const faults = plans.map(describe);
   if (attacker) faults.push({ kind: "attacker", of: attacker.messages.map(({ name }) => name), span: attacker.span });
   return { plans, faults, hidden };
+}
+
+/** `total = any` and `atOnce = any` leave a fault without that limit, unless the model gives `any` a meaning. */
+function removeLimitsSetToAny(context: Context, names: Names, { faults }: Settings): void {
+  for (const [kind, { values }] of faults)
+    for (const limit of ["total", "atOnce"] as const) {
+      const node = values.get(limit);
+      if (node?.kind !== "name" || node.name !== "any") continue;
+      if (names.isTaken("any", undefined) || names.constant("any", node.span) !== undefined) continue;
+      values.delete(limit);
+      // Without `atOnce`, this fault affects at most one process.
+      if (kind === "byzantine" && limit === "atOnce")
+        context.report("constant-expected", node.span, "`byzantine.atOnce` cannot be `any`", {
+          hint: "give the greatest number of Byzantine processes, such as a parameter `F`",
+        });
+    }
 }
 
 const describe = (plan: FaultPlan): Fault => ({

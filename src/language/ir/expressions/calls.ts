@@ -26,6 +26,7 @@ import {
 } from "./expected.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase, qualifierOf } from "./name-expressions.ts";
+import { valueInSnapshot } from "./snapshots.ts";
 
 type Call = Extract<Expression, { kind: "call" }>;
 
@@ -234,6 +235,7 @@ function bits(name: BitFunction): BuiltIn {
 const old: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "old(e)");
+  if (scope.snapshot) return valueInSnapshot(context, scope, scope.snapshot, only, node.span);
   if (scope.usage) scope.usage.old = true;
   if (!scope.old) {
     context.report("old-outside-step", node.span, "`old` cannot be used here, because there is no previous state", {

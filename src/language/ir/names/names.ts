@@ -3,7 +3,16 @@
  * in any order, and `defines.ts` lowers definitions on demand.
  */
 import type { Guidance, Span } from "../../../base/source/index.ts";
-import type { DefineDeclaration, Expression, Name, ProcedureDeclaration, Unit } from "../../syntax/tree.ts";
+import type {
+  Block,
+  DefineDeclaration,
+  Expression,
+  LoopInvariantDeclaration,
+  Name,
+  ProcedureDeclaration,
+  Statement,
+  Unit,
+} from "../../syntax/tree.ts";
 import type {
   Action,
   ClientEvent,
@@ -51,6 +60,12 @@ export interface ProcedureEntry {
   readonly process?: ProcessKind;
   state: "new" | "busy" | "done";
   procedure?: Procedure;
+}
+
+/** The statements of an `after`. If a variant declares it, `base` has the ghosts that it must not assign. */
+export interface GhostUpdate {
+  readonly body: Block;
+  readonly base?: Unit;
 }
 
 /**
@@ -151,6 +166,9 @@ export class Names implements ConstantNames {
   readonly functions: ReadonlyMap<string, DefineDeclaration>;
   readonly processDefines = new Map<ProcessKind, Map<string, DefineEntry>>();
   readonly procedures = new Map<ProcessKind | undefined, Map<string, ProcedureEntry>>();
+  /** The `after` declarations, by the body that they follow. */
+  readonly ghostUpdates = new Map<Block, readonly GhostUpdate[]>();
+  readonly loopInvariants = new Map<Statement, readonly LoopInvariantDeclaration[]>();
   readonly symbols = new Map<string, SymbolEntry>();
   /** In a theory satisfied `for (i in S)`: the bound variables that its symbols and definitions depend on. */
   indices: readonly Local[] = [];

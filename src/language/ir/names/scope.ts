@@ -1,8 +1,8 @@
 /** Defines `Scope`: the names that are visible to an expression, and what it may read. Scopes are immutable. */
 
 import { Map as ImmutableMap } from "immutable";
-import type { Name } from "../../syntax/tree.ts";
-import type { Local, Message } from "../model/model.ts";
+import type { Expression, Name } from "../../syntax/tree.ts";
+import type { Local, Message, Stmt } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
 import { collidingName } from "../program/legacy.ts";
 import type { Reporter } from "../program/reporter.ts";
@@ -24,6 +24,8 @@ export interface Scope {
   readonly inFlight?: boolean;
   /** Whether `old` is allowed, which requires a step. */
   readonly old: boolean;
+  /** Set in a loop invariant or an `after`, where `old` refers to the start of the loop or of the target. */
+  readonly snapshot?: Snapshot;
   /** Whether temporal operators are allowed. */
   readonly temporal: boolean;
   /** Whether `canReach` is allowed. This can be true where temporal operators are not allowed. */
@@ -41,6 +43,14 @@ export interface Scope {
   readonly sender?: Local;
   /** In a handler: the received fields, including generated ones. */
   readonly content?: Local;
+}
+
+/** A point in the code at which the operands of `old` are evaluated. */
+export interface Snapshot {
+  /** The scope at that point. */
+  readonly scope: Scope;
+  /** Collects the statements that must run there, by operand. */
+  readonly lets: Map<Expression, Extract<Stmt, { kind: "let" }>>;
 }
 
 export const findLocal = (scope: Scope, name: string): Local | undefined => scope.locals?.get(name);

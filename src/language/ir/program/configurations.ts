@@ -1,7 +1,7 @@
-/** Extracts a model's configurations from its `check` declarations. */
+/** Extracts a model's configurations from its `check` and `proof` declarations. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
 import type { CheckDeclaration, Unit } from "../../syntax/tree.ts";
-import type { Configuration } from "./program.ts";
+import type { Configuration, ProofConfiguration } from "./program.ts";
 import type { Reporter } from "./reporter.ts";
 import { type Adjustable, settingName } from "./settings.ts";
 
@@ -17,6 +17,17 @@ export function configurations(unit: Unit): readonly Configuration[] {
   });
   if (declared.some(({ family }) => !family)) return declared;
   return [{ name: "default", settings: [], outcomes: [], span: unit.name.span }, ...declared];
+}
+
+/** The declared proofs, in order. */
+export function proofsOf(unit: Unit): readonly ProofConfiguration[] {
+  return unit.declarations.flatMap((node): ProofConfiguration[] => {
+    if (node.kind !== "proof") return [];
+    const claims = node.clauses.flatMap(({ names, uses }) =>
+      names.map(({ text }) => ({ name: text, ...(uses && { uses: uses.map((used) => used.text) }) })),
+    );
+    return [{ name: node.name.text, settings: node.settings, ...(claims.length > 0 && { claims }), span: node.span }];
+  });
 }
 
 /** The configuration to use if none is named. */

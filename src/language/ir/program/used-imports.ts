@@ -52,7 +52,7 @@ export function collectImports(
   const followClause = (node: Declaration): void => {
     for (const unit of units) {
       if (node.kind === "refines" && unit.kind === "model" && unit.name.text === node.target.text)
-        use(unit, ({ kind }) => !["property", "satisfies", "refines", "check", "run"].includes(kind));
+        use(unit, ({ kind }) => !["property", "satisfies", "refines", "check", "proof", "run"].includes(kind));
       if (unit.kind !== "theory") continue;
       if (node.kind === "satisfies" && unit.name.text === node.target.text) {
         const mapped = node.mapping.map(({ name }) => name.text);

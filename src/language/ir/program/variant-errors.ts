@@ -53,8 +53,8 @@ export class VariantErrors {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
     const kind = edit.kind === "replace" ? kindOf(edit.by) : undefined;
     const span = nameSpan(edit.kind === "replace" ? edit.by : edit.target, edit.span);
-    if (kind === "check" || kind === "run") {
-      const hint = `remove \`replace\`; the checks and runs of ${owner} are not inherited`;
+    if (kind === "check" || kind === "proof" || kind === "run") {
+      const hint = `remove \`replace\`; the ${kind === "proof" ? "proofs" : "checks and runs"} of ${owner} are not inherited`;
       this.#reporter.report("variant", span, `there is no ${kind} to replace`, { hint });
       return [];
     }

@@ -61,6 +61,10 @@ export function partName(part: ModelPart): string | undefined {
     case "network":
       // A network is identified by its `carries` list, since no two networks carry the same message.
       return ["network", ...part.carries.map(({ text }) => text).sort()].join(" ");
+    case "proof":
+      // A proof and a check may have the same name.
+      return `proof ${part.name.text}`;
+    case "after":
     case "assume":
     case "fair":
     case "terminal":

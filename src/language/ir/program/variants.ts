@@ -52,7 +52,7 @@ export function deriveVariants(
 }
 
 /**
- * The inherited declarations. Checks and runs are not inherited, because their expected results are specific to the
+ * The inherited declarations. Checks, proofs and runs are not inherited, because their expected results are specific to the
  * base. Properties keep the base's citations.
  */
 function inheritedSlots({ declarations, cites }: Unit, derivation: Derivation | undefined): readonly DeclarationSlot[] {
@@ -62,7 +62,7 @@ function inheritedSlots({ declarations, cites }: Unit, derivation: Derivation | 
   });
 }
 
-const isOwn = (part: ModelPart): boolean => kindOf(part) === "check" || kindOf(part) === "run";
+const isOwn = (part: ModelPart): boolean => ["check", "proof", "run"].includes(kindOf(part));
 
 const cited = (part: ModelPart, cites: readonly Cites[]): ModelPart =>
   "kind" in part && part.kind === "property" && part.cites.length === 0 ? { ...part, cites } : part;

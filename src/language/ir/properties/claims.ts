@@ -45,7 +45,10 @@ export function lowerClaims(
   }
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
   const seen = new Map<string, { readonly span: Span }>();
-  for (const claim of [...claims.properties, ...claims.temporal.properties]) {
+  const ofLoops = declared.code.flatMap(({ node }) =>
+    node.kind === "loop invariant" ? [{ name: node.name.text, span: node.span }] : [],
+  );
+  for (const claim of [...claims.properties, ...claims.temporal.properties, ...ofLoops]) {
     if (claim.name === "deadlock") context.deprecate(propertyCalledDeadlock(unit, claim.span));
     const first = seen.get(claim.name);
     if (first)

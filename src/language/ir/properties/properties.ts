@@ -54,7 +54,7 @@ export function lowerProperty(
   const cites = citations([...node.cites, ...(node.cites.length === 0 ? unitCites : [])]);
   const whole = (formula: Expr) => (theory ? theory.wrap(formula) : formula);
   const { form, modifier, span } = node;
-  if (modifier === "step" && form !== "invariant" && form !== "axiom")
+  if (modifier === "step" && form !== "invariant" && form !== "lemma" && form !== "axiom")
     context.report("property-form", span, `\`step\` cannot be combined with \`${form}\``, {
       expected: "`step invariant` or `step axiom`",
     });
@@ -63,7 +63,7 @@ export function lowerProperty(
   const mayBeTemporal = form === "axiom" && modifier === undefined;
   const isTemporalForm = form === "property" || form === "possible";
   const own = propertyScope(names, modifier ?? (mayBeTemporal || isTemporalForm ? "behaviour" : "state"));
-  const mayReach = modifier !== "step" && form !== "reachable";
+  const mayReach = modifier !== "step" && form !== "reachable" && form !== "lemma";
   const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
   if (isTemporalForm || (mayBeTemporal && temporal)) {
     // Do not translate a formula that has errors.
@@ -77,6 +77,8 @@ export function lowerProperty(
       name,
       kind: form === "reachable" ? "reachable" : modifier === "step" ? "step invariant" : "invariant",
       formula,
+      ...(form === "lemma" && { isLemma: true }),
+      ...(node.uses && { uses: node.uses.map(({ text }) => text) }),
       cites,
       span,
     });

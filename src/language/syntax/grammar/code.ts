@@ -17,6 +17,7 @@ import {
 import type {
   Binder,
   CodeDeclaration,
+  CodeTarget,
   Expression,
   FieldDeclaration,
   HandlerEvent,
@@ -174,7 +175,46 @@ export class CodeGrammar extends StatementGrammar {
         { ALT: () => this.SUBRULE(this.#task) },
         { ALT: () => this.SUBRULE(this.#procedure) },
         { ALT: () => this.SUBRULE(this.#define) },
+        { ALT: () => this.SUBRULE(this.#after) },
+        { ALT: () => this.SUBRULE(this.#loopInvariant) },
       ]),
+  );
+
+  readonly #after = this.RULE("after", (): CodeDeclaration => {
+    const doc = this.docComment();
+    const first = this.CONSUME(keywords.after);
+    const target = this.SUBRULE(this.#codeTarget);
+    const body = this.SUBRULE(this.block);
+    return { kind: "after", target, body, doc, span: this.spanFrom(first) };
+  });
+
+  readonly #loopInvariant = this.RULE("loopInvariant", (): CodeDeclaration => {
+    const doc = this.docComment();
+    const first = this.CONSUME(keywords.loop);
+    this.CONSUME(keywords.invariant);
+    const name = this.SUBRULE(this.name);
+    this.CONSUME(In);
+    const target = this.SUBRULE(this.#codeTarget);
+    this.CONSUME(keywords.for);
+    const variable = this.SUBRULE2(this.name);
+    const uses = this.SUBRULE(this.using);
+    this.CONSUME(Colon);
+    const formula = this.SUBRULE(this.expression);
+    return { kind: "loop invariant", name, target, variable, uses, formula, doc, span: this.spanFrom(first) };
+  });
+
+  readonly #codeTarget = this.RULE("codeTarget", (): CodeTarget => {
+    // An action may be named `on`.
+    const on = this.OPTION({ GATE: () => this.sees(2, NameToken), DEF: () => this.CONSUME(keywords.on) });
+    return { isEvent: on !== undefined, name: this.SUBRULE(this.name) };
+  });
+
+  /** `[using A, B]`. */
+  protected readonly using = this.RULE("using", (): Name[] | undefined =>
+    this.OPTION(() => {
+      this.CONSUME(keywords.using);
+      return this.SUBRULE(this.names);
+    }),
   );
 
   /** `[when P]`. */

@@ -121,6 +121,7 @@ export class Grammar extends VariantGrammar {
         { ALT: () => this.SUBRULE(this.#object) },
         { ALT: () => this.SUBRULE(this.#history) },
         { ALT: () => this.SUBRULE(this.check) },
+        { ALT: () => this.SUBRULE(this.proof) },
         { ALT: () => this.SUBRULE(this.run) },
       ],
     });
@@ -250,6 +251,7 @@ export class Grammar extends VariantGrammar {
     const form = this.OR2<PropertyDeclaration["form"]>([
       { ALT: () => this.CONSUME(keywords.axiom) && "axiom" },
       { ALT: () => this.CONSUME(keywords.invariant) && "invariant" },
+      { ALT: () => this.CONSUME(keywords.lemma) && "lemma" },
       { ALT: () => this.CONSUME(keywords.property) && "property" },
       { ALT: () => this.CONSUME(keywords.reachable) && "reachable" },
       { ALT: () => this.CONSUME(keywords.possible) && "possible" },
@@ -257,9 +259,20 @@ export class Grammar extends VariantGrammar {
     this.finishLivenessAxiom(first);
     const name = this.SUBRULE(this.name);
     const cites = this.SUBRULE(this.#citations);
+    const uses = this.SUBRULE(this.using);
     this.CONSUME(Colon);
     const formula = this.SUBRULE(this.expression);
-    return { kind: "property", modifier, form, name, cites, formula, doc, span: this.spanFrom(first) };
+    return {
+      kind: "property",
+      modifier,
+      form,
+      name,
+      cites,
+      ...(uses && { uses }),
+      formula,
+      doc,
+      span: this.spanFrom(first),
+    };
   });
 
   readonly #condition = this.RULE("condition", (): Declaration => {

@@ -1,4 +1,4 @@
-/** Grammar rules for fairness declarations, mappings, checks and scenarios. */
+/** Grammar rules for fairness declarations, mappings, checks, proofs and scenarios. */
 
 import {
   Bar,
@@ -25,6 +25,8 @@ import type {
   FairTarget,
   MappingDeclaration,
   Name,
+  ProofDeclaration,
+  ProvesClause,
   RunDeclaration,
   RunStep,
   RunTarget,
@@ -213,6 +215,20 @@ export class RunGrammar extends CodeGrammar {
     this.acceptBounded();
     this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => outcomes.push(this.SUBRULE(this.#outcome)) });
     return { kind: "check", name, family, settings, checks, outcomes, doc, span: this.spanFrom(first) };
+  });
+
+  protected readonly proof = this.RULE("proof", (): ProofDeclaration => {
+    const doc = this.docComment();
+    const clauses: ProvesClause[] = [];
+    const first = this.CONSUME(keywords.proof);
+    const name = this.SUBRULE(this.name);
+    const settings = this.SUBRULE(this.settings);
+    this.MANY(() => {
+      const start = this.CONSUME(keywords.proves);
+      const names = this.SUBRULE(this.names);
+      clauses.push({ names, uses: this.SUBRULE(this.using), span: this.spanFrom(start) });
+    });
+    return { kind: "proof", name, settings, clauses, doc, span: this.spanFrom(first) };
   });
 
   readonly #outcome = this.RULE("outcome", (): ExpectedOutcome => {

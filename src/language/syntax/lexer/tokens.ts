@@ -137,6 +137,12 @@ const contextualWords = [
   "before",
   "fold",
   "var",
+  "lemma",
+  "using",
+  "proof",
+  "proves",
+  "loop",
+  "after",
 ] as const;
 
 const reservedWords = [

@@ -5,6 +5,7 @@ import { unreachable } from "../../../base/support/index.ts";
 import type {
   Cites,
   CodeDeclaration,
+  CodeTarget,
   Declaration,
   ExpectedOutcome,
   Expression,
@@ -12,6 +13,7 @@ import type {
   FieldDeclaration,
   HandlerEvent,
   MappingDeclaration,
+  Name,
   NetworkDeclaration,
   ObjectDeclaration,
   RunStep,
@@ -20,13 +22,13 @@ import type {
   TaskStep,
 } from "../tree/index.ts";
 import { names, quoted } from "./expressions.ts";
-import { align, choice, type Doc, group, indent, intersperse, line, softLine } from "./layout.ts";
+import { align, choice, type Doc, group, hardLine, indent, intersperse, line, softLine } from "./layout.ts";
 import { StatementPrinter } from "./statements.ts";
 
 type Of<Kind extends Declaration["kind"]> = Extract<Declaration, { kind: Kind }>;
 
 const isCode = (declaration: Declaration): declaration is CodeDeclaration =>
-  /^(?:handler|action|task|procedure|define)$/.test(declaration.kind);
+  /^(?:handler|action|task|procedure|define|after|loop invariant)$/.test(declaration.kind);
 
 export class DeclarationPrinter extends StatementPrinter {
   declaration(d: Declaration): Doc {
@@ -66,7 +68,7 @@ export class DeclarationPrinter extends StatementPrinter {
       case "property": {
         const modifier = d.modifier ? `${d.modifier} ` : "";
         const cites = d.cites.map((cite) => [" ", this.cites(cite)]);
-        return this.after([modifier, d.form, " ", d.name.text, ...cites, ":"], d.formula);
+        return this.after([modifier, d.form, " ", d.name.text, ...cites, indent(this.#using(d.uses)), ":"], d.formula);
       }
       case "terminal":
         return this.after("terminal when", d.condition);
@@ -88,6 +90,8 @@ export class DeclarationPrinter extends StatementPrinter {
         const outcomes = d.outcomes.map(outcomeText).join(", ");
         return group("check ", d.name.text, values, " ", settings, indent(checks, line, "expect ", outcomes));
       }
+      case "proof":
+        return this.#proof(d);
       case "run":
         return this.#run(d);
       default:
@@ -97,6 +101,38 @@ export class DeclarationPrinter extends StatementPrinter {
 
   cites({ texts }: Cites): Doc {
     return ["cites ", texts.map(quoted).join(", ")];
+  }
+
+  #proof(d: Of<"proof">): Doc {
+    const end = d.clauses[0]?.span.start ?? d.span.end;
+    // Comments after the closing brace belong to the first clause.
+    const close = d.span.source.text.slice(0, end).replace(/(?:\s|\/\/[^\n]*)*$/, "").length;
+    const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end, end: close });
+    const separator = d.clauses.length > 1 ? hardLine : line;
+    const clauses = d.clauses.map(({ names, uses, span }) => [
+      this.#breakBefore(span, separator),
+      "proves",
+      indent(this.#wrapped(names)),
+      this.#using(uses),
+    ]);
+    return ["proof ", d.name.text, " ", settings, group(indent(clauses))];
+  }
+
+  #using(uses: readonly Name[] | undefined): Doc {
+    return uses ? indent(this.#wrapped(uses, "using ")) : "";
+  }
+
+  /** A list of names that fills each line. */
+  #wrapped(list: readonly Name[], word = ""): Doc {
+    return list.map(({ text, span }, at) => [
+      at > 0 ? "," : "",
+      group(this.#breakBefore(span, line), at > 0 ? "" : word, text),
+    ]);
+  }
+
+  /** `separator`, with the comments that precede `span`. */
+  #breakBefore({ start }: Span, separator: Doc): Doc {
+    return [this.commentsBefore(start).map(({ own, layout }) => (own ? [hardLine, layout] : layout)), separator];
   }
 
   #network(d: NetworkDeclaration): Doc {
@@ -168,6 +204,12 @@ export class DeclarationPrinter extends StatementPrinter {
         const parameters = d.parameters ? this.parameters(d.parameters) : "";
         const result = d.result ? [": ", this.type(d.result)] : "";
         return this.after(["define ", d.name.text, parameters, result, " ="], d.value);
+      }
+      case "after":
+        return ["after ", targetText(d.target), " ", this.block(d.body)];
+      case "loop invariant": {
+        const head = `loop invariant ${d.name.text} in ${targetText(d.target)} for ${d.variable.text}`;
+        return this.after([head, indent(this.#using(d.uses)), ":"], d.formula);
       }
       default:
         return unreachable(d);
@@ -283,6 +325,8 @@ export class DeclarationPrinter extends StatementPrinter {
 function after(span: Span, start: number): Span {
   return { ...span, start: Math.min(start, span.end) };
 }
+
+const targetText = ({ isEvent, name }: CodeTarget): string => (isEvent ? `on ${name.text}` : name.text);
 
 function atomText(atom: FairAtom): string {
   if (atom.kind === "deliver") return `deliver ${atom.message.text}`;

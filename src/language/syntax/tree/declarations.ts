@@ -21,6 +21,7 @@ export type Declaration =
   | ObjectDeclaration
   | HistoryDeclaration
   | CheckDeclaration
+  | ProofDeclaration
   | RunDeclaration;
 
 interface Declared {
@@ -101,7 +102,9 @@ export type CodeDeclaration =
   | ActionDeclaration
   | TaskDeclaration
   | ProcedureDeclaration
-  | DefineDeclaration;
+  | DefineDeclaration
+  | AfterDeclaration
+  | LoopInvariantDeclaration;
 
 export type HandlerEvent =
   | { readonly kind: "message"; readonly message: Name; readonly from?: Name }
@@ -161,6 +164,29 @@ export interface DefineDeclaration extends Declared {
   readonly value: Expression;
 }
 
+/** The code that a declaration is attached to: `becomeLeader`, or `on Vote` for all handlers of an event. */
+export interface CodeTarget {
+  readonly isEvent: boolean;
+  readonly name: Name;
+}
+
+/** `after becomeLeader { … }`: ghost updates that run when the target's body ends. */
+export interface AfterDeclaration extends Declared {
+  readonly kind: "after";
+  readonly target: CodeTarget;
+  readonly body: Block;
+}
+
+/** `loop invariant Copies in on Append for i using A, B: φ`. */
+export interface LoopInvariantDeclaration extends Declared {
+  readonly kind: "loop invariant";
+  readonly name: Name;
+  readonly target: CodeTarget;
+  readonly variable: Name;
+  readonly uses?: readonly Name[];
+  readonly formula: Expression;
+}
+
 /** `fault crash { atOnce: 1, total: 2 }`. */
 interface FaultDeclaration extends Declared {
   readonly kind: "fault";
@@ -206,9 +232,11 @@ export interface MappingDeclaration extends Declared {
 export interface PropertyDeclaration extends Declared {
   readonly kind: "property";
   readonly modifier?: "step";
-  readonly form: "axiom" | "invariant" | "property" | "reachable" | "possible";
+  readonly form: "axiom" | "invariant" | "lemma" | "property" | "reachable" | "possible";
   readonly name: Name;
   readonly cites: readonly Cites[];
+  /** The names after `using`, which only a lemma has. */
+  readonly uses?: readonly Name[];
   readonly formula: Expression;
 }
 
@@ -256,6 +284,20 @@ export interface CheckDeclaration extends Declared {
   readonly settings: readonly Setting[];
   readonly checks?: readonly Name[];
   readonly outcomes: readonly ExpectedOutcome[];
+}
+
+/** `proof default { crash.total = any } proves A, B proves C using D`. */
+export interface ProofDeclaration extends Declared {
+  readonly kind: "proof";
+  readonly name: Name;
+  readonly settings: readonly Setting[];
+  readonly clauses: readonly ProvesClause[];
+}
+
+export interface ProvesClause {
+  readonly names: readonly Name[];
+  readonly uses?: readonly Name[];
+  readonly span: Span;
 }
 
 /** `run name { s1.timeout; deliver Vote from s1 to s2; expect P }`. */
