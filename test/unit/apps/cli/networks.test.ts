@@ -86,6 +86,20 @@ ${claims}`;
     expect(text).toMatch(/why +¬inFlight\(Stale to (c\d)\) ∧ \1\.version ≠ db\.version/);
   });
 
+  it.for(variants)("counts copies with %s %s, and shows the count", async (options) => {
+    const once = "invariant Once: forall c in Cache: copies(Stale to c) <= 1";
+    expect((await check(caches("unordered", once), ...options)).code).toBe(0);
+    const { text } = await check(caches("unordered", `${once} fault duplication { total: 1 }`), ...options);
+    expect(text).toMatch(/why +copies\(Stale to (c\d)\) > 1\s.*copies\(Stale to \1\) = 2/s);
+  });
+
+  it.for(variants)("tests the order within one channel with %s %s", async (options) => {
+    const alone = "invariant Alone: not inFlight(Stale before Stale)";
+    expect((await check(caches("fifo", alone), ...options)).code).toBe(0);
+    const { text } = await check(caches("fifo", `${alone} fault duplication { total: 1 }`), ...options);
+    expect(text).toMatch(/why +inFlight\(Stale before Stale\)/);
+  });
+
   it("is evaluated along a log", async () => {
     const logged = { variables: [], args: true, msg: false, pre: false, faults: true };
     const events = [
@@ -99,6 +113,8 @@ ${claims}`;
     const conform = (claims: string) =>
       run({ "m.spec": caches("fifo", claims), "l.jsonl": log }, "conform", "m.spec", "l.jsonl");
     expect(await conform(fresh)).toMatchObject({ code: 0 });
+    expect(await conform("invariant Some: db.version = 1 => copies(Stale) > 0")).toMatchObject({ code: 0 });
+    expect(await conform("invariant Many: copies(Stale) != 1")).toMatchObject({ code: 12 });
     expect(await conform("invariant Many: count(c in Cache where inFlight(Stale to c)) != 1")).toMatchObject({
       code: 12,
     });
@@ -113,6 +129,12 @@ ${claims}`;
     const model = caches("fifo", "invariant A: inFlight( Stale{} ) or inFlight(Stale) or inFlight(Stale   from db)");
     const { text } = await run({ "m.spec": model }, "fmt", "m.spec");
     expect(text).toContain("inFlight(Stale {}) or inFlight(Stale) or inFlight(Stale from db)");
+  });
+
+  it("formats `copies` and `before`", async () => {
+    const claim = "invariant A: copies( Stale{} ) = copies(Stale  to c1) or inFlight(Stale{}  to c1  before  Stale{})";
+    const { text } = await run({ "m.spec": caches("fifo", claim) }, "fmt", "m.spec");
+    expect(text).toContain("copies(Stale {}) = copies(Stale to c1) or inFlight(Stale to c1 before Stale)");
   });
 });
 

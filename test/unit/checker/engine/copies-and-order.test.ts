@@ -3,7 +3,9 @@
  * the errors for the places that reject them.
  */
 import { describe, expect, test } from "vitest";
+import { checkSafety } from "../../../../src/checker/driver/safety.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
+import { idle } from "../../../fuzz/dead-data/compare.ts";
 import { machineOf, verdict } from "../interpreter/spec.ts";
 import { compare, modelOfText } from "./differential.ts";
 
@@ -94,6 +96,18 @@ test.for([
     "{ n for n in 0..6 where inFlight(Ping before Word { n }) } = {2}",
   ];
   expectAfterFill(`network ${network}`, formulas, wide);
+});
+
+test("dead data keeps the messages that `copies` counts", async () => {
+  const text = burst("network unordered capacity 5", "reachable Both: copies(Word { n: 2 }) = 2");
+  const { verdict: found } = await checkSafety(
+    machineOf(text),
+    { engine: "compiled", exact: false, continue: true, deadlock: true, removesDeadData: "always" },
+    idle,
+  );
+  expect(found.findings).toEqual([]);
+  // The initial state, and every subset of the Words. The Ping is removed.
+  expect(found.statistics.states).toBe(1 + 2 * 3 * 2);
 });
 
 describe("errors", () => {
