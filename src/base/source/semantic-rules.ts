@@ -120,6 +120,11 @@ export const semanticRules = {
     explanation:
       "Every value must match an arm, and every arm must be reachable. The first matching pattern is used, and `_` matches any value.",
   },
+  "message-order": {
+    title: "`before` requires `inFlight` and a `network fifo`",
+    explanation:
+      "`inFlight(A from p to q before B)` tests whether a channel holds an A somewhere ahead of a B. Only a `network fifo` keeps messages in order, and both messages must be on the same one. They share the channel, so `from` and `to` are written once, after the first message. `sent` and `copies` do not take `before`.",
+  },
   "missing-field": {
     title: "A message is missing fields",
     explanation:
@@ -198,11 +203,6 @@ export const semanticRules = {
     title: "Invalid `return`",
     explanation:
       "Only the operations of an object return a value. Procedures and actions may exit early with a bare `return`. A step of a task exits with `goto`.",
-  },
-  "message-order": {
-    title: "`before` requires `inFlight` and a `network fifo`",
-    explanation:
-      "`inFlight(A from p to q before B)` tests whether a channel holds an A somewhere ahead of a B. Only a `network fifo` keeps messages in order, and both messages must be on the same one. They share the channel, so `from` and `to` are written once, after the first message. `sent` and `copies` do not take `before`.",
   },
   "sent-needs-set": {
     title: "`sent` requires a `network set`",

@@ -129,7 +129,7 @@ export class SymbolicExecution implements SymbolicHooks {
     if (expr.kind === "sent") {
       const isOpen = expr.fields.some((field) => field && isSymbolic(evaluate(field, scope)));
       if (isOpen || expr.inFlight || this.sent.some(({ message }) => message === expr.message))
-        return expr.copies ? path.anyInteger() : path.anyBoolean();
+        return expr.copies ? asValue(path.anyInteger()) : path.anyBoolean();
     }
     const value = (operate(expr, scope, path) ?? this.#concrete.compute(expr, scope)) as Value;
     if (isTerm(value)) return asValue(path.constraints.resolve(value));

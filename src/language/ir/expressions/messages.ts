@@ -106,7 +106,15 @@ export function sentExpression(context: Context, scope: Scope, node: Query): Exp
   const fields = fieldsOf(message, node.message);
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
-  const query = { kind: "sent", ...(node.inFlight && { inFlight: true }), message, fields, from, to, span } as const;
+  const query = {
+    kind: "sent",
+    ...(node.inFlight && { inFlight: node.inFlight }),
+    message,
+    fields,
+    from,
+    to,
+    span,
+  } as const;
   if (node.before) {
     const later = findMessage(context, scope, node.before);
     if (!later) return context.poison(span);
