@@ -12,6 +12,7 @@
  * - `properties`: invariants, temporal properties, refinement, fairness and scenarios
  * - `histories`: objects, and linearizability checking with ghost variables
  * - `analysis`: analyses of a finished model (order dependence, symmetry, observability)
+ * - `proof`: the `Sizes` of a model that `lower-for-proof.ts` lowers
  */
 
 export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type PickStmt } from "./analysis/coverage-marks.ts";
@@ -38,6 +39,7 @@ export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instanc
 export { propertyUsesHistory } from "./histories/usage.ts";
 export { type IsStored, link, linkAsStored, releasedTextWarning, sourcesOf, withFallbackWarning } from "./link.ts";
 export { lower } from "./lower.ts";
+export { lowerForProof, type ProofLoweringOptions } from "./lower-for-proof.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";
 export { endsFault } from "./model/declarations.ts";
@@ -77,7 +79,6 @@ export {
   codeOf,
   eachStatement,
 } from "./model/traversal.ts";
-
 export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export { valuesOf } from "./model/type-values.ts";
 export * from "./model/types.ts";
@@ -101,6 +102,7 @@ export {
   type ReleasedText,
 } from "./program/program.ts";
 export { settingName } from "./program/settings.ts";
+export { evaluateSize, parametersIn, showSize } from "./program/size-expressions.ts";
 export { collectImports, usedImports } from "./program/used-imports.ts";
 export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";
 export { canBeFair } from "./properties/fairness.ts";

@@ -34,6 +34,7 @@ import { checkFamilyNames } from "./program/configurations.ts";
 import { parameterNamesOf } from "./program/imported-parameters.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
+import type { SizeRecorder } from "./program/size-recorder.ts";
 import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
@@ -62,6 +63,8 @@ interface Options {
   readonly listener?: LoweringListener;
   /** Lowers `fault disconnect` for a log that records what each node receives (see `observedDisconnect`). */
   readonly observesResets?: boolean;
+  /** Set by `lowerForProof`. */
+  readonly sizes?: SizeRecorder;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -75,16 +78,17 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given, theorySettings, skipsImportedAssumptions, listener, observesResets }: Options,
+  { largeSets = false, given, theorySettings, skipsImportedAssumptions, listener, observesResets, sizes }: Options,
   unmonitored: readonly string[],
 ): Phase<Model> {
-  const context = new Context(lowerExpression, largeSets, listener);
+  const context = new Context(lowerExpression, largeSets, listener, sizes);
   for (const warning of program.deprecations) context.deprecate(warning);
   // `unit` may be only a part of a model, whose parameters must keep their names and values.
   const whole = (unit.kind === "model" && program.models.get(unit.name.text)) || unit;
   const adjustableSettings = adjustable(context, unit.declarations, parameterNamesOf(whole));
   const chosen = applySettings(context, adjustableSettings, settings);
-  const importedValues = new ImportedValues(context, whole, chosen);
+  const importedValues = new ImportedValues(context, whole, chosen, sizes);
+  if (sizes && !given) importedValues.recordParameters(sizes, chosen);
   context.theorySettings = theorySettings ?? importedValues.theorySettings();
   const declared = declare(context, unit, chosen, given);
   attachToCode(context, program, unit, declared);
@@ -96,7 +100,7 @@ function lowerUnit(
     const stored = declared.variables.map(({ variable }) => variable);
     checkBounded(context, stored, declared.names.messages.values());
   }
-  checkAssumptions(context, unit, declared.names);
+  checkAssumptions(context, unit, declared.names, sizes);
   const ownParameters = shownParameters(program, unit, declared.names, chosen);
   const parameters = given ? ownParameters : importedValues.shownWith(ownParameters, chosen);
   const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
@@ -119,6 +123,7 @@ function lowerUnit(
         given: types,
         theorySettings: context.theorySettings,
         listener,
+        sizes,
       });
       for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
       if (lowered.value) warnOfUnmappedParameters(context, parameters, lowered.value, own);
@@ -154,7 +159,7 @@ function lowerUnit(
     exceptions,
     removed: removals(variant?.slots ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
-    runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
+    runs: given || sizes ? [] : lowerRuns(context, program, unit, declared, settings),
     deprecations: context.deprecations,
     query: (node) => lowerQuery(context, declared.names, node),
   };

@@ -280,7 +280,7 @@ export function resetTimer(
   const tickRange = variable.type.item;
   const raw = node.at
     ? typed(context, scope, node.at, tickRange, "the timer's duration")
-    : literalOf(tickRange.high, node.span);
+    : literalOf(tickRange.high, node.span, context.sizes?.bounds.get(tickRange)?.high);
   const ticks = coerce(context, raw, tickRange, "the timer's duration", includes(tickRange, raw.type));
   return [
     {

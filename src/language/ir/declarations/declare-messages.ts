@@ -6,8 +6,9 @@ import type { Message, Network } from "../model/model.ts";
 import type { ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { constantSize, resolveFields } from "../names/type-nodes.ts";
+import { constantSize, recordedSize, resolveFields } from "../names/type-nodes.ts";
 import { reportDuplicate } from "../program/reporter.ts";
+import { operation } from "../program/size-expressions.ts";
 
 /** The default number of in-flight messages that a network can hold. */
 const defaultCapacity = 8;
@@ -113,10 +114,16 @@ function declareNotice(
 }
 
 function network(context: Context, names: Names, node: NetworkDeclaration): Network {
-  const capacity = node.capacity && constantSize(context, names, node.capacity, "a network's capacity");
+  const capacity = node.capacity && recordedSize(context, names, node.capacity, "a network's capacity");
   const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
   if (capacity !== undefined && capacity < 0)
     context.report("empty-type", node.capacity?.span ?? node.span, `a network cannot have a capacity of ${capacity}`);
+  if (context.sizes && node.capacity) {
+    // A proof is for any capacity, but a handshake is another kind of network.
+    const size = context.sizes.of(node.capacity, names);
+    if (capacity === 0) context.sizes.pin(size, "a capacity of 0 makes a handshake");
+    else context.sizes.assume(operation(">=", size, 1), node.capacity.span);
+  }
   const unlimited = node.discipline === "set" || node.discipline === "synchronous";
   if (capacity === 0) {
     const { span } = node;

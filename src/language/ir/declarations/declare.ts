@@ -24,6 +24,8 @@ import { Names } from "../names/names.ts";
 import { constantRange, resolveType } from "../names/type-nodes.ts";
 import { reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
+import { operation } from "../program/size-expressions.ts";
+import { countIn } from "../program/size-recorder.ts";
 import { declareMessages } from "./declare-messages.ts";
 import { importsOf } from "./imports.ts";
 import { checkParameterTypes, declareParameters, lowerStructured } from "./parameters.ts";
@@ -61,7 +63,8 @@ export function declare(
     lowerStructured(context, exported.names, exported.structured);
     return exported.names;
   });
-  const names = new Names(unit, imports);
+  const names = new Names(unit, imports, context.sizes);
+  context.sizes?.units.add(unit);
   for (const fault of settings.faults.keys()) names.faults.add(fault);
   const structured = declareParameters(context, unit, settings, names);
   // Declare definitions first, because one without parameters may be used as a size.
@@ -154,6 +157,12 @@ function declareProcesses(
       single: !node.range,
       firstIndex: range?.low ?? 0,
     };
+    if (chosen)
+      context.sizes?.assume(
+        operation("=", context.sizes.countOf(kind), range ? countIn(range.bounds) : 1),
+        chosen.span,
+      );
+    else if (range) context.sizes?.members(kind, range.bounds);
     if (names.kinds.has(node.name.text)) reportDuplicate(context, node.name);
     names.kinds.set(node.name.text, kind);
     context.listener?.typed(node.alias.span, { kind: "process", kinds: [kind] });
@@ -283,6 +292,7 @@ export function declareField(
     context.report("type-mismatch", node.type.span, "the range of a timer must start at 0", {
       expected: `0..${declared.high}`,
     });
+  if (node.timer) context.sizes?.pin(context.sizes.bounds.get(declared)?.low ?? 0, "a timer's range starts at 0");
   const type: Type = node.timer ? { kind: "option", item: declared } : declared;
   const variable: MutableVariable = {
     id,

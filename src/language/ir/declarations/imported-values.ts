@@ -6,25 +6,28 @@ import { cached } from "../../../base/support/index.ts";
 import type { Expression, ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Parameter } from "../model/model.ts";
 import type { TheorySettings } from "../names/context.ts";
-import { type Constant, type ConstantNames, evaluateConstant, foldConstant } from "../program/constants.ts";
+import { type Constant, type ConstantNames, evaluateUnpinned, foldConstant } from "../program/constants.ts";
 import { exportersOf, visibleTheories } from "../program/exports.ts";
 import { importedParameters, ownParameters } from "../program/imported-parameters.ts";
 import type { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
+import { countIn, type SizeRecorder } from "../program/size-recorder.ts";
 import { usedImports } from "../program/used-imports.ts";
 import { checkAssumptions, shownValue } from "./parameters.ts";
 
 export class ImportedValues {
   readonly #reporter: Reporter;
   readonly #root: Unit;
+  readonly #sizes: SizeRecorder | undefined;
   /** The expressions that replace defaults. They are written in the scope of the root. */
   readonly #overrides = new Map<ParamDeclaration, Expression | undefined>();
   readonly #values = new Map<ParamDeclaration, Constant | undefined>();
   /** The expressions that are being evaluated, to detect cycles. */
   readonly #open = new Set<Expression>();
 
-  constructor(reporter: Reporter, root: Unit, { parameters }: Settings) {
+  constructor(reporter: Reporter, root: Unit, { parameters }: Settings, sizes?: SizeRecorder) {
     this.#reporter = reporter;
+    this.#sizes = sizes;
     this.#root = root;
     for (const node of ownParameters(root)) this.#overrides.set(node, parameters.get(node.name.text));
     const imported = importedParameters(root);
@@ -37,6 +40,32 @@ export class ImportedValues {
     }
   }
 
+  /** Decides which parameters of the root and of its theories are arbitrary in a proof, and lists them all. */
+  recordParameters(sizes: SizeRecorder, { parameters }: Settings): void {
+    const root = this.#root;
+    const all = [
+      ...ownParameters(root).map((node) => ({ theory: root, node, name: node.name.text, qualifiedName: "" })),
+      ...importedParameters(root),
+    ];
+    const entries = all.map(({ theory, node, name, qualifiedName }) => {
+      const isApart = parameters.has(qualifiedName) && all.filter((one) => one.name === name).length > 1;
+      const override = this.#overrides.get(node);
+      const [home, written] = override ? [root, override] : [theory, node.value];
+      return { node, name: isApart ? qualifiedName : name, home, written, value: this.#valueOf(theory, node) };
+    });
+    for (const { node, name, written, value } of entries) {
+      const isArbitrary = written === node.value ? isLiteral(written) : !sizes.fixedSettings.has(written);
+      if (!isArbitrary || typeof value !== "number") continue;
+      sizes.values.set(name, value);
+      sizes.standsFor.set(written, { parameter: name });
+    }
+    for (const { node, name, home, written, value } of entries) {
+      const size = sizes.declare(written, value, this.#namesOf(home));
+      if (!sizes.parameters.has(name))
+        sizes.parameters.set(name, { span: node.span, shown: shownValue(value, written), size });
+    }
+  }
+
   /** The settings of each theory, with the model's constants replaced by their values. */
   theorySettings(): TheorySettings {
     const settings = new Map<string, Map<string, Expression>>();
@@ -44,7 +73,12 @@ export class ImportedValues {
       const override = this.#overrides.get(node);
       if (!override) continue;
       const own = cached(settings, theory.name.text, () => new Map<string, Expression>());
-      own.set(node.name.text, foldConstant(override, this.#namesOf(this.#root)));
+      const names = this.#namesOf(this.#root);
+      // An integer keeps its size. Folding anything else pins.
+      const sizes = typeof this.#valueOf(theory, node) === "number" ? this.#sizes : undefined;
+      const folded = foldConstant(override, sizes ? { ...names, sizes: undefined } : names);
+      sizes?.standsFor.set(folded, sizes.of(override, names));
+      own.set(node.name.text, folded);
     }
     return settings;
   }
@@ -61,7 +95,7 @@ export class ImportedValues {
       const isChecked = has("object")
         ? importedByName.has(theory)
         : visibleTheories(root).includes(theory) || [...usedImports(root).values()].includes(theory);
-      if (isChecked) checkAssumptions(this.#reporter, theory, this.#namesOf(theory));
+      if (isChecked) checkAssumptions(this.#reporter, theory, this.#namesOf(theory), this.#sizes);
     }
   }
 
@@ -100,7 +134,7 @@ export class ImportedValues {
   #evaluate(unit: Unit, expression: Expression): Constant | undefined {
     if (this.#open.has(expression)) return undefined;
     this.#open.add(expression);
-    const value = evaluateConstant(expression, this.#namesOf(unit));
+    const value = evaluateUnpinned(expression, this.#namesOf(unit));
     this.#open.delete(expression);
     return value;
   }
@@ -113,7 +147,25 @@ export class ImportedValues {
       );
       return { home, node };
     };
+    const sizes = this.#sizes;
     return {
+      sizes,
+      formula: (name) => {
+        const { home, node } = find(name);
+        const override = node?.kind === "param" && this.#overrides.get(node);
+        if (override) return sizes?.translate(override, this.#namesOf(this.#root));
+        const isValue = node?.kind === "param" || (node?.kind === "define" && !node.parameters);
+        return isValue ? sizes?.translate(node.value, this.#namesOf(home)) : undefined;
+      },
+      formulaOfCount: (name) => {
+        const { node } = find(name);
+        if (node?.kind !== "process") return undefined;
+        if (node.range?.kind !== "binary") return node.range ? undefined : 1;
+        const [low, high] = [node.range.left, node.range.right].map((end) =>
+          sizes?.translate(end, this.#namesOf(unit)),
+        );
+        return low === undefined || high === undefined ? undefined : countIn({ low, high });
+      },
       constant: (name) => {
         const { home, node } = find(name);
         if (node?.kind === "param") return this.#valueOf(home, node);
@@ -137,3 +189,8 @@ export class ImportedValues {
     };
   }
 }
+
+const isLiteral = (node: Expression): boolean =>
+  node.kind === "integer" ||
+  (node.kind === "paren" && isLiteral(node.inner)) ||
+  (node.kind === "unary" && isLiteral(node.operand));

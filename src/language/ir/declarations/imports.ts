@@ -34,7 +34,7 @@ export const importedTypesOf = ({ imported }: Context, theory: Unit): ReadonlyMa
 export function importsOf(context: Context, unit: Unit, declare: DeclareUnit): Imports {
   const namesOf = (theory: Unit): Names => {
     if (!context.imported.has(theory)) {
-      const shared = cached(sharedTypes, theory, () => new Map());
+      const shared = cached(context.sizes?.sharedTypes ?? sharedTypes, theory, () => new Map());
       const key = keyOf(context.theorySettings);
       context.imported.set(theory, declare(exportsOf(theory), shared.get(key) ?? new Map()));
       if (context.diagnostics.length === 0) shared.set(key, importedTypesOf(context, theory));

@@ -81,7 +81,7 @@ export function initializers(
           "a set of initial values",
           missingSomeHint(value, { kind: "set", item: variable.type }),
         );
-      else if (!includes(variable.type, value.type.item)) {
+      else if (!includes(variable.type, value.type.item) || context.alwaysChecks(variable.type)) {
         const local = context.local(variable.name, value.type.item);
         const item: Expr = { kind: "local", local, type: local.type, span: value.span };
         const checked: Expr = { kind: "checked", operand: item, type: variable.type, span: value.span };

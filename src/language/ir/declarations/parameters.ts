@@ -10,12 +10,14 @@ import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
-import { type Constant, type ConstantNames, evaluateConstant } from "../program/constants.ts";
+import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
 import { declaresParameter, withBases } from "../program/gained-parameters.ts";
 import { ownParameters } from "../program/imported-parameters.ts";
 import type { Program } from "../program/program.ts";
 import { type Reporter, reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
+import { operation } from "../program/size-expressions.ts";
+import type { SizeRecorder } from "../program/size-recorder.ts";
 import { orderParameters } from "./parameter-order.ts";
 
 /**
@@ -37,9 +39,10 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
       names.constants.set(text, 1);
       continue;
     }
-    const defaultValue = evaluateConstant(node.value, names);
+    const defaultValue = evaluateUnpinned(node.value, names);
     const override = settings.parameters.get(text);
-    const value = override ? evaluateConstant(override, names) : defaultValue;
+    const value = override ? evaluateUnpinned(override, names) : defaultValue;
+    if (context.sizes) names.formulas.set(text, context.sizes.declare(override ?? node.value, value, names));
     if (value !== undefined) {
       names.constants.set(text, value);
       context.listener?.constant(node.name, value);
@@ -75,6 +78,12 @@ export function checkParameterTypes(context: Context, unit: Unit, names: Names):
       type.kind === "never" ||
       (type.kind === "bool" && typeof value === "boolean") ||
       (type.kind === "int" && typeof value === "number" && type.low <= value && value <= type.high);
+    const [bounds, size] = [context.sizes?.bounds.get(type), names.formulas.get(node.name.text)];
+    if (bounds && size !== undefined)
+      context.sizes?.assume(
+        operation("and", operation(">=", size, bounds.low), operation("<=", size, bounds.high)),
+        node.span,
+      );
     if (!fits) {
       context.report(
         "parameter-range",
@@ -121,10 +130,11 @@ export function shownParameters(program: Program, unit: Unit, names: Names, sett
   });
 }
 
-export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantNames): void {
+export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantNames, sizes?: SizeRecorder): void {
   for (const node of unit.declarations) {
     if (node.kind !== "assume") continue;
-    const value = evaluateConstant(node.condition, names);
+    const value = evaluateUnpinned(node.condition, names);
+    sizes?.assume(sizes.of(node.condition, names), node.span);
     if (value === false) {
       // The condition may also mention imported parameters.
       const shown = new Set([...ownParameters(unit).map(({ name }) => name.text), ...namesIn(node.condition)]);

@@ -13,10 +13,11 @@ import { bool, integer, type ProcessKind, type ProcessType, type Type } from "..
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
-import { type Constant, evaluateConstant } from "../program/constants.ts";
+import { type Constant, evaluateConstant, evaluateUnpinned } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
 import { type FaultKind, type FaultSettings, isCrash, type Settings } from "../program/settings.ts";
 import { declareAttacker } from "./attacker.ts";
+import { recordLimits } from "./fault-sizes.ts";
 import { declarePools } from "./fresh.ts";
 import { named, nameList } from "./name-lists.ts";
 import { type DroppingFault, declareIncarnations, listedReplies } from "./replies.ts";
@@ -87,6 +88,7 @@ export function declareEnvironment(
   for (const [kind, given] of settings.faults) {
     if (kind === "attacker") continue;
     const plan = isCrash(kind) ? crashPlans.find((one) => one.kind === kind) : planFault(context, names, kind, given);
+    if (plan && context.sizes) recordLimits(context.sizes, names, plan, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
     const { span } = plan;
     // Every fault with a `total` needs a counter, except `byzantine`, which is chosen once at the start.
@@ -94,6 +96,7 @@ export function declareEnvironment(
       plan.total !== undefined && kind !== "byzantine"
         ? add(`${kind}${kind.endsWith("s") ? "es" : "s"}`, integer(0, plan.total), "budget", value(0, span), span)
         : undefined;
+    if (used) context.sizes?.bounds.set(used.type, { low: 0, high: context.sizes.faults.get(kind)!.total! });
     plans.push({ ...plan, used });
     if (kind === "crash") {
       names.hidden.crashes = true;
@@ -197,7 +200,7 @@ function planFault(
   const count = (name: "atOnce" | "total") => {
     const node = given.values.get(name);
     if (!node) return undefined;
-    const constant = evaluateConstant(node, names);
+    const constant = evaluateUnpinned(node, names);
     if (typeof constant === "number" && constant >= 0) return constant;
     context.report("constant-expected", node.span, `\`${kind}.${name}\` must be a non-negative integer`, {
       expected: "a constant integer",
@@ -302,7 +305,7 @@ function byzantineChoice(context: Context, names: Names, given: FaultSettings, p
     kind: "compare",
     operator: "<=",
     left: size,
-    right: literalOf(plan.atOnce ?? 1, span),
+    right: literalOf(plan.atOnce ?? 1, span, context.sizes?.faults.get(plan.kind)?.atOnce),
     type: bool,
     span,
   };
@@ -323,6 +326,7 @@ function declareRounds(names: Names, add: Add, value: ValueOf): void {
   const network = names.networks.find((candidate) => candidate.discipline === "synchronous");
   if (!network) return;
   names.hidden.round = add("round", integer(0, network.rounds ?? 0), "round", value(0, network.span), network.span);
+  names.sizes?.bounds.set(names.hidden.round.type, { low: 0, high: network.rounds ?? 0 });
   names.hidden.over = add("over", bool, "over", value(false, network.span), network.span);
 }
 

@@ -28,14 +28,14 @@ import { nextIncarnation } from "./replies.ts";
 import { ticks } from "./ticks.ts";
 
 /** The condition that the fault's budget is not exhausted, and the statement that counts one use. */
-function budget(plan: FaultPlan): { conditions: Condition[]; uses: Stmt[] } {
+function budget(context: Context, plan: FaultPlan): { conditions: Condition[]; uses: Stmt[] } {
   const { used, total, span } = plan;
   if (!used || total === undefined) return { conditions: [], uses: [] };
   const count = readOf(used, undefined, span);
   return {
     conditions: [
       {
-        condition: comparison("<", count, literalOf(total, span), span),
+        condition: comparison("<", count, literalOf(total, span, context.sizes?.faults.get(plan.kind)?.total), span),
         blocked: `${plan.kind} has already occurred ${total === 1 ? "once" : `${total} times`}, which is its limit`,
       },
     ],
@@ -70,7 +70,7 @@ function concurrencyLimit(
   const total = counts.reduce((sum, count) => plus(sum, count, span));
   return [
     {
-      condition: comparison("<", total, literalOf(atOnce, span), span),
+      condition: comparison("<", total, literalOf(atOnce, span, context.sizes?.faults.get(plan.kind)?.atOnce), span),
       blocked: `${plan.kind} is limited to ${atOnce} at a time`,
     },
   ];
@@ -149,7 +149,7 @@ export function environmentActions(context: Context, parts: EnvironmentParts): A
 
 function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan): ActionDraft[] {
   const { span } = plan;
-  const { conditions, uses } = budget(plan);
+  const { conditions, uses } = budget(context, plan);
   const { hidden } = parts.names;
   switch (plan.kind) {
     case "crash":
@@ -227,7 +227,7 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
   const { up, paused } = parts.names.hidden;
   const variable = up.get(kind);
   if (!variable) return [];
-  const { conditions, uses } = budget(plan);
+  const { conditions, uses } = budget(context, plan);
   const set = (value: boolean) => assignment(variable, self(kind, span), literalOf(value, span), span);
   const down = draft("crash", "crash", span, {
     process: kind,

@@ -114,6 +114,7 @@ function drift(
   waits: readonly Condition[],
 ): ActionDraft {
   const { span, used, total } = plan;
+  const sizes = context.sizes?.faults.get(plan.kind);
   const type = setType(plan.of);
   const candidate = context.local("who", type);
   const chosen = localOf(candidate, span);
@@ -127,10 +128,15 @@ function drift(
   const nonEmpty = comparison(">=", countOf(chosen, span), literalOf(1, span), span);
   const limits: Expr[] = [nonEmpty];
   if (plan.atOnce !== undefined)
-    limits.push(comparison("<=", countOf(chosen, span), literalOf(plan.atOnce, span), span));
+    limits.push(comparison("<=", countOf(chosen, span), literalOf(plan.atOnce, span, sizes?.atOnce), span));
   if (used && total !== undefined)
     limits.push(
-      comparison("<=", plus(readOf(used, undefined, span), countOf(chosen, span), span), literalOf(total, span), span),
+      comparison(
+        "<=",
+        plus(readOf(used, undefined, span), countOf(chosen, span), span),
+        literalOf(total, span, sizes?.total),
+        span,
+      ),
     );
   const member = context.local("p", plan.of);
   const one: Expr = { kind: "set", items: [localOf(member, span)], type, span };

@@ -276,8 +276,10 @@ function lowerUpdate(
   const value = typed(context, scope, setting.value, type, "the new value");
   // The copy is not stored, so its type widens to fit the new value. Only the key type of a map cannot widen.
   const both = join(type, value.type);
+  const canGrow = includes(both, type) && includes(both, value.type);
+  context.sizes?.requireSameKeys(type, value.type, value.span);
   return {
     path,
-    value: coerce(context, value, type, "the new value", includes(both, type) && includes(both, value.type)),
+    value: context.fits(type, value.type) && canGrow ? value : coerce(context, value, type, "the new value", false),
   };
 }

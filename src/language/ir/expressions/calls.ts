@@ -5,7 +5,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Builtin, Expr } from "../model/model.ts";
-import { compatible, includes } from "../model/relations.ts";
+import { compatible, includes, join } from "../model/relations.ts";
 import { isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -168,6 +168,13 @@ function extreme(name: "min" | "max"): BuiltIn {
   };
 }
 
+/** Whether `value` is a variable or a part of one, and so has a declared type. */
+function isStored(value: Expr): boolean {
+  if (value.kind === "old") return isStored(value.operand);
+  if (value.kind === "field") return isStored(value.record);
+  return value.kind === "index" ? isStored(value.collection) : value.kind === "read";
+}
+
 const isQuorum: BuiltIn = (context, scope, node) => {
   const [first, second] = node.arguments;
   if (!first || node.arguments.length > 2) return wrongCount(context, node, "isQuorum(set) or isQuorum(set, of)");
@@ -180,7 +187,9 @@ const isQuorum: BuiltIn = (context, scope, node) => {
   }
   if (given && !checkCommonType(context, set, given, "the two sets of `isQuorum`", node.span))
     return context.poison(node.span);
-  const all: Expr = given ?? { kind: "domain", of: set.type.item, type: set.type, span: node.span };
+  // An inferred range, even one that is taken from a declared type, has no formula. `join` copies it without bounds.
+  const of = context.alwaysChecks(set.type.item) && !isStored(set) ? join(set.type.item, set.type.item) : set.type.item;
+  const all: Expr = given ?? { kind: "domain", of, type: set.type, span: node.span };
   return { kind: "builtin", name: "isQuorum", arguments: [set, all], type: bool, span: node.span };
 };
 

@@ -154,7 +154,7 @@ export function coerce(context: Context, value: Expr, type: Type, what: string, 
     mismatch(context, value, type, what);
     return value;
   }
-  return fits ? value : { kind: "checked", operand: value, type, span: value.span };
+  return fits && !context.alwaysChecks(type) ? value : { kind: "checked", operand: value, type, span: value.span };
 }
 
 /** Reports a call with the wrong number of arguments. */

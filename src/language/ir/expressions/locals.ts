@@ -83,6 +83,7 @@ export function assignedValue(
   const both = join(type, value.type);
   // The key type of a map cannot grow.
   const canGrow = context.fits(type, value.type) && includes(both, type) && includes(both, value.type);
+  if (inference?.infers(local)) context.sizes?.requireSameKeys(type, value.type, value.span);
   if (!canGrow || !inference?.infers(local)) return coerce(context, value, type, what, includes(type, value.type));
   if (!inference.assign(local, widenAt(local.type, path, value.type, join), repeats))
     context.report("type-mismatch", value.span, `the type of \`${local.name}\` would contain itself`, {

@@ -33,6 +33,7 @@ export function mapLiteral(
   const errorsBefore = context.diagnostics.length;
   const [keys, values] = [column("key"), column("value")];
   const key = hint?.key ?? keys.type;
+  context.sizes?.pinType(key, "a map literal lists all its keys", span);
   const pair: Type = { kind: "tuple", items: [key, values.type] };
   const items = keys.items.map((item, at): Expr => {
     const fitting = coerce(context, item, key, "this map key", includes(key, item.type));

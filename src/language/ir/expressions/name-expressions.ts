@@ -45,7 +45,7 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   const variable = names.variables.get(name);
   if (variable) return variableExpression(context, scope, variable, span);
   const constant = names.constants.get(name);
-  if (constant !== undefined) return literalOf(constant, span);
+  if (constant !== undefined) return literalOf(constant, span, names.formulas.get(name));
   const structured = names.structured.get(name);
   if (structured) return { ...structured, span };
   const member = names.members.get(name);
@@ -173,6 +173,7 @@ function memberExpression(context: Context, scope: Scope, name: string, type: Ty
       },
     );
   }
+  context.sizes?.named(name, type, span);
   return { kind: "member", name, type, span };
 }
 

@@ -1,17 +1,15 @@
 /** Constructors for the typed expressions and statements that the compiler generates for faults, time and rounds. */
 import type { Span } from "../../../base/source/index.ts";
-import type { Action, Expr, Local, Place, Stmt, Variable } from "./model.ts";
+import type { Action, Expr, Local, Place, Size, Stmt, Variable } from "./model.ts";
 import { bool, integer, type ProcessKind, type ProcessType, type Type } from "./types.ts";
 
 export type ActionDraft = Omit<Action, "id">;
 export type Condition = Action["conditions"][number];
 
-export const literalOf = (value: boolean | number, span: Span): Expr => ({
-  kind: "literal",
-  value,
-  type: typeof value === "boolean" ? bool : { kind: "int", low: value, high: value },
-  span,
-});
+export const literalOf = (value: boolean | number, span: Span, size?: Size): Expr => {
+  const type = typeof value === "boolean" ? bool : integer(value, value);
+  return size === undefined ? { kind: "literal", value, type, span } : { kind: "literal", value, type, span, size };
+};
 export const self = (kind: ProcessKind, span: Span): Expr => ({
   kind: "self",
   type: { kind: "process", kinds: [kind] },

@@ -127,6 +127,23 @@ export type ComparisonOperator = "=" | "!=" | "<" | "<=" | ">" | ">="; // Ordere
 export type SetOperator = "in" | "notin" | "subset" | "union" | "intersect" | "minus"; // On bags, `union` adds counts and `minus` subtracts them.
 export type LogicOperator = "and" | "or" | "implies" | "iff"; // Short-circuits from left to right.
 
+export type SizeOperator =
+  | ArithmeticOperator
+  | ComparisonOperator
+  | LogicOperator
+  | "not"
+  | "negate"
+  | "if"
+  | "min"
+  | "max";
+
+/** A constant expression. It names only arbitrary parameters: all others are replaced by their values or formulas. */
+export type Size =
+  | number
+  | boolean
+  | { readonly parameter: string }
+  | { readonly operator: SizeOperator; readonly operands: readonly Size[] };
+
 export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach";
 
 /** A reference to actions by name, resolved after all actions are lowered. `process` restricts it to one member. */
@@ -217,8 +234,9 @@ export type TemporalFormula = Typed &
 
 /** Expressions whose value depends only on their operands. */
 type Plain = Typed &
+  /** `size` is set only when lowering for a proof. Read it with `Sizes.ofLiteral`. */
   (
-    | { readonly kind: "literal"; readonly value: boolean | number }
+    | { readonly kind: "literal"; readonly value: boolean | number; readonly size?: Size }
     /** A member of a process type or symmetric type. */
     | { readonly kind: "member"; readonly name: string }
     | { readonly kind: "self" }

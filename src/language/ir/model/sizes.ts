@@ -4,25 +4,8 @@
  * parameters. A number without a recorded size is the same for all values of the arbitrary parameters.
  */
 import type { Span } from "../../../base/source/index.ts";
-import type { ArithmeticOperator, ComparisonOperator, Expr, LogicOperator } from "./code.ts";
+import type { Expr, Size } from "./code.ts";
 import type { ProcessKind, Type } from "./types.ts";
-
-export type SizeOperator =
-  | ArithmeticOperator
-  | ComparisonOperator
-  | LogicOperator
-  | "not"
-  | "negate"
-  | "if"
-  | "min"
-  | "max";
-
-/** A constant expression. It names only arbitrary parameters: all others are replaced by their values or formulas. */
-export type Size =
-  | number
-  | boolean
-  | { readonly parameter: string }
-  | { readonly operator: SizeOperator; readonly operands: readonly Size[] };
 
 /** An inclusive range. */
 export interface SizeBounds {

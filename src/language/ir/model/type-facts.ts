@@ -87,6 +87,23 @@ export function hasInterchangeable(type: Type): boolean {
   }
 }
 
+/** The types of the components of a type. A variant has none, because its fields are checked on construction. */
+export function innerTypesOf(type: Type): readonly Type[] {
+  if (type.kind === "record") return type.fields.map((field) => field.type);
+  if (type.kind === "tuple") return type.items;
+  if (type.kind === "map") return [type.key, type.value];
+  return "item" in type ? [type.item] : [];
+}
+
+type BoundedType = Extract<Type, { kind: "int" | "set" | "seq" | "bag" }>;
+
+/** The ranges and the collections with a maximum size in a type, which are what a `checked` node tests. */
+export function boundedPartsOf(type: Type): readonly BoundedType[] {
+  if (type.kind === "int") return Number.isFinite(type.low) || Number.isFinite(type.high) ? [type] : [];
+  const inner = innerTypesOf(type).flatMap(boundedPartsOf);
+  return "max" in type && Number.isFinite(type.max) ? [type, ...inner] : inner;
+}
+
 /** Whether the type is a bag or contains one. */
 export const hasBag = (type: Type): boolean => [...reachableFrom(type)].some(({ kind }) => kind === "bag");
 

@@ -7,9 +7,11 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Expression, Unit } from "../../syntax/tree.ts";
 import type { Expr, Local } from "../model/model.ts";
 import { compatible } from "../model/relations.ts";
+import { boundedPartsOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
+import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names, OpenDefine } from "./names.ts";
 import type { Scope } from "./scope.ts";
@@ -26,6 +28,8 @@ export class Context extends Reporter {
   /** Whether sets too large for a bit set are allowed without a maximum size. True if states are never packed. */
   readonly largeSets: boolean;
   readonly listener: LoweringListener | undefined;
+  /** Set when lowering for a proof. */
+  readonly sizes: SizeRecorder | undefined;
   /** The stack on which Tarjan's algorithm finds the groups of definitions that call each other. */
   readonly openDefines: OpenDefine[] = [];
   /** The symbol tables of the theories from which names were imported. */
@@ -38,11 +42,17 @@ export class Context extends Reporter {
   #locals = 0;
   #numbers = 0;
 
-  constructor(lowerExpression: LowerExpression, largeSets: boolean, listener?: LoweringListener) {
+  constructor(lowerExpression: LowerExpression, largeSets: boolean, listener?: LoweringListener, sizes?: SizeRecorder) {
     super();
     this.lowerExpression = lowerExpression;
     this.largeSets = largeSets;
     this.listener = listener;
+    this.sizes = sizes;
+  }
+
+  /** Whether a value is checked against `type` even if it fits, because it may not fit at other sizes. */
+  alwaysChecks(type: Type): boolean {
+    return this.sizes !== undefined && boundedPartsOf(type).length > 0;
   }
 
   /** A new copy of the settings with which to declare `theory`. */

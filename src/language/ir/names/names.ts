@@ -23,11 +23,13 @@ import type {
   ModelHistory,
   Network,
   Procedure,
+  Size,
   Stmt,
   Variable,
 } from "../model/model.ts";
 import type { ProcessKind, ProcessType, SymmetricType, Type, VariantType } from "../model/types.ts";
-import { type Constant, type ConstantNames, evaluateConstant } from "../program/constants.ts";
+import { type Constant, type ConstantNames, evaluateUnpinned } from "../program/constants.ts";
+import type { SizeRecorder } from "../program/size-recorder.ts";
 import type { Usage } from "./usage.ts";
 
 export interface DefineEntry {
@@ -157,6 +159,10 @@ export class Names implements ConstantNames {
   /** Types substituted from another model. Their case names are not checked for collisions in this unit. */
   readonly borrowed = new Set<Type>();
   readonly constants = new Map<string, Constant>();
+  /** Set when lowering for a proof. */
+  readonly sizes: SizeRecorder | undefined;
+  /** When lowering for a proof: the sizes behind `constants`. */
+  readonly formulas = new Map<string, Size | undefined>();
   /** Parameters with structured values, as state-independent expressions. */
   readonly structured = new Map<string, Expr>();
   readonly variables = new Map<string, Variable>();
@@ -192,7 +198,8 @@ export class Names implements ConstantNames {
   /** Not a `#` field, because `inObject` makes views of this object with `Object.create`. */
   protected readonly actionsByName = { upTo: 0, lists: new Map<string, Action[]>() };
 
-  constructor(unit: Unit, imports: Imports) {
+  constructor(unit: Unit, imports: Imports, sizes?: SizeRecorder) {
+    this.sizes = sizes;
     this.imports = imports;
     this.unit = unit.name.text;
     this.functions = new Map(
@@ -302,7 +309,7 @@ export class Names implements ConstantNames {
     const define = this.defines.get(name);
     if (define) return define.node.parameters ? undefined : define.node.value;
     const home = this.imports.homeOf(name, span);
-    return home && evaluateConstant({ kind: "name", name, span }, home);
+    return home && evaluateUnpinned({ kind: "name", name, span }, home);
   }
 
   callee(name: string, span: Span): ReturnType<ConstantNames["callee"]> {
@@ -316,5 +323,17 @@ export class Names implements ConstantNames {
 
   size(name: string): number | undefined {
     return this.kinds.get(name)?.members.length;
+  }
+
+  formula(name: string, span: Span): Size | undefined {
+    if (this.constants.has(name)) return this.formulas.get(name);
+    const define = this.defines.get(name)?.node;
+    if (define) return define.parameters ? undefined : this.sizes?.translate(define.value, this);
+    return this.imports.homeOf(name, span)?.formula(name, span);
+  }
+
+  formulaOfCount(name: string): Size | undefined {
+    const kind = this.kinds.get(name);
+    return kind && this.sizes?.countOf(kind);
   }
 }

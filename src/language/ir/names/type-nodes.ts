@@ -2,9 +2,11 @@
 import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
 import { recordSize } from "../model/declared-sizes.ts";
+import type { SizeBounds } from "../model/sizes.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { bool, type Case, type Field, integer, never, type Type } from "../model/types.ts";
-import { evaluateConstant } from "../program/constants.ts";
+import { evaluateUnpinned } from "../program/constants.ts";
+import { operation } from "../program/size-expressions.ts";
 import type { Context } from "./context.ts";
 import type { Names } from "./names.ts";
 
@@ -18,14 +20,20 @@ export const maxBitSetValues = 128;
 const maxMembers = 1_000_000;
 
 /** Evaluates a constant integer expression, or reports an error. `what` describes it in the message. */
-export function constantSize(
+export function constantSize(context: Context, names: Names, node: Expression, what: string): number | undefined {
+  context.sizes?.folded(node, names);
+  return recordedSize(context, names, node, what);
+}
+
+/** `constantSize` for a caller that records the size of `node` when lowering for a proof. */
+export function recordedSize(
   context: Context,
   names: Names,
   node: Expression,
   what: string,
   limit = maxSize,
 ): number | undefined {
-  const value = evaluateConstant(node, names);
+  const value = evaluateUnpinned(node, names);
   if (typeof value === "number" && Number.isInteger(value) && Math.abs(value) <= limit) return value;
   context.report("constant-expected", node.span, `${what} must be a constant integer`, {
     expected: "an integer, or arithmetic on parameters",
@@ -34,21 +42,21 @@ export function constantSize(
   return undefined;
 }
 
-/** Evaluates a constant, non-empty range `low..high`, or reports an error. */
+/** Evaluates a constant, non-empty range `low..high`, or reports an error. The caller must record its `bounds`. */
 export function constantRange(
   context: Context,
   names: Names,
   node: Expression,
   what: string,
-): { low: number; high: number } | undefined {
+): { low: number; high: number; bounds: SizeBounds } | undefined {
   let inner = node;
   while (inner.kind === "paren") inner = inner.inner;
   if (inner.kind !== "binary" || inner.operator !== "..") {
     context.report("constant-expected", node.span, `${what} must be a range`, { expected: "1..N" });
     return undefined;
   }
-  const low = constantSize(context, names, inner.left, what);
-  const high = constantSize(context, names, inner.right, what);
+  const low = recordedSize(context, names, inner.left, what);
+  const high = recordedSize(context, names, inner.right, what);
   if (low === undefined || high === undefined) return undefined;
   if (low > high) {
     context.report("empty-type", node.span, `the range ${low}..${high} for ${what} is empty`, {
@@ -56,7 +64,7 @@ export function constantRange(
     });
     return undefined;
   }
-  return { low, high };
+  return { low, high, bounds: context.sizes?.range(inner.left, inner.right, names, node.span) ?? { low, high } };
 }
 
 /** Resolves `node` to a type, or to `never` after an error. `hint` is the name to give an inline variant. */
@@ -78,8 +86,8 @@ function sizeSpanOf(node: TypeNode): Span | undefined {
 function describedType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   switch (node.kind) {
     case "rangeType": {
-      const low = constantSize(context, names, node.low, "the lower bound of a range", maxInteger);
-      const high = constantSize(context, names, node.high, "the upper bound of a range", maxInteger);
+      const low = recordedSize(context, names, node.low, "the lower bound of a range", maxInteger);
+      const high = recordedSize(context, names, node.high, "the upper bound of a range", maxInteger);
       if (low === undefined || high === undefined) return never;
       if (low > high) {
         context.report("empty-type", node.span, `the range ${low}..${high} is empty`, {
@@ -87,7 +95,9 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
         });
         return never;
       }
-      return integer(low, high);
+      const type = integer(low, high);
+      context.sizes?.bounds.set(type, context.sizes.range(node.low, node.high, names, node.span));
+      return type;
     }
     case "recordType":
       return { kind: "record", fields: resolveFields(context, names, node.fields) };
@@ -116,7 +126,9 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
         { length: range.high - range.low + 1 },
         (_, i) => `${node.prefix.text}${range.low + i}`,
       );
-      return declareMembers(context, names, hint, members, node.ordered, node.span);
+      const type = declareMembers(context, names, hint, members, node.ordered, node.span);
+      context.sizes?.members(type, range.bounds);
+      return type;
     }
     case "namedType":
       return named(context, names, node);
@@ -217,10 +229,17 @@ function collection(
   if (!item || node.arguments.length > 2) return wrong();
   const max = () => {
     if (!second) return undefined;
-    const value = constantSize(context, names, argumentSize(second), `the maximum size of a ${word}`);
+    const value = recordedSize(context, names, argumentSize(second), `the maximum size of a ${word}`);
     if (value !== undefined && value < 0)
       context.report("empty-type", node.span, `a ${word} cannot have a maximum size of ${value}`);
     return value;
+  };
+  const limited = (type: Type): Type => {
+    if (!context.sizes || !second) return type;
+    const high = context.sizes.of(argumentSize(second), names);
+    context.sizes.assume(operation(">=", high, 0), node.span);
+    context.sizes.bounds.set(type, { low: 0, high });
+    return type;
   };
   switch (word) {
     case "Option":
@@ -237,16 +256,16 @@ function collection(
           },
         );
       }
-      return limit === undefined ? { kind: "set", item } : { kind: "set", item, max: limit };
+      return limit === undefined ? { kind: "set", item } : limited({ kind: "set", item, max: limit });
     }
     case "Map": {
       const value = second && argumentType(context, names, second);
       return value ? { kind: "map", key: item, value } : wrong();
     }
     case "Seq":
-      return second ? { kind: "seq", item, max: max() ?? 0 } : wrong();
+      return second ? limited({ kind: "seq", item, max: max() ?? 0 }) : wrong();
     case "Bag":
-      return second ? { kind: "bag", item, max: max() ?? 0 } : wrong();
+      return second ? limited({ kind: "bag", item, max: max() ?? 0 }) : wrong();
   }
 }
 

@@ -7,6 +7,7 @@ import type { Span } from "../../../base/source/index.ts";
 import { unreachable } from "../../../base/support/index.ts";
 import type { BinaryOperator, DefineDeclaration, Expression, UnaryOperator } from "../../syntax/tree.ts";
 import { bitwise, isBitFunction } from "../model/bits.ts";
+import type { Size } from "../model/code.ts";
 
 export type Constant = number | boolean;
 
@@ -18,6 +19,12 @@ export interface ConstantNames {
   callee(name: string, span: Span): { readonly node: DefineDeclaration; readonly names: ConstantNames } | undefined;
   /** The names that a theory exports. */
   theory(name: string): ConstantNames | undefined;
+  /** When lowering for a proof: the size behind `constant(name)`. */
+  formula(name: string, span: Span): Size | undefined;
+  /** When lowering for a proof: the size behind `size(name)`. */
+  formulaOfCount(name: string): Size | undefined;
+  /** Set when lowering for a proof. */
+  readonly sizes?: { folded(node: Expression, names: ConstantNames): void };
 }
 
 /** Euclidean division, whose remainder is never negative. */
@@ -37,15 +44,24 @@ interface Frame {
   readonly active: readonly DefineDeclaration[];
 }
 
-/** The value of `node`. Undefined if it is not a constant expression or divides by zero. */
-export function evaluateConstant(
+/**
+ * The value of `node`. Undefined if it is not a constant expression or divides by zero. When lowering for a proof, it
+ * pins the parameters that it reads.
+ */
+export function evaluateConstant(node: Expression, names: ConstantNames): Constant | undefined {
+  names.sizes?.folded(node, names);
+  return evaluateUnpinned(node, names);
+}
+
+/** `evaluateConstant` for a caller that records the size of `node`, or on whose result no proof depends. */
+export function evaluateUnpinned(
   node: Expression,
   names: ConstantNames,
   depth = 0,
   frame: Frame = { locals: new Map(), active: [] },
 ): Constant | undefined {
   if (depth > maxDepth) return undefined;
-  const value = (inner: Expression) => evaluateConstant(inner, names, depth + 1, frame);
+  const value = (inner: Expression) => evaluateUnpinned(inner, names, depth + 1, frame);
   const number = (inner: Expression) => {
     const result = value(inner);
     return typeof result === "number" ? result : undefined;
@@ -59,7 +75,7 @@ export function evaluateConstant(
     case "name": {
       const found = frame.locals.get(node.name) ?? names.constant(node.name, node.span);
       return typeof found === "object"
-        ? evaluateConstant(found, names, depth + 1, { ...frame, locals: new Map() })
+        ? evaluateUnpinned(found, names, depth + 1, { ...frame, locals: new Map() })
         : found;
     }
     case "unary":
@@ -77,11 +93,11 @@ export function evaluateConstant(
       const bound = node.local.type ? undefined : value(node.local.value);
       if (bound === undefined) return undefined;
       const locals = new Map(frame.locals).set(node.local.name.text, bound);
-      return evaluateConstant(node.body, names, depth + 1, { ...frame, locals });
+      return evaluateUnpinned(node.body, names, depth + 1, { ...frame, locals });
     }
     case "field": {
       const found = qualified(node, names);
-      return found && evaluateConstant({ kind: "name", name: found.name, span: node.span }, found.home);
+      return found && evaluateUnpinned({ kind: "name", name: found.name, span: node.span }, found.home);
     }
     case "call": {
       const found = qualified(node.callee, names);
@@ -92,7 +108,7 @@ export function evaluateConstant(
       if (given.length !== parameters.length || given.includes(undefined) || frame.active.includes(callee.node))
         return undefined;
       const locals = new Map(parameters.map(({ name }, at) => [name.text, given[at]!]));
-      return evaluateConstant(body, callee.names, depth + 1, { locals, active: [...frame.active, callee.node] });
+      return evaluateUnpinned(body, callee.names, depth + 1, { locals, active: [...frame.active, callee.node] });
     }
     case "binary":
       return binary(node.operator, value(node.left), value(node.right));
@@ -147,7 +163,7 @@ export function foldConstant(node: Expression, names: ConstantNames): Expression
 }
 
 /** Splits `name` or `Theory.name` into the name and the tables in which to look it up. */
-function qualified(node: Expression, names: ConstantNames): { home: ConstantNames; name: string } | undefined {
+export function qualified(node: Expression, names: ConstantNames): { home: ConstantNames; name: string } | undefined {
   if (node.kind === "name") return { home: names, name: node.name };
   if (node.kind !== "field" || node.object.kind !== "name") return undefined;
   const home = names.theory(node.object.name);
@@ -188,7 +204,7 @@ function unary(operator: UnaryOperator, operand: Constant | undefined): Constant
   }
 }
 
-function binary(
+export function binary(
   operator: BinaryOperator,
   left: Constant | undefined,
   right: Constant | undefined,

@@ -220,7 +220,9 @@ export function mappedType(context: Context, names: Names, node: Expression): Ty
   }
   if (node.kind === "binary" && node.operator === "..") {
     const range = constantRange(context, names, node, "the type");
-    if (range) return integer(range.low, range.high);
+    const type = range && integer(range.low, range.high);
+    if (type) context.sizes?.bounds.set(type, range.bounds);
+    if (type) return type;
   }
   context.report("unknown-name", node.span, "this is not a type of the model", {
     expected: [...names.typeNames()].join(", "),

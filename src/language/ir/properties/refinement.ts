@@ -4,7 +4,14 @@
  * parameters that `with` omits are mapped to those with the same name. Variables must always be mapped explicitly.
  */
 import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } from "../../../base/source/index.ts";
-import type { Expression, MappingDeclaration, Setting, TypeNode, Unit } from "../../syntax/tree.ts";
+import {
+  type Expression,
+  type MappingDeclaration,
+  namesIn,
+  type Setting,
+  type TypeNode,
+  type Unit,
+} from "../../syntax/tree.ts";
 import type { TypeSubstitution } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
 import type { Define, Expr, Model, Parameter, Variable } from "../model/model.ts";
@@ -13,10 +20,12 @@ import type { ProcessKind, Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
-import { type Constant, evaluateConstant } from "../program/constants.ts";
+import { type Constant, evaluateUnpinned } from "../program/constants.ts";
+import { ownParameters } from "../program/imported-parameters.ts";
 import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { settingName } from "../program/settings.ts";
+import { operation } from "../program/size-expressions.ts";
 import { type Claims, mappedType, reportMissingMapping } from "./properties.ts";
 
 /** Lowers a model under `settings`, with types substituted from another model. */
@@ -51,6 +60,11 @@ export function lowerRefinement(
   const lowered = lowerModel(unit, settings, given);
   for (const diagnostic of lowered.diagnostics) report(context, diagnostic);
   if (!lowered.value || rejectUnmappable(context, node, lowered.value)) return;
+  for (const { name, shown, span } of context.sizes ? lowered.value.parameters : []) {
+    const declared = ownParameters(unit).find((one) => one.name.text === name);
+    if (settings.map(settingName).includes(name) || !declared || namesIn(declared.value).length > 0) continue;
+    context.sizes?.parameters.set(`${unit.name.text}.${name}`, { span, shown, reason: "`refines` does not map it" });
+  }
   // Use the same process list in both models, so that members are represented identically.
   const model: Model = { ...lowered.value, processes: [...names.kinds.values()] };
   const formula = mapping.image(model);
@@ -173,7 +187,7 @@ class Mapping {
       const entry = this.#entry(item.name.text);
       const { span } = entry?.value ?? item;
       const own = this.#names.constants.get(item.name.text) ?? this.#importedSetting(item.name.text);
-      const value = entry ? evaluateConstant(entry.value, this.#names) : own;
+      const value = entry ? evaluateUnpinned(entry.value, this.#names) : own;
       if (entry && value === undefined)
         this.#context.report(
           "constant-expected",
@@ -187,14 +201,33 @@ class Mapping {
       if (!entry) this.#context.listener?.namesake(this.#node, item.name);
       const literal: Expression =
         typeof value === "number" ? { kind: "integer", value, span } : { kind: "boolean", value, span };
+      this.#recordSize(literal, item.name.text, entry);
       return [{ target: { kind: "path", names: [item.name] }, separator: "=", value: literal, span }];
     });
   }
 
+  /** Records the size behind `literal`, which sets the abstract model's parameter `name`. */
+  #recordSize(literal: Expression, name: string, entry: Entry | undefined): void {
+    const { sizes } = this.#context;
+    if (!sizes) return;
+    const sources = entry
+      ? [entry.value]
+      : this.#names.constants.has(name)
+        ? [{ kind: "name", name, span: literal.span } as const]
+        : this.#importedSettings(name);
+    const [size, ...others] = sources.map((source) => sizes.of(source, this.#names));
+    for (const other of others) sizes.assume(operation("=", size!, other), literal.span);
+    sizes.standsFor.set(literal, size!);
+  }
+
+  #importedSettings(name: string): readonly Expression[] {
+    return [...this.#context.theorySettings.values()].flatMap((settings) => settings.get(name) ?? []);
+  }
+
   /** The value of the only imported parameter with this name that a setting has changed. */
   #importedSetting(name: string): Constant | undefined {
-    const given = [...this.#context.theorySettings.values()].flatMap((settings) => settings.get(name) ?? []);
-    const [value, ...others] = new Set(given.map((one) => evaluateConstant(one, this.#names)));
+    const given = this.#importedSettings(name);
+    const [value, ...others] = new Set(given.map((one) => evaluateUnpinned(one, this.#names)));
     return others.length === 0 ? value : undefined;
   }
 
