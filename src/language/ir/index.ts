@@ -34,6 +34,7 @@ export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analy
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { TrackedMembers } from "./analysis/tracked-members.ts";
+export { targetsOf } from "./code/attachments.ts";
 export { isSystemAction } from "./environment/timelock.ts";
 export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
 export { propertyUsesHistory } from "./histories/usage.ts";

@@ -6,7 +6,7 @@
  * offsets.
  */
 import { isToken, type Lexeme } from "./lexemes.ts";
-import { declarationWords } from "./lexer/balance.ts";
+import { mayStartDeclaration } from "./lexer/balance.ts";
 import { NameToken } from "./lexer/tokens.ts";
 import { parse } from "./parse.ts";
 import type { Unit } from "./tree/index.ts";
@@ -33,7 +33,7 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexem
   const spaced = (at: number): SpacedLexeme => ({ ...all[at]!, gap: gapAt(at) });
   const declares = (at: number): boolean => {
     const next = all[at + 1];
-    if (!next || !declarationWords.has(all[at]!.text) || !(at === 0 || gapAt(at).includes("\n"))) return false;
+    if (!next || !mayStartDeclaration(all[at]!.text) || !(at === 0 || gapAt(at).includes("\n"))) return false;
     return isToken(next, NameToken) || next.text === "when";
   };
 

@@ -19,6 +19,7 @@ import {
   link,
   lower,
   type Program,
+  proofsOf,
 } from "../../../language/ir/index.ts";
 import { type Declaration, type Expression, type File, parse, type Unit } from "../../../language/syntax/index.ts";
 import { TypeFacts } from "./facts.ts";
@@ -161,7 +162,9 @@ function* collectTypeFacts(
       { listener },
     );
   // Keep the defines that the settings refer to.
-  const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
+  const hasSettings = ({ kind }: Declaration) => kind === "check" || kind === "proof";
+  const bare = skeletonOf(unit, hasSettings).declarations.filter((node) => !hasSettings(node));
+  for (const { settings } of proofsOf(unit)) lower(plain, { ...unit, declarations: bare }, settings, { listener });
   const others: Configuration[] = [];
   for (const one of all) {
     if (one === standard || (one.settings.length === 0 && !one.family)) continue;

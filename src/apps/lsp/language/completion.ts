@@ -52,6 +52,7 @@ function meaningful(keywords: readonly string[], unit: Unit | undefined): readon
     has("action") && !unit?.variant && "replace remove",
     has("op") && "durable volatile shared ghost",
     unit?.kind === "model" && "axiom",
+    unit?.kind === "theory" && "lemma proof",
     !/\bprocess\s/.test(around) && "send broadcast start stop",
     !/\bon\s/.test(around) && "reply",
     !/\bstep\s/.test(around) && "goto",

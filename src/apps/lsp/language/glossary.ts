@@ -34,7 +34,7 @@ export const builtIn = {
     bitAnd(a, b) # Bitwise AND.
     bitOr(a, b) # Bitwise OR.
     bitXor(a, b) # Bitwise exclusive OR.
-    old(e) # The value before the step.
+    old(e) # The value before the step. In a loop invariant or an \`after\`, the value when the loop or the target starts.
     up(p) # Whether the process is up (not crashed). For a set, the members that are up.
     paused(p) # Whether the process is paused. For a set, the members that are paused.
     byzantine(p) # Whether the process is Byzantine. For a set, the Byzantine members.
@@ -73,6 +73,8 @@ export const builtIn = {
   round: table("variable", "round # The number of the next round to run."),
   done: table("step", "done # The position of a task after its last step."),
   deadlock: table("property", "deadlock # A non-terminal state in which no step is enabled."),
+  noModelError: table("property", "noModelError # The claim that no reachable step has a model error."),
+  any: table("param", "any # As the `total` or `atOnce` of a fault: no limit."),
   ways: table(
     "param",
     "ways = N # The maximum number of candidate linearizations of the history that a state can store.",
@@ -173,6 +175,12 @@ const keywords = `
   because # because "…" # Gives the reason, which is repeated in every verdict.
   axiom # axiom Name: P # A property that every model of this theory must satisfy.
   invariant # invariant Name: P # Holds in every reachable state.
+  lemma # lemma Name using A, B: P # An invariant that exists for a proof. With \`step\`, a step invariant.
+  using # using A, B # The invariants and lemmas that the proof of this claim assumes.
+  loop # loop invariant Name in target for i: P # Holds before each iteration of that loop, and after it.
+  after # after target { … } # Updates ghosts when the body of an action, procedure or handler ends.
+  proof # proof name { crash.total = any } # The settings and claims of a proof for all sizes.
+  proves # proves A, B · proves A using L # The properties that a proof claims.
   property # property Name: ◇ P # Holds in every fair behaviour.
   reachable # reachable Name: P # Holds in some reachable state.
   possible # possible Name: ◇ P # Holds in some fair behaviour.

@@ -59,6 +59,10 @@ function itemsOf(node: Declaration | VariantEdit | TaskStep | Edit<TaskStep>): r
       const about = event.kind === "message" ? event.message : { text: event.kind, span: firstWord("on") };
       return [item(`on ${about.text}`, about.span, "action", "handler", span)];
     }
+    case "after": {
+      const { isEvent, name } = node.target;
+      return [item(`after ${isEvent ? "on " : ""}${name.text}`, name.span, "action", "ghost update", span)];
+    }
     case "network":
       return [item(node.discipline, firstWord("network"), "network", "network", span)];
     case "fault":

@@ -15,7 +15,7 @@ import { SpecWorkspace } from "./workspace.ts";
 type Renamable = NameOccurrence & { readonly symbol: SpecSymbol };
 
 const isSpecialCheck = ({ role }: SpecSymbol, name: string) =>
-  role === "check" && (name === "default" || name === "deep");
+  role === "proof" ? name === "default" : role === "check" && (name === "default" || name === "deep");
 const special = (name: string): Declined => ({
   refused: `The name \`${name}\` is special: it determines when a check runs.`,
 });

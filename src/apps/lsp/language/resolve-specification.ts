@@ -1,4 +1,4 @@
-/** Resolves the names in a model's specification: fairness, mappings, histories, faults, checks and scenarios. */
+/** Resolves the names in a model's specification: fairness, mappings, histories, faults, checks, proofs and scenarios. */
 import { importedParameters } from "../../../language/ir/index.ts";
 import {
   type CheckDeclaration,
@@ -9,6 +9,7 @@ import {
   type Name,
   namesIn,
   nodesIn,
+  type ProofDeclaration,
   type RunTarget,
   type Setting,
   type Statement,
@@ -38,6 +39,9 @@ export interface ImplicitMapping {
 
 const namesOf = ({ target }: Setting): readonly Name[] => (target.kind === "path" ? target.names : []);
 const localAt = ({ name }: { readonly name: Name }) => symbolAt(name, "local", { typeAt: name.span });
+
+const isSafety = ({ node }: SpecSymbol): boolean =>
+  !node || !("form" in node) || ["invariant", "lemma", "axiom"].includes(node.form);
 
 export class SpecificationResolver extends StatementResolver {
   readonly implicitMappings: ImplicitMapping[] = [];
@@ -146,21 +150,47 @@ export class SpecificationResolver extends StatementResolver {
     const listed = withRole(this.symbols, isOfMessages ? "message" : "process");
     if (name?.text === "dropsReplies")
       this.expressions({ ...this.top, values: [...withRole(this.symbols, "message"), ...this.top.values] }, value);
+    else if (name?.text === "total" || name?.text === "atOnce")
+      this.expressions({ values: [...this.top.values, ...builtIn.any] }, value);
     else this.expressions(name?.text === "of" || name?.text === "forges" ? { values: listed } : this.top, value);
   }
 
   protected check({ family, settings, checks = [], outcomes }: CheckDeclaration): void {
     const parameters = withRole(this.top.values, "param");
-    // Parameters that a check sets together must be renamed together.
-    for (const { name, node } of importedParameters(this.whole)) {
-      const first = parameters.find((one) => one.name === name);
-      if (first) this.tie(node.name.span, first);
-    }
     for (const { name, domain } of family?.binders ?? []) {
       this.refer(name, parameters);
       this.expressions(this.top, domain);
     }
     this.expressions(this.top, family?.where);
+    this.#settings(settings);
+    const named = [
+      ...checks,
+      ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
+    ];
+    for (const name of named) this.refer(name, [...this.#properties(), ...builtIn.deadlock]);
+  }
+
+  protected proof({ settings, clauses }: ProofDeclaration): void {
+    this.#settings(settings);
+    for (const { names, uses } of clauses) {
+      for (const name of names) this.refer(name, [...this.#properties().filter(isSafety), ...builtIn.noModelError]);
+      this.using(uses);
+    }
+  }
+
+  protected using(uses: readonly Name[] | undefined): void {
+    if (!uses) return;
+    const candidates = withRole(this.#properties(), "property").filter(isSafety);
+    for (const name of uses) this.refer(name, candidates);
+  }
+
+  #settings(settings: readonly Setting[]): void {
+    const parameters = withRole(this.top.values, "param");
+    // Parameters that one setting changes together must be renamed together.
+    for (const { name, node } of importedParameters(this.whole)) {
+      const first = parameters.find((one) => one.name === name);
+      if (first) this.tie(node.name.span, first);
+    }
     for (const setting of settings) {
       const [first, second] = namesOf(setting);
       const theories = withRole(this.top.values, "theory");
@@ -173,11 +203,6 @@ export class SpecificationResolver extends StatementResolver {
         this.expressions(this.top, setting.value);
       }
     }
-    const named = [
-      ...checks,
-      ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
-    ];
-    for (const name of named) this.refer(name, this.#properties());
   }
 
   /** Links the type of a setting's value with that of its target, since no lowering sees both. */
@@ -198,7 +223,7 @@ export class SpecificationResolver extends StatementResolver {
           !node.except.some(({ axiom }) => axiom.text === name),
       );
     });
-    return [...withRole(this.symbols, "property"), ...borrowed, ...builtIn.deadlock];
+    return [...withRole(this.symbols, "property"), ...borrowed];
   }
 
   protected runTarget(target: RunTarget): void {

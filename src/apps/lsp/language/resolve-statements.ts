@@ -6,7 +6,11 @@ import { asName, ExpressionResolver, type LexicalScope } from "./resolve-express
 import { type SpecSymbol, type SpecSymbols, withRole } from "./symbols.ts";
 
 export class StatementResolver extends ExpressionResolver {
+  /** The scope at the start of each block that has been resolved. */
+  protected readonly scopes = new Map<Block, LexicalScope>();
+
   protected block(scope: LexicalScope, block: Block | undefined): void {
+    if (block) this.scopes.set(block, scope);
     let inner = scope;
     for (const node of block?.statements ?? []) inner = this.#statement(inner, node);
   }

@@ -1,19 +1,26 @@
 /** Resolves the names in declarations and in a variant's edits of its base. */
 import { unreachable } from "../../../base/support/index.ts";
+import { targetsOf } from "../../../language/ir/index.ts";
 import type {
+  AfterDeclaration,
+  Block,
   Declaration,
   Edit,
   HandlerDeclaration,
+  LoopInvariantDeclaration,
   RemovalTarget,
+  Statement,
   TaskStep,
   TypedName,
   Unit,
   VariantEdit,
 } from "../../../language/syntax/index.ts";
+import { nodesIn } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
 import type { LexicalScope } from "./resolve-expressions.ts";
 import { SpecificationResolver } from "./resolve-specification.ts";
 import {
+  actionsAmong,
   aliasSymbol,
   declaredSymbol,
   type SpecSymbols,
@@ -31,12 +38,41 @@ export class UnitResolver extends SpecificationResolver {
    */
   unit(written: Unit, declarations: readonly Declaration[]): this {
     this.declare(unitSymbol(written));
-    for (const node of declarations) this.#declaration(this.top, node);
+    this.#declarations(this.top, declarations);
     if (written.variant) {
       const base = symbolsOfUnit(this.otherUnit(written.variant.base, "from"));
       this.#edits(written.variant.edits, base, withRole(base, "message"));
     }
     return this;
+  }
+
+  #declarations(scope: LexicalScope, nodes: readonly Declaration[]): void {
+    for (const node of nodes) this.#declaration(scope, node);
+    for (const node of nodes)
+      if (node.kind === "after" || node.kind === "loop invariant") this.#attached(scope, node, nodes);
+  }
+
+  /** Resolves `node` in the scope of its target, which must already be resolved. */
+  #attached(
+    scope: LexicalScope,
+    node: AfterDeclaration | LoopInvariantDeclaration,
+    siblings: readonly Declaration[],
+  ): void {
+    const { isEvent, name } = node.target;
+    const parts = scope.process?.parts ?? this.symbols;
+    if (!isEvent) this.refer(name, [...actionsAmong(parts), ...withRole(parts, "task", "procedure")]);
+    else if (name.text !== "restart" && name.text !== "round") this.refer(name, this.messages);
+    const bodies = targetsOf(node, siblings).map(({ body }) => body);
+    const scopeOf = (body: Block | undefined) => (body && this.scopes.get(body)) ?? scope;
+    if (node.kind === "after") {
+      this.block(scopeOf(bodies[0]), node.body);
+      return;
+    }
+    const loops = (nodesIn(bodies) as readonly Statement[]).filter((one) => one.kind === "for");
+    const variableOf = ({ body }: (typeof loops)[number]) => scopeOf(body).values.slice(0, 1);
+    const variable = this.refer(node.variable, loops.flatMap(variableOf));
+    this.using(node.uses);
+    this.expressions(scopeOf(loops.find((loop) => variableOf(loop)[0] === variable)?.body), node.formula);
   }
 
   #declaration(scope: LexicalScope, node: Declaration): void {
@@ -62,7 +98,7 @@ export class UnitResolver extends SpecificationResolver {
         this.declare(aliasSymbol(node));
         this.expressions(scope, node.range);
         const inner = this.inside(symbolNamed(this.symbols, node.name.text, "process"));
-        for (const part of node.body) this.#declaration(inner, part);
+        this.#declarations(inner, node.body);
         break;
       }
       case "handler":
@@ -101,6 +137,7 @@ export class UnitResolver extends SpecificationResolver {
         break;
       }
       case "property":
+        this.using(node.uses);
         this.expressions(scope, node.formula);
         break;
       case "assume":
@@ -126,8 +163,11 @@ export class UnitResolver extends SpecificationResolver {
         this.check(node);
         break;
       case "proof":
+        this.proof(node);
+        break;
       case "after":
       case "loop invariant":
+        // See `#attached`.
         break;
       case "run":
         for (const step of node.steps) {
@@ -155,7 +195,7 @@ export class UnitResolver extends SpecificationResolver {
 
   /** `base` lists the base's symbols in the scope that these edits apply to. */
   #edits(edits: readonly (VariantEdit | Edit<TaskStep>)[], base: SpecSymbols, messages: SpecSymbols): void {
-    const declared = base.filter(({ node, role }) => node && role !== "check" && role !== "run");
+    const declared = base.filter(({ node, role }) => node && !["check", "proof", "run"].includes(role));
     for (const edit of edits) {
       if (edit.kind === "remove") this.#removal(edit.target, declared, messages);
       else if (edit.kind === "replace") {

@@ -1,5 +1,6 @@
 /** Strips a unit of most code and properties, keeping just enough to type-check selected declarations quickly. */
 import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import { targetsOf } from "../../../language/ir/index.ts";
 import type { Declaration, Unit } from "../../../language/syntax/index.ts";
 
 const always = new Set<Declaration["kind"]>(["param", "assume", "type", "message", "network", "field", "fault"]);
@@ -15,6 +16,8 @@ export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean)
   for (const node of kept) {
     const words = wordsIn(node.kind === "process" ? node.range?.span : node.span);
     for (const other of optional) if ("name" in other && words.has(other.name.text)) kept.add(other);
+    if (node.kind === "after" || node.kind === "loop invariant")
+      for (const other of all) if (targetsOf(node, [other]).length > 0) kept.add(other);
   }
   const declarations = unit.declarations
     .filter((node) => kept.has(node))

@@ -3,7 +3,7 @@ import { closest, didYouMean, encloses } from "../../../base/source/index.ts";
 import {
   type AfterDeclaration,
   type Block,
-  type CodeDeclaration,
+  type Declaration,
   type LoopInvariantDeclaration,
   nodesIn,
   type Statement,
@@ -21,7 +21,7 @@ interface Target {
   readonly body: Block;
 }
 
-function targetsIn(node: CodeDeclaration): readonly Target[] {
+function targetsIn(node: Declaration): readonly Target[] {
   switch (node.kind) {
     case "action":
     case "procedure":
@@ -43,16 +43,23 @@ function targetsIn(node: CodeDeclaration): readonly Target[] {
 const targetName = ({ target }: AfterDeclaration | LoopInvariantDeclaration): string =>
   target.isEvent ? `on ${target.name.text}` : target.name.text;
 
+/** The bodies that `node` refers to among the declarations of its own process, or of the top level. */
+export function targetsOf(
+  node: AfterDeclaration | LoopInvariantDeclaration,
+  siblings: readonly Declaration[],
+): readonly Target[] {
+  const named = siblings.flatMap(targetsIn).filter(({ name }) => name === targetName(node));
+  // A step wins over a task with the same name.
+  return named.some(({ kind }) => kind === "action") ? named.filter(({ kind }) => kind !== "task") : named;
+}
+
 export function attachToCode(context: Context, program: Program, unit: Unit, { code, names }: Declared): void {
   for (const { node, kind } of code) {
     if (node.kind !== "after" && node.kind !== "loop invariant") continue;
-    const targetsOf = (all: Declared["code"]) => all.flatMap((one) => targetsIn(one.node));
-    const targets = targetsOf(code.filter((one) => one.kind === kind));
+    const siblings = code.flatMap((one) => (one.kind === kind ? one.node : []));
+    const found = targetsOf(node, siblings);
     const name = targetName(node);
     const { span, text } = node.target.name;
-    const named = targets.filter((target) => target.name === name);
-    // A step wins over a task with the same name.
-    const found = named.some((one) => one.kind === "action") ? named.filter((one) => one.kind !== "task") : named;
     if (new Set(found.map((target) => target.kind)).size > 1) {
       context.report("duplicate-name", span, `\`${name}\` names both a procedure and an action or task`, {
         hint: "rename the procedure",
@@ -62,7 +69,12 @@ export function attachToCode(context: Context, program: Program, unit: Unit, { c
       const elsewhere = code.find((one) => targetsIn(one.node).some((target) => target.name === name));
       const place = elsewhere?.kind ? `into \`process ${elsewhere.kind.name} { … }\`` : "to the top level";
       const what = node.target.isEvent ? "handler" : "action, procedure or task";
-      const near = closest(name, new Set(targets.map((target) => target.name)));
+      const near = closest(
+        name,
+        siblings
+          .flatMap(targetsIn)
+          .flatMap((target) => ((target.kind === "handler") === node.target.isEvent ? target.name : [])),
+      );
       context.report(
         "unknown-name",
         span,
@@ -86,7 +98,7 @@ function isRemoved(program: Program, unit: Unit, node: AfterDeclaration | LoopIn
   if (encloses(unit.span, node.span)) return false;
   const former = editsIn(program.variants.get(unit.name.text)?.slots ?? []).flatMap(({ parts }) => parts);
   return former
-    .flatMap((part) => ("kind" in part ? targetsIn(part as CodeDeclaration).map(({ name }) => name) : part.name.text))
+    .flatMap((part) => ("kind" in part ? targetsIn(part).map(({ name }) => name) : part.name.text))
     .includes(targetName(node));
 }
 

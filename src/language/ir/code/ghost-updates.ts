@@ -1,6 +1,7 @@
 /** Lowers `after` declarations, and checks that they only record: they cannot change, cut or block a behaviour. */
 import type { Block, Statement, Unit } from "../../syntax/tree.ts";
 import { withSnapshot } from "../expressions/snapshots.ts";
+import { asGhost } from "../model/builders.ts";
 import type { Stmt, Variable } from "../model/model.ts";
 import { eachStatement } from "../model/traversal.ts";
 import type { Context } from "../names/context.ts";
@@ -27,7 +28,7 @@ export function ghostUpdates(
     eachStatement(statements, (statement) => checkAssignment(context, statement, base));
     return statements;
   });
-  return { atStart: [...inner.snapshot.lets.values()], atEnd };
+  return { atStart: [...inner.snapshot.lets.values()].map(asGhost), atEnd: atEnd.map(asGhost) };
 }
 
 function forbiddenIn({ statements }: Block): readonly Statement[] {

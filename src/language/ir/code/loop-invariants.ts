@@ -3,7 +3,7 @@ import type { Statement } from "../../syntax/tree.ts";
 import { condition } from "../expressions/expected.ts";
 import { interval } from "../expressions/operators.ts";
 import { withSnapshot } from "../expressions/snapshots.ts";
-import { literalOf, localOf } from "../model/builders.ts";
+import { asGhost, literalOf, localOf } from "../model/builders.ts";
 import type { Expr, LoopInvariant, Stmt } from "../model/model.ts";
 import { join } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
@@ -37,21 +37,23 @@ export function withInvariants(context: Context, scope: Scope, node: Statement, 
     };
   });
   const checks = (value: Expr, when: string) =>
-    invariants.flatMap(({ name, next, formula, span }): Stmt[] => [
-      { kind: "let", local: next, value, span },
-      {
-        kind: "assert",
-        condition: formula,
-        why: `the loop invariant ${name} does not hold ${when}`,
-        checksLoopInvariant: true,
-        span,
-      },
-    ]);
+    invariants
+      .flatMap(({ name, next, formula, span }): Stmt[] => [
+        { kind: "let", local: next, value, span },
+        {
+          kind: "assert",
+          condition: formula,
+          why: `the loop invariant ${name} does not hold ${when}`,
+          checksLoopInvariant: true,
+          span,
+        },
+      ])
+      .map(asGhost);
   const { span } = loop;
   const last = context.local(binder.local.name, end.type);
   return [
-    { kind: "let", local: last, value: end, span },
-    ...outer.snapshot.lets.values(),
+    asGhost({ kind: "let", local: last, value: end, span }),
+    ...[...outer.snapshot.lets.values()].map(asGhost),
     { ...loop, invariants, body: [...checks(localOf(binder.local, span), "before an iteration"), ...loop.body] },
     ...checks(localOf(last, span), "after the loop"),
   ];

@@ -22,6 +22,8 @@ export const assignment = (variable: Variable, owner: Expr | undefined, value: E
   return { kind: "assign", place, value, span };
 };
 
+export const asGhost = (statement: Stmt): Stmt => ({ ...statement, isGhost: true });
+
 /** `insert item into variable`, for a global set. */
 export function insertion(variable: Variable, item: Expr, span: Span): Stmt {
   const { type } = variable;

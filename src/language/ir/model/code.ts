@@ -22,7 +22,12 @@ export type PathStep =
   | { readonly kind: "field"; readonly name: string; readonly span: Span }
   | { readonly kind: "index"; readonly index: Expr; readonly span: Span };
 
-export type Stmt =
+export type Stmt = StmtForm & {
+  /** Set for what an `after` or a loop invariant adds to a block. No other statement depends on it. */
+  readonly isGhost?: true;
+};
+
+type StmtForm =
   | { readonly kind: "assign"; readonly place: Place; readonly value: Expr; readonly span: Span }
   /** The local is in scope until the end of the statement list. */
   | { readonly kind: "let"; readonly local: Local; readonly value: Expr; readonly span: Span }

@@ -13,7 +13,7 @@ import {
   tokenMatcher,
 } from "chevrotain";
 import { type Diagnostic, positionAt, type Source, type Span } from "../../../base/source/index.ts";
-import { declarationWords } from "../lexer/balance.ts";
+import { mayStartDeclaration } from "../lexer/balance.ts";
 import { type Column, Columns, compareColumns } from "../lexer/columns.ts";
 import { showText, type Tokens } from "../lexer/tokenize.ts";
 import {
@@ -335,7 +335,7 @@ export class Cursor extends EmbeddedActionsParser {
 
   /** Whether a declaration appears to start here: a declaration keyword followed by another word. */
   protected declarationStarts(): boolean {
-    if (!declarationWords.has(this.LA(1).image)) return false;
+    if (!mayStartDeclaration(this.LA(1).image)) return false;
     return this.sees(2, Word, LeftParen) || this.LA(1).image === "assume" || this.LA(1).image === "initially";
   }
 

@@ -125,6 +125,9 @@ function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: 
     return "write `A | B` for an enumeration, or `{ f: T, g: U }` for a record";
   if (within("property") && (expected === "`:`" || expected === "a name"))
     return "declare a property with `invariant Name: formula`";
+  if (within("loopInvariant") && /^(?:`(?:invariant|in|for|:)`|a name)$/.test(expected))
+    return "declare a loop invariant with `loop invariant Name in target for i: formula`";
+  if (expected === "`{`" && within("proof")) return "declare a proof with `proof name { } proves A, B`";
   if (expected === "`:`" && within("field")) return "a variable needs a type: `x: 0..3 = 0`";
   return undefined;
 }

@@ -54,6 +54,11 @@ export const declarationWords: ReadonlySet<string> = new Set([
   "step",
 ]);
 
+/** These start declarations too, but must not close brackets, since a valid model may start any line with such a name. */
+const proofWords: ReadonlySet<string> = new Set(["lemma", "proof", "loop", "after"]);
+
+export const mayStartDeclaration = (word: string): boolean => declarationWords.has(word) || proofWords.has(word);
+
 const isWord = (token: IToken | undefined) => token !== undefined && /^[\p{L}_]/u.test(token.image);
 
 /** An unmatched closing bracket. It is reported only if there is no other error between `since` and the bracket. */

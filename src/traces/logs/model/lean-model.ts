@@ -151,7 +151,7 @@ function unneeded(model: Model, logged: ReadonlySet<string>): ReadonlySet<Variab
           const place = placeOf(statement);
           if (place && isDropped(place, dropped)) return;
           // An `assert` does not affect behaviour.
-          if (statement.kind !== "assert") eachRead(expressionsOf(statement), read);
+          if (statement.kind !== "assert" && !statement.isGhost) eachRead(expressionsOf(statement), read);
         });
     }
     eachRead(
@@ -178,6 +178,7 @@ function stripper(dropped: ReadonlySet<Variable>): (statements: readonly Stmt[])
   };
   const strip = (statements: readonly Stmt[]): readonly Stmt[] =>
     statements.flatMap((statement): readonly Stmt[] => {
+      if (statement.isGhost) return [];
       switch (statement.kind) {
         case "assign":
           return isDropped(statement.place, dropped) ? [] : [statement];

@@ -144,7 +144,12 @@ const event: fc.Arbitrary<HandlerEvent> = fc.oneof(
 
 const step: fc.Arbitrary<TaskStep> = fc.record({ name, guard, body: block, doc, span });
 
+const target = fc.record({ isEvent: fc.boolean(), name });
+const uses = optional(names);
+
 const code: fc.Arbitrary<CodeDeclaration> = fc.oneof(
+  fc.record({ kind: kind("after"), target, body: block, doc, span }),
+  fc.record({ kind: kind("loop invariant"), name, target, variable: name, uses, formula: expression, doc, span }),
   fc.record({ kind: kind("handler"), event, guard, bound: optional(expression), body: block, doc, span }),
   fc.record({
     kind: kind("action"),
@@ -293,9 +298,10 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
   fc.record({
     kind: kind("property"),
     modifier: optional(kind("step")),
-    form: kind("axiom", "invariant", "property", "reachable", "possible"),
+    form: kind("axiom", "invariant", "lemma", "property", "reachable", "possible"),
     name,
     cites,
+    uses,
     formula: expression,
     doc,
     span,
@@ -319,6 +325,14 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     settings,
     checks: optional(names),
     outcomes: fc.array(outcome, { minLength: 1, maxLength: 2 }),
+    doc,
+    span,
+  }),
+  fc.record({
+    kind: kind("proof"),
+    name,
+    settings,
+    clauses: fc.array(fc.record({ names, uses, span }), { maxLength: 2 }),
     doc,
     span,
   }),

@@ -35,6 +35,8 @@ export interface CodePart {
 
 const specificationKinds = [
   "property",
+  "loop invariant",
+  "after",
   "satisfies",
   "refines",
   "terminal",
