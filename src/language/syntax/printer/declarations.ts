@@ -104,9 +104,9 @@ export class DeclarationPrinter extends StatementPrinter {
   }
 
   #proof(d: Of<"proof">): Doc {
-    const end = d.clauses[0]?.span.start ?? d.span.end;
     // Comments after the closing brace belong to the first clause.
-    const close = d.span.source.text.slice(0, end).replace(/(?:\s|\/\/[^\n]*)*$/, "").length;
+    const last = (d.settings.at(-1) ?? d.name).span.end;
+    const close = last + (/^(?:\/\/.*|[^}])*/.exec(d.span.source.text.slice(last, d.span.end))?.[0].length ?? 0);
     const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end, end: close });
     const separator = d.clauses.length > 1 ? hardLine : line;
     const clauses = d.clauses.map(({ names, uses, span }) => [

@@ -401,6 +401,15 @@ const others: readonly string[] = [
       procedure set(c: O) { match c { Some(x) { k := x.a } None { k := 2 } } }
       action go when n < 2 { n += 1 set(None) } }
     invariant All: d(None) and e({None}) and e({}) and f([]) and g({ o: None }) and p.k != 1 terminal when n = 2`,
+  // Ghost updates and loop invariants, which read the network and saved values in the middle of a step.
+  `model M message A { n: 1..2 } network fifo capacity 2 overflow block ghost sum: 0..9 = 0
+    process P as p[1..2] { durable q: Seq<1..2, 2> = []
+      action fill when len(q) = 0 { for i in 1..2 { append i to q broadcast A { n: i } } }
+      on A { for i in 1..msg.n { if len(q) = 0 { return } q := tail(q) } }
+      loop invariant Sent in fill for i: len(q) = len(old(q)) + i - 1 and (i = 1 or inFlight(A { n: i - 1 } from self))
+      loop invariant Taken in on A for i: len(q) = len(old(q)) - i + 1 and copies(A) <= 1
+      after on A { var lost = 0 for e in old(q) { lost += e } if sum < 3 { sum += lost } } }
+    terminal when True`,
   // A quorum over a type that is too large to enumerate.
   `model M state few: Set<0..100000, 2> = {} state n: 0..3 = 0
     action grow when n < 3 { few := if n = 0 then {7} else if n = 1 then {7, 100000} else {} n += 1 }

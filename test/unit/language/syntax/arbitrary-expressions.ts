@@ -40,6 +40,12 @@ const plainNames = [
   "fold",
   "var",
   "closure",
+  "lemma",
+  "using",
+  "proof",
+  "proves",
+  "loop",
+  "after",
 ];
 export const nameText = fc.constantFrom(...plainNames);
 export const name: fc.Arbitrary<Name> = nameText.map((text) => ({ text, span: nowhere }));

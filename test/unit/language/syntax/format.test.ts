@@ -12,6 +12,21 @@ describe("format", () => {
       "model   M param N=3\n\n\n\nparam K   =   4",
       "model M\nparam N = 3\n\nparam K = 4\n",
     ],
+    [
+      "puts each of several `proves` on its own line, with its comments",
+      "model M\nproof a {} proves A,B\nproof b { N=2 } // why }\n proves A\n// next\nproves B using A, // first\n C",
+      "model M\nproof a { } proves A, B\nproof b { N = 2 }  // why }\n  proves A\n  // next\n  proves B using A,  // first\n    C\n",
+    ],
+    [
+      "fills the lines of a long `using` list",
+      `model M lemma L using ${"AnotherLemma, ".repeat(9)}Last: x`,
+      `model M\nlemma L using${" AnotherLemma,".repeat(7)}\n    AnotherLemma, AnotherLemma, Last:\n  x\n`,
+    ],
+    [
+      "formats ghost updates and loop invariants",
+      "model M after on  A {g:=1} loop  invariant L in a for i using K:i>0",
+      "model M\nafter on A { g := 1 }\nloop invariant L in a for i using K: i > 0\n",
+    ],
     ["removes spaces from ranges", "model M type T = 0 .. N - 1", "model M\ntype T = 0..N-1\n"],
     ["keeps a short block on one line", "model M action a { x:=1;y:=2 }", "model M\naction a { x := 1; y := 2 }\n"],
     [

@@ -36,6 +36,13 @@ it.each([
   'theory T state s: Bool axiom $: s ¶ use "test" model M satisfies T only { $ } with { s = True } check c { } expect violates $',
   'use "b" model M state x: Bool = True refines B with { $ = x } ¶ model B state $: Bool = True',
   "model B type V = $[0..1] ordered state v: V = $0 model M type V = $[0..1] ordered refines B with { v = $0 }",
+  "model M lemma $: True lemma L using $: True proof p { } proves $ proves L proof q { } proves noModelError using $",
+  "model M ghost g: Bool = True after $ { g := k } action $(k in Bool) { for i in 1..2 { } } loop invariant L in $ for i: g",
+  "model M ghost g: Bool = True after a { g := old($) } action a($ in Bool) { for i in 1..2 { } } loop invariant L in a for i: $",
+  "model M lemma K: True action a { for $ in 1..2 { require $ > 0 } } loop invariant L in a for $ using K: $ > 0",
+  "model M message $ process P as p { on $ { } after on $ { } }",
+  'model M process P as p { action a($ in Bool) { } } ¶ use "test" model V from M process P { ghost g: Bool = True after a { g := $ } }',
+  "model M param $ = 1 proof p { $ = 2, crash.total = any }",
   "model M state $: Bool = True invariant I: $ invariant Broken: 1 +",
 ])("%s", (text) => {
   for (const { index } of text.split("¶")[0]!.matchAll(/\$/g))
