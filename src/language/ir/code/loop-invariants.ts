@@ -8,6 +8,7 @@ import type { Expr, LoopInvariant, Stmt } from "../model/model.ts";
 import { join } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
+import { operation } from "../program/size-expressions.ts";
 
 type Loop = Extract<Stmt, { kind: "for" }>;
 
@@ -16,7 +17,7 @@ export function withInvariants(context: Context, scope: Scope, node: Statement, 
   const declared = scope.names.loopInvariants.get(node);
   const [binder] = loop.binders;
   if (!declared || !binder || binder.local.type.kind === "never") return [loop];
-  const end = loop.binders.length === 1 && !loop.where ? valueAfter(binder.domain) : undefined;
+  const end = loop.binders.length === 1 && !loop.where ? valueAfter(context, binder.domain) : undefined;
   if (!end) {
     for (const { variable } of declared)
       context.report("property-form", variable.span, `the loop \`for ${variable.text}\` cannot have an invariant`, {
@@ -60,10 +61,13 @@ export function withInvariants(context: Context, scope: Scope, node: Statement, 
 }
 
 /** `max(low, high + 1)`, or undefined if `domain` is not a range of integers. */
-function valueAfter(domain: Expr): Expr | undefined {
+function valueAfter(context: Context, domain: Expr): Expr | undefined {
   const { span } = domain;
-  if (domain.kind === "domain" && domain.of.kind === "int")
-    return literalOf(Math.max(domain.of.low, domain.of.high + 1), span);
+  if (domain.kind === "domain" && domain.of.kind === "int") {
+    const bounds = context.sizes?.bounds.get(domain.of);
+    const size = bounds && operation("max", bounds.low, operation("+", bounds.high, 1));
+    return literalOf(Math.max(domain.of.low, domain.of.high + 1), span, size);
+  }
   if (domain.kind !== "range") return undefined;
   const { low, high } = domain;
   const one = literalOf(1, span);

@@ -189,7 +189,7 @@ const isQuorum: BuiltIn = (context, scope, node) => {
     return context.poison(node.span);
   // An inferred range, even one that is taken from a declared type, has no formula. `join` copies it without bounds.
   const of = context.alwaysChecks(set.type.item) && !isStored(set) ? join(set.type.item, set.type.item) : set.type.item;
-  const all: Expr = given ?? { kind: "domain", of, type: set.type, span: node.span };
+  const all: Expr = given ?? { kind: "domain", of, type: { ...set.type, item: of }, span: node.span };
   return { kind: "builtin", name: "isQuorum", arguments: [set, all], type: bool, span: node.span };
 };
 

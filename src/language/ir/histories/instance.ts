@@ -49,7 +49,7 @@ function namesOf(
 ): Names {
   const { names, structured } = declare(context, unit, { parameters, faults: new Map() }, { types, kinds: new Map() });
   lowerStructured(context, names, structured);
-  checkAssumptions(context, unit, names);
+  checkAssumptions(context, unit, names, context.sizes);
   return names;
 }
 

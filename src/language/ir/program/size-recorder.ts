@@ -77,11 +77,16 @@ export class SizeRecorder {
 
   /** Lowering checks a new value only if its maps have other keys than those of `type`, which must not vary. */
   requireSameKeys(type: Type, given: Type, span: Span): void {
-    const keysIn = (one: Type): readonly Type[] =>
-      one.kind === "map" ? [...boundedPartsOf(one.key), ...keysIn(one.value)] : innerTypesOf(one).flatMap(keysIn);
-    const keys = [...keysIn(type), ...keysIn(given)].map((key) => JSON.stringify(this.bounds.get(key)));
-    const [own, other] = [keys.slice(0, keysIn(type).length), keys.slice(keysIn(type).length)];
-    if (own.length > 0 && other.length > 0 && (keys.includes(undefined!) || String(own) !== String(other)))
+    const keysIn = (one: Type): readonly (SizeBounds | undefined)[] =>
+      one.kind === "map"
+        ? [...boundedPartsOf(one.key).map((part) => this.bounds.get(part)), ...keysIn(one.value)]
+        : innerTypesOf(one).flatMap(keysIn);
+    const [own, other] = [keysIn(type), keysIn(given)];
+    if (
+      own.length > 0 &&
+      other.length > 0 &&
+      (own.includes(undefined) || JSON.stringify(own) !== JSON.stringify(other))
+    )
       this.pinAll(`the keys of \`${excerpt(span)}\` must match those of the map that it replaces`, span);
   }
 

@@ -50,8 +50,8 @@ function* nearby(name: string, values: Values): Generator<Values> {
   yield new Map([...values.keys()].map((one) => moved(one, 1)));
 }
 
-/** Texts for people, and what may differ between sizes without a change of meaning. */
-const ignored: ReadonlySet<string> = new Set(["span", "id", "blocked", "members", "unordered"]);
+/** Texts for people, and what may differ between sizes without an effect on safety. */
+const ignored: ReadonlySet<string> = new Set(["span", "id", "blocked", "members", "unordered", "fair"]);
 
 function areAlike(one: Model, other: Model): boolean {
   const compared = new Map<object, Set<object>>();

@@ -81,13 +81,13 @@ export function finishSizes(recorder: SizeRecorder, model: Model): Sizes {
 const unrecorded: Readonly<Record<string, string>> = {
   monitor: "`linearizable`",
   incarnation: "`dropsReplies`",
-  known: "the attacker",
 };
 
 /** Pins what generated code depends on, and gives bounds to every type against which a value is checked. */
 function pinUnrecorded(recorder: SizeRecorder, model: Model, nodes: readonly object[]): void {
   for (const { role } of model.variables)
     if (role in unrecorded) recorder.pinAll(`${unrecorded[role]} needs fixed sizes`);
+  if (model.attacker) recorder.pinAll("the attacker needs fixed sizes");
   if (model.faults.some(({ kind }) => kind === "disconnect"))
     for (const kind of model.processes)
       if (kind.members.length === 1) recorder.pin(recorder.countOf(kind), `a single ${kind.name} has no connections`);

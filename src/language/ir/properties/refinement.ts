@@ -26,6 +26,7 @@ import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { settingName } from "../program/settings.ts";
 import { operation } from "../program/size-expressions.ts";
+import type { SizeRecorder } from "../program/size-recorder.ts";
 import { type Claims, mappedType, reportMissingMapping } from "./properties.ts";
 
 /** Lowers a model under `settings`, with types substituted from another model. */
@@ -60,16 +61,26 @@ export function lowerRefinement(
   const lowered = lowerModel(unit, settings, given);
   for (const diagnostic of lowered.diagnostics) report(context, diagnostic);
   if (!lowered.value || rejectUnmappable(context, node, lowered.value)) return;
-  for (const { name, shown, span } of context.sizes ? lowered.value.parameters : []) {
-    const declared = ownParameters(unit).find((one) => one.name.text === name);
-    if (settings.map(settingName).includes(name) || !declared || namesIn(declared.value).length > 0) continue;
-    context.sizes?.parameters.set(`${unit.name.text}.${name}`, { span, shown, reason: "`refines` does not map it" });
-  }
+  if (context.sizes) recordUnmapped(context.sizes, unit, lowered.value, settings);
   // Use the same process list in both models, so that members are represented identically.
   const model: Model = { ...lowered.value, processes: [...names.kinds.values()] };
   const formula = mapping.image(model);
   const { text: name } = node.target;
   claims.properties.push({ name, kind: "refinement", formula, abstraction: { model }, cites: [], span: node.span });
+}
+
+/** Lists the abstract model's parameters that keep their defaults as fixed in a proof. */
+function recordUnmapped(sizes: SizeRecorder, unit: Unit, abstract: Model, mapped: readonly Setting[]): void {
+  for (const { name, shown, span } of abstract.parameters) {
+    if (mapped.map(settingName).includes(name)) continue;
+    // The abstract model follows an imported namesake only if a setting changes that.
+    for (const parameter of sizes.values.keys())
+      if (parameter.split(".").at(-1) === name)
+        sizes.pin({ parameter }, `${abstract.name} has its own \`${name}\`, which \`refines\` does not map`);
+    const isComputed = ownParameters(unit).some((one) => one.name.text === name && namesIn(one.value).length > 0);
+    if (!isComputed)
+      sizes.parameters.set(`${abstract.name}.${name}`, { span, shown, reason: "`refines` does not map it" });
+  }
 }
 
 /** Warns if the abstract model kept its default for a parameter whose namesake in the verdict has another value. */
