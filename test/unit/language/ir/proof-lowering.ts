@@ -8,7 +8,11 @@ export function programAt(path: string, read: (path: string) => string): Program
   const { value, diagnostics } = link(path, {
     resolve: (use, from) =>
       use.startsWith("lockstep/") ? `models/${use.slice("lockstep/".length)}.spec` : posix.join(from, "..", use),
-    load: (at) => ({ file: parse({ path: at, text: read(at) }).value, failed: false }),
+    load: (at) => {
+      const parsed = parse({ path: at, text: read(at) });
+      if (parsed.diagnostics.length > 0) throw new Error(`${at}: ${parsed.diagnostics[0]!.message}`);
+      return { file: parsed.value, failed: false };
+    },
   });
   if (!value || diagnostics.length > 0) throw new Error(`${path}: ${diagnostics[0]?.message}`);
   return value;
