@@ -57,6 +57,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     "prover/encoding",
   ],
   "prover/driver": ["base/source", "language", "checker", "prover/induction"],
+  prover: ["prover/driver", "prover/induction"],
   "traces/input": ["base", "lossless-json"],
   "traces/matching": ["base/source", "language/ir", "checker/interpreter"],
   "traces/logs": [

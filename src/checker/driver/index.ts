@@ -12,10 +12,14 @@ export { reachesAny } from "./reachability.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
 export { identityOf, identityOfFamily } from "./search-identity.ts";
 export {
+  blame,
   checksProperty,
   type Family,
   isJob,
+  isListed,
+  isMissingName,
   type Job,
+  override,
   type SkippedModel,
   selectJobs,
   uniqueDiagnostics,

@@ -179,7 +179,7 @@ export function selectJobs(path: string, library: Library, choice: SelectionOpti
 const isDeep = ({ name }: Configuration): boolean => name === "deep";
 
 /** Whether a diagnostic says only that this one model lacks something that was requested. */
-function isMissingName({ rule, span }: Diagnostic, { settings }: SelectionOptions): boolean {
+export function isMissingName({ rule, span }: Diagnostic, { settings }: Pick<SelectionOptions, "settings">): boolean {
   if (rule === "unknown-configuration" || rule === "unknown-property") return true;
   return rule === "unknown-parameter" && isIn(settings, span);
 }
@@ -189,7 +189,7 @@ const isIn = (settings: readonly Setting[], span: Span | undefined): boolean =>
   settings.some((setting) => setting.span.source === span?.source);
 
 /** Merges settings. Those in `given` override those of the configuration. */
-function override(configured: readonly Setting[], given: readonly Setting[]): readonly Setting[] {
+export function override(configured: readonly Setting[], given: readonly Setting[]): readonly Setting[] {
   const last = new Map(given.map((setting) => [settingName(setting), setting]));
   return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
 }
@@ -346,7 +346,7 @@ function wantedOf(configuration: Configuration, choice: SelectionOptions): Job["
  * Selects the errors to report. If a size is invalid, its follow-on errors are dropped. If the file is valid with its
  * own values, the error is reported at the setting that broke it.
  */
-function blame(
+export function blame(
   diagnostics: readonly Diagnostic[],
   given: readonly Setting[],
   isFineWith: (some: readonly Setting[]) => boolean,
@@ -369,7 +369,7 @@ const diagnosticKey = ({ rule, message, span }: Diagnostic): string =>
   `${rule} ${span?.start} ${span?.source.path} ${message}`;
 
 /** Whether `wanted` contains `name`, either in full or, for an axiom, without its theory. */
-const isListed = (name: string, wanted: readonly string[]) =>
+export const isListed = (name: string, wanted: readonly string[]) =>
   wanted.includes(name) || wanted.includes(name.slice(name.lastIndexOf(".") + 1));
 
 function unknownProperty(name: string, model: Model): readonly Diagnostic[] {

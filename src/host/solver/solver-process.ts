@@ -1,7 +1,7 @@
 /** The two ways to run Z3, each in processes that can be killed: the `z3-solver` package, and a native program. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createRequire } from "node:module";
-import { SolverError } from "../../prover/induction/result.ts";
+import { SolverError } from "../../prover/index.ts";
 import { parentWatchdog } from "../exit-with-parent.ts";
 
 export interface SolverProcess {

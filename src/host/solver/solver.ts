@@ -1,5 +1,5 @@
 /** The solver of `prove`: a Z3 process behind a cache of its answers. */
-import { SolverError } from "../../prover/induction/result.ts";
+import { SolverError } from "../../prover/index.ts";
 import { AnswerCache } from "./answer-cache.ts";
 import { nativeSolver, packagedSolver } from "./solver-process.ts";
 
@@ -14,6 +14,8 @@ export interface Solver {
   readonly version: string;
   /** Runs an SMT-LIB script in a fresh context, and returns all output. Rejects with a `SolverError` after a crash or `close`. */
   solve(script: string): Promise<string>;
+  /** Kills the process, which rejects the current `solve`. The next one starts a new process. */
+  cancel(): void;
   /** Kills the solver and saves the cache. Until then, the solver keeps this process alive. */
   close(): void;
 }
@@ -35,6 +37,7 @@ export function openSolver({ z3, cacheFolders = [] }: SolverOptions = {}): Solve
       previous = output.then((text) => text.includes("(error") && solver.kill(), solver.kill);
       return output;
     },
+    cancel: solver.kill,
     close() {
       isClosed = true;
       solver.kill();

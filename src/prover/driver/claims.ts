@@ -1,0 +1,111 @@
+/** Decides which claims a proof is asked for, and which of the model's properties it leaves out. */
+import { closest, type Diagnostic, type Phase, type Span } from "../../base/source/index.ts";
+import { conditionsOf } from "../../checker/counterexample/index.ts";
+import { isListed } from "../../checker/driver/index.ts";
+import { allCodeIn, type Model, noModelError, type ProofConfiguration } from "../../language/ir/index.ts";
+import type { ClaimResult } from "./induction.ts";
+
+export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
+
+/** Something that `check` decides, and that a proof does not claim. */
+export interface Omission {
+  readonly name: string;
+  readonly span?: Span;
+  /** Set if no proof can claim it: what it is, such as "a temporal property". */
+  readonly unprovable?: string;
+}
+
+export interface Claims {
+  /** Everything that a proof of this model can claim. */
+  readonly provable: readonly Claim[];
+  readonly requested: readonly Claim[];
+  /** The names of the claims, other than lemmas, that a proof may assume if it also proves them. */
+  readonly available: readonly string[];
+  readonly uses: ReadonlyMap<string, readonly string[]>;
+  readonly notRequested: readonly Omission[];
+  /** What was requested, but cannot be proved by induction. */
+  readonly refused: readonly Omission[];
+  /** Whether nothing names a claim, and the model has no property to prove. */
+  readonly isEmpty: boolean;
+}
+
+/** Whether a claim exists only for the sake of others. */
+export const isAuxiliary = ({ kind }: Claim): boolean => kind.endsWith("lemma") || kind === "loop invariant";
+
+function provableIn({ properties, actions }: Model): readonly Claim[] {
+  const loopInvariants = allCodeIn(actions).flatMap((code) => (code.kind === "for" ? (code.invariants ?? []) : []));
+  return [
+    ...properties.flatMap(({ name, kind, isLemma, span }): readonly Claim[] => {
+      if (kind === "reachable") return [];
+      return [{ name, span, kind: isLemma ? (kind === "invariant" ? "lemma" : "step lemma") : kind }];
+    }),
+    ...new Map(
+      loopInvariants.map(({ name, span }): [string, Claim] => [name, { name, span, kind: "loop invariant" }]),
+    ).values(),
+    { name: noModelError, kind: "no model error" },
+  ];
+}
+
+const unprovableIn = ({ properties, behaviours }: Model): readonly Omission[] => [
+  ...properties.flatMap(({ name, kind, span }) =>
+    kind === "reachable" ? [{ name, span, unprovable: "a `reachable` property" }] : [],
+  ),
+  ...behaviours.properties.map(({ name, span }) => ({ name, span, unprovable: "a property of behaviours" })),
+  ...properties.flatMap((property) =>
+    property.kind === "refinement" && conditionsOf(property).length > 0
+      ? [{ name: `the fairness of ${property.name}`, span: property.span, unprovable: "a property of behaviours" }]
+      : [],
+  ),
+  { name: "deadlock", unprovable: "the absence of deadlocks" },
+  ...(behaviours.timelock ? [{ name: "timelock", unprovable: "the absence of timelocks" }] : []),
+];
+
+/** `proves` is the list of a `proof` declaration, and `checks` that of a `check`. */
+export function claimsOf(
+  model: Model,
+  { proves, checks }: { readonly proves?: ProofConfiguration["claims"]; readonly checks?: readonly string[] },
+  only: readonly string[],
+): Phase<Claims> {
+  const [provable, unprovable] = [provableIn(model), unprovableIn(model)];
+  const names = [...provable, ...unprovable].map(({ name }) => name).filter((name) => !name.includes(" "));
+  const unknown = only.filter((wanted) => !names.some((name) => isListed(name, [wanted])));
+  if (unknown.length > 0) return { diagnostics: unknown.map((name) => unknownClaim(name, names, model)) };
+  const among = <Item extends { readonly name: string }>(items: readonly Item[], wanted: readonly string[]) =>
+    items.filter(({ name }) => !name.includes(" ") && isListed(name, wanted));
+  const listed = proves?.map(({ name }) => name) ?? (checks && [...checks, noModelError]);
+  const configured = provable.filter((claim) => !listed || isAuxiliary(claim) || isListed(claim.name, listed));
+  const requested = only.length > 0 ? among(provable, only) : configured;
+  const refused = among(unprovable, only.length > 0 ? only : proves ? listed! : []);
+  const fullNames = (wanted: readonly string[]) =>
+    wanted.flatMap((one) => among(provable, [one]).map(({ name }) => name));
+  const uses = (proves ?? []).flatMap(({ name, uses }) =>
+    uses ? fullNames([name]).map((full) => [full, fullNames(uses)] as const) : [],
+  );
+  const value = {
+    provable,
+    requested,
+    available: provable
+      .filter((claim) => !isAuxiliary(claim) && (configured.includes(claim) || requested.includes(claim)))
+      .map(({ name }) => name),
+    uses: new Map(uses),
+    notRequested: [
+      ...provable.filter((claim) => !isAuxiliary(claim) && !requested.includes(claim)),
+      ...unprovable.filter((item) => !refused.includes(item)),
+    ],
+    refused,
+    isEmpty: only.length === 0 && !proves && requested.length === 1,
+  };
+  return { value, diagnostics: [] };
+}
+
+function unknownClaim(name: string, names: readonly string[], model: Model): Diagnostic {
+  const near = closest(name, names);
+  return {
+    rule: "unknown-property",
+    message: `${model.name} has no property or lemma \`${name}\``,
+    expected: provableIn(model)
+      .map((claim) => claim.name)
+      .join(", "),
+    hint: near && `did you mean \`${near}\`?`,
+  };
+}

@@ -1,0 +1,188 @@
+/** Searches single sizes of a model for a real run that violates a claim, with the model checker. */
+import type { Finding, Verdict } from "../../checker/counterexample/index.ts";
+import {
+  type CheckerEnvironment,
+  checkJob,
+  defaultRequest,
+  hasShortestTraces,
+  type Job,
+  type JobRequest,
+  type JobResult,
+  type Simulation,
+  unsupportedFeaturesOfJobs,
+} from "../../checker/driver/index.ts";
+import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
+import type { Model, Network, Property } from "../../language/ir/index.ts";
+import type { Claim } from "./claims.ts";
+import type { ProofJob, Values } from "./selection.ts";
+
+/** A finding with a trace from an initial state. */
+export interface Violation {
+  readonly claim: Claim;
+  readonly finding: Finding;
+  readonly machine: Machine;
+  readonly values: Values;
+  readonly isShortest: boolean;
+  /** The properties that were searched for. */
+  readonly only: readonly string[];
+  /** Set if guided walks found it. */
+  readonly walks?: Simulation;
+  /** The networks that had more capacity than they declare. */
+  readonly enlarged: readonly Network[];
+}
+
+export interface Search {
+  readonly values: Values;
+  readonly states: number;
+  /** The limit that ended it. Absent if it found a violation, or visited every state. */
+  readonly limit?: Verdict["limit"];
+  /** Whether `check` stops at a full network, which is no error in a proof. */
+  readonly fillsNetwork: boolean;
+  readonly violation?: Violation;
+  /** Set if there is no initial state: the reason. */
+  readonly emptiness?: string;
+}
+
+/** A search ends with the level in which it reaches `states`. `seconds` only guards against very slow steps. */
+export interface SearchBudget {
+  readonly states: number;
+  readonly walks: number;
+  readonly seconds: number;
+  /** Whether to try larger networks too, if no state within the declared capacities violates a claim. */
+  readonly enlarges: boolean;
+}
+
+export const quickSearch: SearchBudget = { states: 50_000, walks: 0, seconds: 10, enlarges: false };
+export const thoroughSearch: SearchBudget = { states: 1_000_000, walks: 5000, seconds: 8, enlarges: true };
+
+const maxMemory = 2 ** 28;
+/** How many times slower the interpreter is than the compiled engine. */
+const interpreterCost = 100;
+
+const isFullNetwork = (finding: Finding | undefined): boolean =>
+  finding?.kind === "error" && finding.failure.overflow !== undefined;
+
+/** Searches for violations of the properties in `names`, of loop invariants, and for model errors. */
+export async function searchSize(
+  job: ProofJob,
+  values: Values,
+  names: ReadonlySet<string>,
+  { seed, ...budget }: SearchBudget & { readonly seed: number },
+  environment: CheckerEnvironment,
+): Promise<Search | undefined> {
+  const packed = job.instantiate(values, false);
+  const instance = packed ?? job.instantiate(values, true);
+  if (!instance) return undefined;
+  const model = safetyPartOf(instance, names);
+  const deadline = environment.now() + budget.seconds * 1000;
+  const explore = async (explored: Model): Promise<JobResult> => {
+    const checked = checkerJob(job, explored);
+    const isCompiled = packed !== undefined && unsupportedFeaturesOfJobs([checked]).length === 0;
+    const run = (request: Partial<JobRequest>) => {
+      const maxTime = Math.max(0.1, (deadline - environment.now()) / 1000);
+      return checkJob(checked, { ...defaultRequest, seed, workers: 1, maxMemory, maxTime, ...request }, environment);
+    };
+    const result = await run(
+      isCompiled ? { maxStates: budget.states } : { maxStates: budget.states / interpreterCost, engine: "interpreter" },
+    );
+    const { findings, limit } = result.verdict;
+    if (findings.length > 0 || limit !== "states" || !isCompiled || budget.walks === 0) return result;
+    const walked = await run({ simulate: true, guided: true, walks: budget.walks });
+    return walked.verdict.findings.length > 0 || walked.verdict.limit === "interrupted" ? walked : result;
+  };
+  const first = await explore(model);
+  const fillsNetwork = isFullNetwork(first.verdict.findings[0]);
+  const isExhausted = first.verdict.findings.length === 0 && first.verdict.limit === undefined;
+  const larger = withLargerNetworks(model);
+  const enlarged = larger.networks.filter((network) => !model.networks.includes(network));
+  const retries = enlarged.length > 0 && (fillsNetwork || (isExhausted && budget.enlarges));
+  const result = retries ? await explore(larger) : first;
+  const { findings, limit, statistics } = result.verdict;
+  const search = { values, states: statistics.states, limit, fillsNetwork };
+  const finding = findings.find((one) => !isFullNetwork(one));
+  if (!finding) return search;
+  if (finding.kind === "error" && finding.failure.rule === "no-initial-state")
+    return { ...search, emptiness: finding.failure.message };
+  const violation: Violation = {
+    claim: claimOf(finding, job),
+    finding,
+    machine: result.machine,
+    values,
+    isShortest: hasShortestTraces(result),
+    only: model.properties.map(({ name }) => name),
+    walks: result.simulation ?? result.guidedWalks,
+    enlarged: retries ? enlarged : [],
+  };
+  return { ...search, violation };
+}
+
+/** The violation that a counterexample to induction is, if it starts in an initial state. */
+export function violationAtStart(finding: Finding, values: Values, job: ProofJob): Violation | undefined {
+  if (!("trace" in finding) || !finding.trace || isFullNetwork(finding)) return undefined;
+  const claim = claimOf(finding, job);
+  const { model } = finding.trace;
+  const only = model.properties
+    .map(({ name }) => name)
+    .filter((name) => (finding.kind === "error" ? job.available.includes(name) : name === claim.name));
+  return { claim, finding, machine: createMachine(model), values, isShortest: false, only, enlarged: [] };
+}
+
+/** A search evaluates a loop invariant as an assertion that names it. */
+function claimOf(finding: Finding, { provable }: ProofJob): Claim {
+  const failure = finding.kind === "error" ? finding.failure : undefined;
+  const isFalse = ({ name, kind }: Claim) =>
+    failure
+      ? kind === "loop invariant" && failure.kind === "assertion" && failure.message.includes(`loop invariant ${name} `)
+      : "property" in finding && finding.property?.name === name;
+  return provable.find(isFalse) ?? provable.find(({ kind }) => kind === "no model error")!;
+}
+
+/** The model with only these properties, and nothing that is decided on the state graph. */
+function safetyPartOf(model: Model, names: ReadonlySet<string>): Model {
+  const withoutFairness = (property: Property): Property => {
+    const abstract = property.abstraction?.model;
+    if (!abstract) return property;
+    return {
+      ...property,
+      abstraction: { model: { ...abstract, behaviours: { ...abstract.behaviours, fairness: [] } } },
+    };
+  };
+  return {
+    ...model,
+    properties: model.properties.filter(({ name }) => names.has(name)).map(withoutFairness),
+    behaviours: { ...model.behaviours, properties: [], timelock: undefined },
+  };
+}
+
+/** Gives each network room for at least a broadcast more, and cuts the steps that would overflow it. */
+function withLargerNetworks(model: Model): Model {
+  const members = model.processes.reduce((sum, kind) => sum + kind.members.length, 0);
+  const networks = model.networks.map((network): Network => {
+    const { capacity, each, handshake, overflow } = network;
+    if (capacity === undefined || handshake) return network;
+    return {
+      ...network,
+      capacity: capacity + Math.max(capacity, each ? 1 : members),
+      overflow: overflow === "error" ? "bound" : overflow,
+    };
+  });
+  return { ...model, networks };
+}
+
+const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job => ({
+  path,
+  name,
+  model,
+  configuration: { name: configuration.name, span: configuration.span, settings: [], outcomes: [] },
+  sources: [],
+  settings: [],
+  member: [],
+  wanted: model.properties.map((property) => property.name),
+  isNarrowedByUser: true,
+  releasedTexts: () => [],
+  withReleasedText: () => undefined,
+  isAsWritten: false,
+  withRuns: false,
+  warnings: [],
+  skippedRuns: 0,
+});

@@ -1,0 +1,205 @@
+/** Selects the models and proofs of a file that the user asked for, and lowers each to a job. Every error is a diagnostic. */
+import { closest, type Diagnostic, type Phase, spanText } from "../../base/source/index.ts";
+import {
+  blame,
+  isMissingName,
+  override,
+  parseSettings,
+  type SkippedModel,
+  uniqueDiagnostics,
+} from "../../checker/driver/index.ts";
+import {
+  type Action,
+  type Configuration,
+  configurations,
+  defaultConfiguration,
+  type Library,
+  link,
+  lower,
+  lowerForProof,
+  type Model,
+  type Program,
+  type ProofConfiguration,
+  proofsOf,
+  settingName,
+} from "../../language/ir/index.ts";
+import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import { type Claims, claimsOf, isAuxiliary } from "./claims.ts";
+
+/** Values of arbitrary parameters. The others keep those of the default size. */
+export type Values = ReadonlyMap<string, number>;
+
+/** One proof of one model. */
+export interface ProofJob extends Claims {
+  readonly path: string;
+  /** The display name: `Raft`, `Raft (crashes)`. */
+  readonly name: string;
+  /** The `proof` or `check` declaration. */
+  readonly configuration: Pick<Configuration, "name" | "span">;
+  /** Lowered for a proof, at the default size. */
+  readonly model: Model;
+  /** Set if only the steps of these actions are tried. */
+  readonly actions?: readonly Action[];
+  /** The faults that the model declares, but that a budget of 0 removes. */
+  readonly disabledFaults: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+  /** Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`. */
+  instantiate(values: Values, largeSets: boolean): Model | undefined;
+  /** The options with which `check` explores the model that `instantiate` returns. */
+  checkOptions(values: Values, instance: Model): { readonly config?: string; readonly settings: readonly string[] };
+}
+
+export interface ProofChoice {
+  readonly model?: string;
+  readonly config?: string;
+  readonly all?: boolean;
+  readonly only: readonly string[];
+  readonly action: readonly string[];
+  /** Settings given outside the file. They fix their parameters. */
+  readonly settings: readonly Setting[];
+}
+
+interface ProofSelection {
+  readonly jobs: readonly ProofJob[];
+  /** The models that lack a requested configuration, claim or parameter. */
+  readonly skipped: readonly SkippedModel[];
+}
+
+type Declared = { readonly proof: ProofConfiguration } | { readonly check: Configuration };
+
+/** `timeout` for an action of the model, and `Server.on Vote` for one of a process. */
+export const actionName = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
+
+export function selectProofs(path: string, library: Library, choice: ProofChoice): Phase<ProofSelection> {
+  const { value: program, diagnostics: linkErrors } = link(path, library);
+  if (!program || linkErrors.length > 0) return { diagnostics: linkErrors };
+  const units = program.units.filter(({ name }) => choice.model === undefined || name.text === choice.model);
+  const jobs: ProofJob[] = [];
+  const skipped: SkippedModel[] = [];
+  const diagnostics: Diagnostic[] = [];
+  for (const unit of units) {
+    if (unit.kind === "theory") {
+      diagnostics.push(...lower(program, unit, []).diagnostics);
+      continue;
+    }
+    const chosen = declarationsOf(unit, choice);
+    const phases = (chosen.value ?? []).map((declared) => jobOf(path, program, unit, declared, choice));
+    jobs.push(...phases.flatMap(({ value }) => value ?? []));
+    for (const diagnostic of uniqueDiagnostics([chosen, ...phases].flatMap((phase) => phase.diagnostics))) {
+      if (isMissingName(diagnostic, choice)) skipped.push({ model: unit.name.text, diagnostic });
+      else diagnostics.push(diagnostic);
+    }
+  }
+  if (choice.model !== undefined && units.length === 0 && !program.skippedNames.has(choice.model))
+    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
+  return { value: { jobs, skipped }, diagnostics };
+}
+
+function declarationsOf(unit: Unit, { config, all }: ProofChoice): Phase<readonly Declared[]> {
+  const [proofs, checks] = [proofsOf(unit), configurations(unit)];
+  const found = (...value: readonly Declared[]) => ({ value, diagnostics: [] });
+  if (config === undefined && all && proofs.length > 0) return found(...proofs.map((proof) => ({ proof })));
+  const proof =
+    proofs.find(({ name }) => name === (config ?? "default")) ?? (config === undefined ? proofs[0] : undefined);
+  if (proof) return found({ proof });
+  const check = config === undefined ? defaultConfiguration(checks) : checks.find(({ name }) => name === config);
+  if (check && !check.family) return found({ check });
+  const names = [...new Set([...proofs, ...checks.filter(({ family }) => !family)].map(({ name }) => name))];
+  const near = closest(config!, names);
+  const message = check
+    ? `${unit.name.text} (${config}) is a family, but a proof needs a single configuration`
+    : `${unit.name.text} has no proof or configuration \`${config}\``;
+  const hint = near && `did you mean \`${near}\`?`;
+  return { diagnostics: [{ rule: "unknown-configuration", message, expected: names.join(", "), hint }] };
+}
+
+function jobOf(path: string, program: Program, unit: Unit, declared: Declared, choice: ProofChoice): Phase<ProofJob> {
+  const [proof, check] = "proof" in declared ? [declared.proof] : [undefined, declared.check];
+  const configuration = proof ?? check;
+  const settings = override(configuration.settings, choice.settings);
+  const isFixed = (setting: Setting) => !check?.settings.includes(setting);
+  const lowered = (given: readonly Setting[], looksAt?: (name: string) => boolean) =>
+    lowerForProof(program, unit, override(configuration.settings, given), { isFixed, looksAt });
+  const { value: whole, diagnostics } = lowered(choice.settings);
+  if (!whole) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
+  const { value: claims, diagnostics: unknown } = claimsOf(
+    whole,
+    { proves: proof?.claims, checks: check?.checks },
+    choice.only,
+  );
+  if (!claims) return { diagnostics: unknown };
+  // A history needs no monitor unless a claim, or something that a claim may assume, reads it.
+  const read = new Set([
+    ...claims.available,
+    ...claims.provable.filter(isAuxiliary).map(({ name }) => name),
+    ...[...claims.uses.values(), ...whole.properties.map(({ uses = [] }) => uses)].flat(),
+  ]);
+  const looksAt = (name: string) => read.has(name);
+  const model = (whole.histories.length > 0 && lowered(choice.settings, looksAt).value) || whole;
+  const actions = actionsOf(model, choice.action);
+  if (!actions.value) return { diagnostics: actions.diagnostics };
+  const sized = (values: Values) =>
+    override(
+      settings,
+      parseSettings(
+        [...values].map((pair) => pair.join("=")),
+        [],
+      ).value!,
+    );
+  const value: ProofJob = {
+    ...claims,
+    path,
+    name: configuration.name === "default" ? model.name : `${model.name} (${configuration.name})`,
+    configuration,
+    model,
+    ...(choice.action.length > 0 && { actions: actions.value }),
+    disabledFaults: unit.declarations.flatMap((node) =>
+      node.kind === "fault" && !model.faults.some(({ kind }) => kind === node.fault.text) ? [node.fault.text] : [],
+    ),
+    warnings: [...model.deprecations, ...(program.variants.get(model.name)?.warnings ?? [])],
+    instantiate: (values, largeSets) => lower(program, unit, sized(values), { largeSets, looksAt }).value,
+    checkOptions(values, instance) {
+      const standard = defaultConfiguration(configurations(unit));
+      const base = check ?? standard;
+      const own = sized(values);
+      const undone = base.settings.filter((one) => !own.some((other) => settingName(other) === settingName(one)));
+      return {
+        config: base.name === standard.name ? undefined : base.name,
+        settings: [
+          ...undone.flatMap((setting) => declaredSetting(settingName(setting), unit, instance)),
+          ...own.filter((one) => !base.settings.includes(one)).map(settingText),
+        ],
+      };
+    },
+  };
+  return { value, diagnostics: [] };
+}
+
+const settingText = (setting: Setting): string => `${settingName(setting)}=${spanText(setting.value.span)}`;
+
+/** The setting that restores what the model itself declares for a parameter or a fault. */
+function declaredSetting(name: string, unit: Unit, { parameters, faults }: Model): readonly string[] {
+  const parameter = parameters.find((one) => one.name === name);
+  if (parameter) return [`${name}=${parameter.shown}`];
+  const [kind, field] = name.split(".");
+  const fault = faults.find((one) => one.kind === kind);
+  if (field === "total" || field === "atOnce") return [`${name}=${fault ? (fault[field] ?? "any") : 0}`];
+  return unit.declarations
+    .flatMap((node) => (node.kind === "fault" && node.fault.text === kind ? (node.settings ?? []) : []))
+    .filter((setting) => settingName(setting) === field)
+    .map((setting) => `${kind}.${settingText(setting)}`);
+}
+
+function actionsOf({ name: model, actions }: Model, wanted: readonly string[]): Phase<readonly Action[]> {
+  const isNamed = (action: Action, name: string) => [actionName(action), action.name].includes(name);
+  const names = [...new Set(actions.map(actionName))];
+  const diagnostics = wanted
+    .filter((name) => !actions.some((action) => isNamed(action, name)))
+    .map((name): Diagnostic => {
+      const near = closest(name, [...names, ...actions.map((action) => action.name)]);
+      const hint = near && `did you mean \`${near}\`?`;
+      return { rule: "usage", message: `${model} has no action \`${name}\``, expected: names.join(", "), hint };
+    });
+  if (diagnostics.length > 0) return { diagnostics };
+  return { value: actions.filter((action) => wanted.some((name) => isNamed(action, name))), diagnostics };
+}
