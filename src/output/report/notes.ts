@@ -91,10 +91,14 @@ export function modelNotes(model: Model): readonly Footnote[] {
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return [
     ...(loops.length === 0 ? [] : [`run in name order only (too many orders to compare): ${loops.join(", ")}`]),
-    ...model.exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
-    ...model.removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
+    ...exemptionTexts(model),
   ].map(warning);
 }
+
+export const exemptionTexts = ({ exceptions, removed }: Model): readonly string[] => [
+  ...exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
+  ...removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
+];
 
 /** Explains what "holds" means for a model that declares no properties. */
 function noPropertiesNotes(model: Model, verdict: Verdict): readonly Footnote[] {

@@ -102,6 +102,12 @@ const verdictRules = {
     explanation:
       "The run ended before this check was decided, so it proves nothing. Raise the limit that the message names, or check smaller sizes.",
   },
+  unproved: {
+    exit: exitCodes.inconclusive,
+    title: "A claim is not proved",
+    explanation:
+      "The induction failed, and no run that violates the claim was found, so it may still be true. If the report shows a state that is unreachable, add a lemma that excludes it.",
+  },
   expectation: {
     exit: exitCodes.missed,
     title: "A verdict differs from the expected one",

@@ -1,4 +1,5 @@
 /** Layout options for a counterexample report. */
+import type { Snapshot } from "../../../checker/counterexample/index.ts";
 import type { Paint } from "../text/paint.ts";
 
 export interface CounterexampleOptions {
@@ -10,6 +11,8 @@ export interface CounterexampleOptions {
   readonly shortest: boolean;
   /** The path of the model's file. Locations in that file are shown as a line number only. */
   readonly path: string;
+  /** The first state, if it is not an initial state. It is shown before the steps, instead of the last state. */
+  readonly from?: Snapshot;
   /** The command that reproduces the counterexample. */
   readonly again?: string;
 }

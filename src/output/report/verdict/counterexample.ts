@@ -23,11 +23,12 @@ export function formatCounterexample(explanation: Explanation, options: Countere
   const lines: string[] = [...heading(explanation, options)];
   for (const citation of explanation.cites)
     lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
-  if (explanation.formattedTrace)
-    lines.push(
-      ...stepLines(explanation.formattedTrace, options),
-      ...finalStateLines(explanation.formattedTrace.final, options),
-    );
+  const story = explanation.formattedTrace;
+  if (story && options.from) {
+    const rows = story.rows.filter(({ number }) => number > 0);
+    lines.push(...labelledStateLines("state", options.from, options));
+    if (rows.length > 0) lines.push(...stepLines({ ...story, rows }, options));
+  } else if (story) lines.push(...stepLines(story, options), ...labelledStateLines("end", story.final, options));
   if (explanation.blocked.length > 0) lines.push(...blockedLines(explanation.blocked, options));
   lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
   // Never wrap the command, so that it can be pasted.
@@ -138,12 +139,12 @@ function stackedWidth(cells: Line, row: Row | undefined): Line {
   return [...cells.slice(0, -1), { pieces: [longest] }];
 }
 
-/** Renders the final state, including in-flight messages. */
-function finalStateLines(state: Snapshot, options: CounterexampleOptions): readonly string[] {
+/** Renders a state, including in-flight messages. */
+function labelledStateLines(label: string, state: Snapshot, options: CounterexampleOptions): readonly string[] {
   const lines = stateLines(state, options, 9);
   const first = lines[0];
   if (first === undefined) return [];
-  return [`  ${options.paint.faint("end".padEnd(7))}${first.slice(9)}`, ...lines.slice(1)];
+  return [`  ${options.paint.faint(label.padEnd(7))}${first.slice(9)}`, ...lines.slice(1)];
 }
 
 function stateLines(state: Snapshot, { width, paint }: CounterexampleOptions, indent: number): readonly string[] {

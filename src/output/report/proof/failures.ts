@@ -1,0 +1,103 @@
+/** Explains why one claim is not proved, and what to do about it. */
+import { explainFinding, formatTrace } from "../../../checker/counterexample/index.ts";
+import { createMachine } from "../../../checker/interpreter/index.ts";
+import { actionName, type Claim, type ClaimResult, type ProofResult, type Violation } from "../../../prover/index.ts";
+import { plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { labelled } from "../text/table.ts";
+import { wrap } from "../text/width.ts";
+import { formatCounterexample } from "../verdict/counterexample.ts";
+import { boundTexts } from "../verdict/verdict-line.ts";
+import { placeText, sizeText } from "./summary.ts";
+
+export interface FailureOptions {
+  readonly width: number;
+  readonly paint: Paint;
+  /** Returns the command line that repeats this proof with these options. Absent in the library. */
+  proveCommand?(options: { readonly only: readonly string[]; readonly action: readonly string[] }): string;
+  /** Returns the command line that reproduces a violation. */
+  checkCommand?(violation: Violation): string;
+}
+
+const titleOf = ({ kind, name }: Claim): string => (kind === "no model error" ? name : `${kind} ${name}`);
+
+/** Empty if the claim has no failure of its own. */
+export function failureText(name: string, result: ProofResult, options: FailureOptions): string {
+  if (result.violation?.claim.name === name) return violationLines(result.violation, result, options).join("\n");
+  const claim = result.induction?.claims.find((one) => one.name === name);
+  return claim ? outcomeLines(claim, result, options).join("\n") : "";
+}
+
+function violationLines(violation: Violation, { job }: ProofResult, options: FailureOptions): readonly string[] {
+  const { claim, finding, machine, isShortest, enlarged } = violation;
+  const { width, paint } = options;
+  const explanation = explainFinding(finding, machine);
+  const isOwn = claim.kind.endsWith("lemma") || claim.kind === "loop invariant";
+  const capacities = enlarged.map(({ capacity, span }) => `${capacity} (${placeText(span)})`);
+  const note = `this run has a larger network than the model declares, since a proof is for any capacity. To reproduce it, set the capacity to ${capacities.join(" and ")}, and replace \`overflow error\` with \`overflow bound\``;
+  return [
+    formatCounterexample(
+      { ...explanation, ...(isOwn && { title: `${titleOf(claim)} violated` }) },
+      {
+        width,
+        paint,
+        trace: { full: false },
+        shortest: isShortest,
+        path: job.path,
+        again: options.checkCommand?.(violation),
+      },
+    ),
+    ...(enlarged.length > 0 ? labelled("note", note, width, paint.warning) : []),
+  ];
+}
+
+function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: FailureOptions): readonly string[] {
+  const { width, paint } = options;
+  const line = (label: string, text: string) => labelled(label, text, width, paint.faint);
+  const heading = (text: string) => wrap(`? ${titleOf(claim)} ${text}`, width, "  ").map((part) => paint.warning(part));
+  const again = (step: string) => {
+    const action = job.model.actions.some((one) => actionName(one) === step) ? [step] : [];
+    const command = options.proveCommand?.({ only: [claim.name], action });
+    return command ? labelled("again", command, Number.POSITIVE_INFINITY, paint.faint) : [];
+  };
+  if (claim.status === "unknown") {
+    const loops = claim.approximatedLoops.map(placeText);
+    const effort = options.proveCommand ? "`--effort 4` or another `--seed`" : "`effort: 4` or another `seed`";
+    return [
+      ...heading(`is unknown for ${claim.step}`),
+      ...line("why", "the solver found no proof within its resource limit"),
+      ...(claim.tried.length > 0 ? line("tried", `no counterexample for ${claim.tried.map(sizeText).join("; ")}`) : []),
+      ...(loops.length > 0
+        ? line(
+            "hint",
+            `add a \`loop invariant\`: without one, a loop may do anything to its variables (${loops.join(", ")})`,
+          )
+        : []),
+      ...line("hint", `name the lemmas that it needs with \`using\`, split it into smaller lemmas, or try ${effort}`),
+      ...again(claim.step),
+    ];
+  }
+  if (claim.status !== "not inductive") return [];
+  const { finding, omitted } = claim.counterexample;
+  const trace = "trace" in finding ? finding.trace : undefined;
+  if (!trace) return heading(`is not inductive for ${claim.step}`);
+  const machine = createMachine(trace.model);
+  const explanation = {
+    ...explainFinding(finding, machine),
+    title: `${titleOf(claim)} is not inductive`,
+    steps: undefined,
+  };
+  const from = formatTrace({ ...trace, steps: [] }, machine).final;
+  const sizes =
+    claim.counterexample.values.size > 0 ? sizeText(claim.counterexample.values) : boundTexts(trace.model).join(", ");
+  const advice =
+    omitted.length > 0
+      ? `it violates ${plural(omitted.length, "lemma")} that the proof does not use; add to \`using\`: ${omitted.join(", ")}`
+      : "if so, add a lemma that excludes it";
+  return [
+    formatCounterexample(explanation, { width, paint, trace: { full: false }, shortest: false, path: job.path, from }),
+    ...(sizes === "" ? [] : line("sizes", sizes)),
+    ...line("hint", `this state may be unreachable; ${advice}`),
+    ...again(claim.step),
+  ];
+}

@@ -1,0 +1,126 @@
+/** Describes the systems and runs that a proof covers, in plain words. */
+import { spanText } from "../../../base/source/index.ts";
+import { oneLine } from "../../../checker/counterexample/index.ts";
+import {
+  allCodeIn,
+  type Fault,
+  type Model,
+  parametersIn,
+  type Size,
+  showSize,
+  symmetricTypesIn,
+} from "../../../language/ir/index.ts";
+import type { ProofJob } from "../../../prover/index.ts";
+import { exemptionTexts } from "../notes.ts";
+import { plural } from "../text/numbers.ts";
+
+/** What a proof covers. */
+export interface ProofScope {
+  /** The parameters that may have any value. */
+  readonly arbitrary: readonly string[];
+  /** The conditions on those parameters, such as `Servers ≥ 1`. */
+  readonly assumptions: readonly string[];
+  /** The parameters that follow from them, such as `Nodes = 3 * F + 1`. */
+  readonly computed: readonly string[];
+  /** The parameters that keep one value. `reason` says why, if the model forces that. */
+  readonly fixed: readonly { readonly name: string; readonly value: string; readonly reason?: string }[];
+  /** The process types and member types that have the same number of members in every instance. */
+  readonly fixedTypes: readonly { readonly name: string; readonly members: number }[];
+  /** Each fault with its limits, such as `any number of crashes` or `no duplication`. */
+  readonly faults: readonly string[];
+  /** Whether the model has networks whose declared capacity the proof lifts. */
+  readonly anyCapacity: boolean;
+  /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
+  readonly bounds: readonly string[];
+  /** The axioms that the model exempts itself from, and the parts that a variant removes. */
+  readonly exemptions: readonly string[];
+}
+
+export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
+  const sizes = model.sizes!;
+  const { parameters } = sizes;
+  const memberTypes = [
+    ...model.processes.filter(({ single }) => !single),
+    ...symmetricTypesIn([model.variables, model.messages, model.actions, model.properties]),
+  ];
+  const fixedTypes = memberTypes.filter((type) => parametersIn(sizes.boundsOf(type)?.high ?? 0).length === 0);
+  return {
+    arbitrary: parameters.filter(({ kind }) => kind === "arbitrary").map(({ name }) => name),
+    assumptions: strongest(sizes.assumptions.map(({ condition }) => condition)).map(showSize),
+    computed: parameters.flatMap((one) => (one.kind === "computed" ? `${one.name} = ${showSize(one.formula)}` : [])),
+    fixed: parameters.flatMap((one) =>
+      one.kind === "fixed" ? { name: one.name, value: one.shown, ...(one.reason && { reason: one.reason }) } : [],
+    ),
+    fixedTypes: [...new Map(fixedTypes.map(({ name, members }) => [name, { name, members: members.length }])).values()],
+    faults: [
+      ...model.faults.map((fault) => faultText(fault, model)),
+      ...disabledFaults.map((kind) => `no ${faultNouns[kind as Fault["kind"]][2]}`),
+    ],
+    anyCapacity: model.networks.some(({ capacity, handshake }) => capacity !== undefined && !handshake),
+    bounds: boundsOf(model),
+    exemptions: exemptionTexts(model),
+  };
+}
+
+/** Omits each lower bound that another one implies. */
+function strongest(conditions: readonly Size[]): readonly Size[] {
+  const bounds = conditions.map((condition) => {
+    if (typeof condition !== "object" || !("operator" in condition)) return undefined;
+    const { operator, operands } = condition;
+    const [left, right] = operands;
+    if ((operator !== ">=" && operator !== ">") || typeof right !== "number") return undefined;
+    return { of: showSize(left!), least: operator === ">" ? right + 1 : right };
+  });
+  return conditions.filter((_, at) => {
+    const own = bounds[at];
+    const implies = (other: typeof own, index: number) =>
+      own && other?.of === own.of && (other.least > own.least || (other.least === own.least && index < at));
+    return !bounds.some(implies);
+  });
+}
+
+/** One occurrence, several, and the fault as such. */
+const faultNouns: Readonly<Record<Fault["kind"], readonly [string, string, string]>> = {
+  crash: ["crash", "crashes", "crashes"],
+  restart: ["restart", "restarts", "restarts"],
+  loss: ["loss", "losses", "loss"],
+  duplication: ["duplicate", "duplicates", "duplication"],
+  disconnect: ["disconnect", "disconnects", "disconnects"],
+  partition: ["partition", "partitions", "partitions"],
+  pause: ["pause", "pauses", "pauses"],
+  drift: ["missed tick", "missed ticks", "drift"],
+  byzantine: ["Byzantine process", "Byzantine processes", "Byzantine processes"],
+  attacker: ["forgery by an attacker", "forgeries by an attacker", "attacker"],
+};
+
+function faultText({ kind, of, dropsReplies }: Fault, { sizes, processes, messages, actions }: Model): string {
+  const { total, atOnce } = sizes!.ofFault(kind);
+  const [one, many] = faultNouns[kind];
+  const atMost = (limit: Size | undefined) => {
+    if (typeof limit === "number") return `at most ${plural(limit, one, many)}`;
+    return limit === undefined ? `any number of ${many}` : `at most ${showSize(limit)} ${many}`;
+  };
+  const isOfAll = [processes, messages].some((all) => all.length > 0 && all.every(({ name }) => of.includes(name)));
+  const isStop = kind === "crash" && !actions.some(({ repairs }) => repairs);
+  const details = [
+    ...(atOnce === undefined || kind === "byzantine" ? [] : [`at most ${showSize(atOnce)} at once`]),
+    ...(isStop ? ["without restart"] : []),
+    ...(dropsReplies ? ["drops replies"] : []),
+  ];
+  return [
+    atMost(kind === "byzantine" ? atOnce : total),
+    ...(isOfAll || of.length === 0 ? [] : [`of ${of.join(", ")}`]),
+    ...(details.length === 0 ? [] : [`(${details.join(", ")})`]),
+  ].join(" ");
+}
+
+function boundsOf({ actions, constraints }: Model): readonly string[] {
+  const cuts = allCodeIn(actions).filter((code) => code.kind === "require" && code.cuts);
+  return [
+    ...new Set([
+      ...actions.flatMap(({ bound }) => (bound ? `bound ${oneLine(spanText(bound.span))}` : [])),
+      ...constraints.map(({ span }) => `constraint ${oneLine(spanText(span))}`),
+      ...cuts.map(({ span }) => `${oneLine(spanText(span))} has a value left`),
+    ]),
+  ];
+}

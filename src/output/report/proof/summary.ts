@@ -1,0 +1,119 @@
+/** The result of a proof as plain data. The checks, the text, JSON and the library all derive from it. */
+import type { Span } from "../../../base/source/index.ts";
+import type { Claim, ClaimResult, ProofResult } from "../../../prover/index.ts";
+import { formatLocation } from "../text/diagnostics.ts";
+import { limitTexts } from "../verdict/verdict-line.ts";
+import { type ProofScope, scopeOf } from "./scope.ts";
+
+/** A property, lemma or loop invariant that a proof claims, or `noModelError`. */
+export interface ProofClaim {
+  readonly name: string;
+  /** `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant` or `no model error`. */
+  readonly kind: string;
+  /**
+   * Only `violated` means that the claim is false. `depends`: its proof assumes claims that are not proved. `partial`:
+   * the steps of the selected actions hold. `undecided`: the proof ended before it.
+   */
+  readonly status:
+    | "proved"
+    | "violated"
+    | "not inductive"
+    | "unknown"
+    | "unsupported"
+    | "depends"
+    | "partial"
+    | "undecided";
+  /** Why it is not proved. */
+  readonly reason?: string;
+  /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
+  readonly step?: string;
+  /** For `violated` and `not inductive`: the values of arbitrary parameters in the counterexample, unless they are the defaults. */
+  readonly values?: { readonly [parameter: string]: number };
+}
+
+export interface ProofSummary {
+  readonly model: string;
+  /** The name of the `proof` or `check` declaration. */
+  readonly config: string;
+  /** `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true. */
+  readonly verdict: "proved" | "violated" | "error" | "not proved";
+  /** The requested claims, and those that their proofs assume. */
+  readonly claims: readonly ProofClaim[];
+  /** What `check` would decide, but this proof does not claim. */
+  readonly notRequested: readonly string[];
+  readonly scope: ProofScope;
+  /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
+  readonly limit?: string;
+  /** The number of obligations, including those that the cache answered. */
+  readonly obligations: number;
+  readonly seconds: number;
+}
+
+export const placeText = (span: Span): string => formatLocation(span).replace(/:\d+$/, "");
+
+export const sizeText = (values: ReadonlyMap<string, number>): string =>
+  values.size === 0 ? "the default size" : [...values].map((pair) => pair.join("=")).join(", ");
+
+export const nothingToProve = "the model has no invariant, step invariant or refinement to prove";
+
+export function summaryOf(result: ProofResult): ProofSummary {
+  const { job, induction, violation, limit, seconds } = result;
+  const outcomes = new Map(induction?.claims.map((claim) => [claim.name, claim]));
+  const listed = [...job.requested, ...outcomes.values(), ...(violation ? [violation.claim] : [])];
+  const claims = [...new Map(listed.map((claim) => [claim.name, claim])).values()].map((claim) => ({
+    name: claim.name,
+    kind: claim.kind,
+    ...statusOf(claim, outcomes.get(claim.name), result),
+  }));
+  const isProved = claims.every(({ status }) => status === "proved") && job.refused.length === 0 && !job.isEmpty;
+  const failure = violation?.claim.kind === "no model error" ? "error" : "violated";
+  return {
+    model: job.model.name,
+    config: job.configuration.name,
+    verdict: violation ? failure : isProved && claims.length > 0 && !limit ? "proved" : "not proved",
+    claims,
+    notRequested: job.notRequested.map(({ name }) => name).filter((name) => !claims.some((one) => one.name === name)),
+    scope: scopeOf(job),
+    ...(limit && { limit }),
+    obligations: induction?.obligations ?? 0,
+    seconds: Math.round(seconds * 1000) / 1000,
+  };
+}
+
+function statusOf(
+  { name }: Claim,
+  outcome: ClaimResult | undefined,
+  { job, violation, obstacle, limit }: ProofResult,
+): Omit<ProofClaim, "name" | "kind"> {
+  if (violation?.claim.name === name) {
+    const reason = `a run violates it for ${sizeText(violation.values)}`;
+    return { status: "violated", reason, values: Object.fromEntries(violation.values) };
+  }
+  const partial = {
+    status: "partial",
+    reason: "the steps of the selected actions hold; no others were tried",
+  } as const;
+  switch (outcome?.status) {
+    case undefined: {
+      const stop = violation ? "the search found a violation first" : limit && limitTexts[limit];
+      return { status: "undecided", reason: stop ?? obstacle ?? "the induction did not decide it" };
+    }
+    case "proved":
+      return job.actions ? partial : { status: "proved" };
+    case "partial":
+      return partial;
+    case "depends":
+      return { status: "depends", reason: `its proof assumes ${outcome.on.join(", ")}` };
+    case "not inductive": {
+      const { status, step, counterexample } = outcome;
+      const reason = `not inductive for ${step}`;
+      return { status, reason, step, values: Object.fromEntries(counterexample.values) };
+    }
+    case "unknown": {
+      const { status, step } = outcome;
+      return { status, step, reason: `unknown for ${step}` };
+    }
+    case "unsupported":
+      return { status: "unsupported", reason: `a proof cannot use ${outcome.construct} (${placeText(outcome.at)})` };
+  }
+}

@@ -1,0 +1,147 @@
+/** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
+import type { ProofResult, Search } from "../../../prover/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { verdictMark } from "../checks/conclusion.ts";
+import { footnoteLines } from "../notes.ts";
+import { duration, plural } from "../text/numbers.ts";
+import { labelled } from "../text/table.ts";
+import { displayWidth, wrap } from "../text/width.ts";
+import { limitTexts } from "../verdict/verdict-line.ts";
+import { type FailureOptions, failureText } from "./failures.ts";
+import type { ProofScope } from "./scope.ts";
+import { nothingToProve, type ProofClaim, type ProofSummary, sizeText } from "./summary.ts";
+
+export type ProofTextOptions = FailureOptions;
+
+/** Further failures are only listed. */
+const maxExplained = 3;
+const maxNamed = 8;
+
+export function proofText(
+  result: ProofResult,
+  summary: ProofSummary,
+  checks: readonly Checked[],
+  options: ProofTextOptions,
+): string {
+  const { width, paint } = options;
+  const { job, violation } = result;
+  const failures = (violation ? [violation.claim] : summary.claims)
+    .filter(({ name }) => violation || result.induction?.claims.some((one) => one.name === name && "step" in one))
+    .slice(0, maxExplained)
+    .map(({ name }) => `${failureText(name, result, options)}\n`);
+  const section = (label: string, texts: readonly string[]) =>
+    texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
+  const proved = summary.claims.filter(({ status }) => status === "proved");
+  const notes = [
+    ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
+    ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
+  ];
+  return [
+    ...failures,
+    ...headline(result, summary, verdictMark(checks, paint), options),
+    ...section("open", violation ? [] : openTexts(result, summary)),
+    ...(proved.length === 0
+      ? []
+      : [
+          ...section("proved", provedTexts(proved, summary.scope)),
+          ...section("for", parameterTexts(summary.scope)),
+          ...section("fixed", fixedTexts(summary.scope)),
+          ...section("with", environmentTexts(summary.scope)),
+          ...section("within", summary.scope.bounds),
+        ]),
+    ...footnoteLines(notes, paint, width),
+    ...(job.isEmpty ? section("hint", ["to claim only that it has no model error, select `noModelError`"]) : []),
+  ].join("\n");
+}
+
+function headline(
+  { job, violation }: ProofResult,
+  { verdict, scope, obligations, seconds }: ProofSummary,
+  mark: string,
+  { width, paint }: ProofTextOptions,
+): readonly string[] {
+  const hasFixedSize = scope.fixedTypes.length > 0 || scope.fixed.some(({ value }) => /^-?\d+$/.test(value));
+  const sizes = scope.arbitrary.length === 0 ? "one size" : hasFixedSize ? "the sizes below" : "all sizes";
+  const parameters = violation?.machine.model.parameters.map(({ name, shown }) => `${name}=${shown}`) ?? [];
+  const outcome = verdict === "proved" ? `is proved for ${sizes}` : "is not proved";
+  const text = `${job.name} ${violation ? `fails${parameters.length > 0 ? ` for ${parameters.join(", ")}` : ""}` : outcome}`;
+  const size = [...(obligations > 0 ? [plural(obligations, "obligation")] : []), duration(seconds)].join(" · ");
+  if (displayWidth(`${text}  ${size}`) + 2 <= width) return [`${mark} ${text}  ${paint.faint(size)}`];
+  return [...wrap(text, width - 2).map((part, at) => `${at === 0 ? mark : " "} ${part}`), `  ${paint.faint(size)}`];
+}
+
+function listText(names: readonly string[]): string {
+  if (names.length <= maxNamed) return names.join(", ");
+  return `${names.slice(0, maxNamed - 1).join(", ")} and ${names.length - maxNamed + 1} more`;
+}
+
+/** The claims that are not proved, grouped by the reason. */
+function openTexts({ job }: ProofResult, { claims }: ProofSummary): readonly string[] {
+  const byReason = new Map<string, readonly string[]>();
+  for (const { name, reason } of claims) if (reason) byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
+  return [
+    ...[...byReason].map(([reason, names]) => `${listText(names)}: ${reason}`),
+    ...job.refused.map(({ name, unprovable }) => `${name}: induction cannot prove ${unprovable}`),
+    ...(job.isEmpty ? [nothingToProve] : []),
+  ];
+}
+
+function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope): readonly string[] {
+  const lemmas = proved.filter(({ kind }) => kind.endsWith("lemma"));
+  const loops = proved.filter(({ kind }) => kind === "loop invariant");
+  const hasNoError = proved.some(({ kind }) => kind === "no model error");
+  const properties = proved.filter((one) => ![...lemmas, ...loops].includes(one) && one.kind !== "no model error");
+  const names = (claims: readonly ProofClaim[]) => claims.map(({ name }) => name);
+  const counts = [
+    ...(lemmas.length > 0 ? [plural(lemmas.length, "lemma")] : []),
+    ...(loops.length > 0 ? [plural(loops.length, "loop invariant")] : []),
+  ].join(" and ");
+  const claimed =
+    properties.length > 0
+      ? `${names(properties).join(", ")}${counts && `, with ${counts}`}`
+      : counts && `${counts}: ${listText(names([...lemmas, ...loops]))}`;
+  const noError = `no model error${anyCapacity ? ", apart from a full network" : ""}`;
+  return [...(claimed ? [claimed] : []), hasNoError ? noError : "in every run up to its first model error"];
+}
+
+function parameterTexts({ arbitrary, assumptions, computed }: ProofScope): readonly string[] {
+  if (arbitrary.length === 0) return [];
+  const conditions = [...assumptions, ...computed];
+  return [`any ${arbitrary.join(", ")}`, ...(conditions.length > 0 ? [`where ${conditions.join(", ")}`] : [])];
+}
+
+function fixedTexts({ fixed, fixedTypes }: ProofScope): readonly string[] {
+  const reasons = [...new Set(fixed.map(({ reason }) => reason))];
+  return [
+    ...reasons.map((reason) => {
+      const values = fixed.filter((one) => one.reason === reason).map(({ name, value }) => `${name}=${value}`);
+      return `${values.join(", ")}${reason ? ` (${reason})` : ""}`;
+    }),
+    ...(fixedTypes.length > 0
+      ? [fixedTypes.map(({ name, members }) => `${name} has ${plural(members, "member")}`).join(", ")]
+      : []),
+  ];
+}
+
+const environmentTexts = ({ faults, anyCapacity }: ProofScope): readonly string[] => [
+  faults.length > 0 ? faults.join("; ") : "no faults",
+  ...(anyCapacity ? ["networks of any capacity"] : []),
+];
+
+const searchText = ({ values, states, limit }: Search): string =>
+  `${sizeText(values)} (${limit ? plural(states, "state") : "all states"})`;
+
+function noteTexts({ searches, violation, limit, induction }: ProofResult, summary: ProofSummary): readonly string[] {
+  if (violation) return [];
+  // A later search of the same size replaces the quick one.
+  const searched = [...new Map(searches.map((one) => [sizeText(one.values), one])).values()];
+  const isOpen = induction?.claims.some(({ status }) => status !== "proved" && status !== "partial");
+  return [
+    ...(isOpen ? [`searches found no violation for ${searched.map(searchText).join("; ")}`] : []),
+    ...(limit && induction ? [`the searches ended early: ${limitTexts[limit]}`] : []),
+    ...(searches[0]?.fillsNetwork
+      ? ["a network overflows at the default size, which `check` reports as an error"]
+      : []),
+    ...(summary.notRequested.length > 0 ? [`not requested: ${summary.notRequested.join(", ")}`] : []),
+  ];
+}
