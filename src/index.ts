@@ -30,6 +30,7 @@ export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
 export { type LockstepResult, lockstep, type SearchExtent } from "./api/lockstep.ts";
 export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
+export { type ProveOptions, type ProveResult, prove } from "./api/prove.ts";
 export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
 export {
@@ -81,4 +82,5 @@ export type { AsyncService, ServiceContext, ServiceDisk } from "./explore/async-
 export type { ExploreOutcome, SavedFailure } from "./explore/index.ts";
 export type { OperationCase, OperationResult, OperationsOutcome } from "./explore/operations/index.ts";
 export type { CheckItem } from "./output/report/index.ts";
+export type { ProofClaim, ProofScope } from "./output/report/proof/index.ts";
 export type { LogEvent, Mapping, ModelEvent } from "./traces/logs/index.ts";

@@ -13,6 +13,7 @@ import type {
   SimulatedRuns,
 } from "../../output/report/conformance/index.ts";
 import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
+import type { ProofSummary } from "../../output/report/proof/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
 
@@ -43,6 +44,7 @@ export type CommandEvent =
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelResultEvent }
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
   | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
+  | { readonly kind: "proof"; readonly summary: ProofSummary }
   | CodeResultEvent
   /** Follows the events of several named searches. */
   | { readonly kind: "searches"; readonly total: SearchesResult }

@@ -49,7 +49,7 @@ export async function parseArguments(
   if (parsed.kind === "work") return parsed;
   // Releases 0f38c42 and 7ab3765 did not have these subcommands, so `check compare` checked the path of that name. It still
   // does if that is the only operand, since each subcommand needs one of its own.
-  const path = ["compare", "explore", "worker"].find((name) => args.includes(name) && exists(name));
+  const path = ["compare", "explore", "prove", "worker"].find((name) => args.includes(name) && exists(name));
   if (parsed.kind === "error" && path !== undefined) {
     const asPath = await parse([]);
     if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === path) return asPath;

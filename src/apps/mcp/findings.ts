@@ -41,6 +41,15 @@ const adviceFor = {
     "Guard the failing expression (see `places`), or widen its type. Use `bound` to limit values that grow without bound.",
 };
 
+const adviceOnProof = {
+  proved: "Nothing to fix. The proof covers only what `within` states; include that when you report it.",
+  violated:
+    "The trace in `report` is a real run. Fix the model, or the lemma if a lemma is false. Do not weaken a property.",
+  error: "The trace in `report` is a real run. Guard the failing expression, widen its type, or add an `assume`.",
+  "not proved":
+    "The claims in `checks` are not proved, but may be true. Follow the hints in `report`: usually, add a `lemma` that excludes the state shown. If the time limit was reached, call again with a higher `maxTime`; finished queries are cached.",
+};
+
 function adviceOn(finding: Finding, model: Model): string {
   const network = finding.kind === "error" && fullNetworkOf(finding.failure, model);
   if (!network) return adviceFor[finding.kind];
@@ -87,6 +96,15 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
         next: finding ? adviceOn(finding, job.model) : simulation && nothingFound,
       };
       return { results: [result], warnings: warnings.map(jsonDiagnostic), ...failureFields };
+    }
+    case "proof": {
+      const { model, config, verdict, scope, claims } = event.summary;
+      const proved = claims.filter(({ status }) => status === "proved").map(({ name }) => name);
+      return {
+        verdict: verdict === "not proved" ? "inconclusive" : undefined,
+        results: [{ name: model, config, verdict, proved, within: scope }],
+        next: adviceOnProof[verdict],
+      };
     }
     case "code": {
       const { code, name, kind, model, statistics, limit, explanation, search } = event.result;

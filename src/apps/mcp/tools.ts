@@ -59,10 +59,13 @@ function callOf(command: CommandName, operands: readonly string[], given: Argume
   return { args, seconds: maxTime, suggestSeconds, settings: [...chosen.set, ...chosen.fault] };
 }
 
-function callOfModel(given: Arguments & { readonly path?: string; readonly text?: string }): ToolCall {
+function callOfModel(
+  given: Arguments & { readonly path?: string; readonly text?: string },
+  command: "check" | "prove" = "check",
+): ToolCall {
   const { path = "model.spec", text } = given;
   // The `./` prefix keeps a file name from being parsed as a subcommand.
-  const call = callOf("check", [isAbsolute(path) ? path : `./${path}`], given);
+  const call = callOf(command, [isAbsolute(path) ? path : `./${path}`], given);
   return text === undefined ? call : { ...call, unsaved: { path, text } };
 }
 
@@ -79,6 +82,17 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
       }).refine(({ path, text }) => (path ?? text) !== undefined, "pass `path` or `text`"),
     },
     (given) => callOfModel({ ...given, trace: given.fullStates && "full" }),
+  ),
+  prove: agentTool(
+    {
+      description:
+        "Proves a model's invariants for all sizes, by induction. Call `check` first. Returns what is proved, or a step that breaks the induction and needs a `lemma` (`explain` docs/models/prove.md).",
+      input: toolInput("prove", ["config", "only", "action", "effort"], { ...model, set }).refine(
+        ({ path, text }) => (path ?? text) !== undefined,
+        "pass `path` or `text`",
+      ),
+    },
+    (given) => callOfModel(given, "prove"),
   ),
   simulate: agentTool(
     {

@@ -177,6 +177,52 @@ export const check = {
   signal: shared.signal,
 };
 
+export const prove = {
+  ...group("What to check", {
+    model: { flag: "--model <name>", library: types.text, help: "prove only this model of the file", again: true },
+    config: {
+      ...shared.config,
+      library: types.text,
+      help: "use this `proof` or `check` declaration instead of the default one",
+    },
+    set: { ...shared.set, library: shared.settings, help: "fix a parameter at this value" },
+    fault: { ...shared.fault, help: "override a fault budget, e.g. crash.total=any" },
+    only: {
+      ...check.only,
+      flag: "--only <claim>",
+      help: "prove only this property, lemma or loop invariant, or `noModelError`",
+    },
+    action: {
+      ...shared.repeatable("--action <name>", "try only the steps of this action, which proves no claim"),
+      library: { ...types.texts, expected: 'a list of action names, such as `["Server.timeout"]`' },
+      again: true,
+    },
+    all: { flag: "-a, --all", help: "prove every `proof` declaration" },
+  }),
+  ...group("Limits", {
+    effort: {
+      flag: "--effort <n>",
+      type: types.count,
+      library: types.count,
+      help: "multiply the solver's resource limit for each query (default: 1)",
+      again: true,
+    },
+  }),
+  maxTime: { ...shared.maxTime, type: types.positiveSeconds },
+  ...group("Solver", {
+    seed: { ...check.seed, help: "random seed for the solver and the searches (default: 0)" },
+    z3: {
+      flag: "--z3 <program>",
+      library: types.text,
+      help: "run this native Z3 instead of the packaged solver",
+      again: true,
+    },
+    smt2: { flag: "--smt2 <folder>", library: types.text, help: "write each obligation to this folder as SMT-LIB" },
+  }),
+  ...shared.reports,
+  signal: shared.signal,
+};
+
 export const load = { model: check.model, config: shared.config, set: shared.set, signal: shared.signal };
 
 export const view = {

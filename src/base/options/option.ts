@@ -10,6 +10,7 @@ export const optionGroups = [
   "Input",
   "Limits",
   "Search",
+  "Solver",
   "Random runs",
   "Disk and queue",
   "Counterexamples",

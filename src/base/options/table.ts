@@ -3,12 +3,13 @@ import { cluster, node } from "./cluster-options.ts";
 import { asyncProcess, code, compare, simulate } from "./code-options.ts";
 import { explore, postgres, server } from "./explore-options.ts";
 import { conform, history, merge } from "./log-options.ts";
-import { check, evaluate, fmt, load, view } from "./model-options.ts";
+import { check, evaluate, fmt, load, prove, view } from "./model-options.ts";
 import type { OptionSpecs } from "./option.ts";
 import { lsp, types, worker } from "./tool-options.ts";
 
 export const optionTable = {
   check,
+  prove,
   load,
   view,
   fmt,

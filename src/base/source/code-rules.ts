@@ -15,7 +15,7 @@ export const codeRules = {
   "missing-package": {
     title: "A required package is not installed",
     explanation:
-      "`check code` parses TypeScript and JavaScript with ts-morph. That package is several times the size of Lockstep and no other command needs it, so you have to install it separately.\n\n    npm install --save-dev ts-morph\n\n`--queue` and `check worker` need two other packages.\n\n    npm install --save-dev bullmq ioredis\n\nInstall them in the same project as Lockstep, or globally if Lockstep is installed globally.",
+      "`check code` parses TypeScript and JavaScript with ts-morph. That package is several times the size of Lockstep and no other command needs it, so you have to install it separately.\n\n    npm install --save-dev ts-morph\n\n`--queue` and `check worker` need two other packages.\n\n    npm install --save-dev bullmq ioredis\n\n`check prove` needs z3-solver, which npm installs with Lockstep unless optional dependencies are omitted.\n\nInstall them in the same project as Lockstep, or globally if Lockstep is installed globally.",
   },
   "missing-trace-point": {
     title: "The code has no trace point for an action of the model",

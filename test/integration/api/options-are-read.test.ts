@@ -18,6 +18,7 @@ type Receivers = Partial<Record<CommandName, readonly string[]>>;
 
 const ofFlags: Receivers = {
   check: ["apps/cli/arguments.ts", "checker/driver/"],
+  prove: ["apps/cli/commands/prove.ts", "prover/driver/"],
   view: ["apps/cli/commands/view.ts"],
   fmt: ["apps/cli/commands/fmt.ts"],
   eval: ["apps/cli/commands/eval.ts", "checker/driver/supervisor.ts"],
@@ -36,6 +37,7 @@ const ofFlags: Receivers = {
 
 const ofLibraryOptions: Receivers = {
   check: ["api/check.ts", "checker/driver/"],
+  prove: ["api/prove.ts", "prover/driver/"],
   load: ["api/load.ts"],
   explore: ["api/explore.ts", "explore/", "checker/driver/request.ts"],
   server: ["api/database-stores.ts"],

@@ -13,6 +13,11 @@ interface SubcommandEntry {
 
 export const subcommands: ReadonlyMap<string, SubcommandEntry> = new Map(
   Object.entries<SubcommandEntry>({
+    prove: {
+      group: "Models",
+      summary: "prove a model's invariants for all sizes, by induction",
+      load: async () => (await import("./prove.ts")).prove,
+    },
     new: {
       group: "Models",
       summary: "create a starter model, protocol, or file to explore a service",

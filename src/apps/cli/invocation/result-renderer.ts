@@ -50,6 +50,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return keysData(event);
     case "history":
       return historyData(event.explanation);
+    case "proof":
     case "conclusion":
     case "diagnostics":
       return undefined;

@@ -1,0 +1,109 @@
+/** The `prove` function: proofs by induction from programs and tests. */
+
+import { reportableDiagnostics } from "../base/source/index.ts";
+import { parseSettings, settingTexts } from "../checker/driver/index.ts";
+import { createLibrary } from "../host/files.ts";
+import { disk } from "../host/host.ts";
+import { allHold, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
+import { checksOfProof, type ProofSummary, proofText, summaryOf } from "../output/report/proof/index.ts";
+import type { ProofJob } from "../prover/index.ts";
+import { type Caller, callerOf } from "./caller.ts";
+import { libraryEnvironment } from "./environment.ts";
+import type { ModelOptions } from "./internal/jobs.ts";
+import { diagnosticsError, files, locateModel, type ModelText, paint, width } from "./model-file.ts";
+import { readOptions } from "./options.ts";
+import { type ModelTrace, traceData } from "./state-data.ts";
+
+/** Options of {@link prove}. They mirror the command line. */
+export interface ProveOptions extends ModelOptions {
+  /** The name of a `proof` or `check` declaration (default: the default `proof`, or else the default `check`). */
+  readonly config?: string;
+  /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */
+  readonly set?: ModelOptions["set"];
+  /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
+  readonly only?: readonly string[];
+  /** Tries only the steps of these actions, so that no claim is proved. */
+  readonly action?: readonly string[];
+  /** Multiplies the solver's resource limit for each query (default: 1). */
+  readonly effort?: number;
+  /** Time limit in seconds (default: no limit). If it is reached, the verdict is `not proved`. */
+  readonly maxTime?: number;
+  /** The random seed for the solver and the searches (default: 0). */
+  readonly seed?: number;
+  /** A native Z3 program to run instead of the packaged solver. */
+  readonly z3?: string;
+  /** A folder to which each obligation is written as an SMT-LIB file. */
+  readonly smt2?: string;
+  /** Cancels the proof. The promise then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+
+/** The result of one proof. Field names match those of `prove --json`. */
+export interface ProveResult extends ProofSummary {
+  /** For `violated` and `error`: a run from an initial state. */
+  readonly trace?: ModelTrace;
+  /** Every claim, and every property that was not requested, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** The failure report as the command line prints it. It is empty if and only if the verdict is `proved`. */
+  readonly report: string;
+}
+
+/**
+ * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes.
+ *
+ * `model` is a path, a file URL or the model's text, as for `check`. A failed proof resolves normally, so inspect
+ * `verdict`. The promise rejects if the model or the options are invalid, or if there is no solver.
+ *
+ * @example
+ * const { verdict, report } = await prove("lock-proof.spec");
+ * if (verdict !== "proved") console.error(report);
+ */
+export async function prove(model: string | URL | ModelText, options: ProveOptions = {}): Promise<ProveResult> {
+  const caller = callerOf(prove);
+  const { signal, ...request } = readOptions("prove", options, caller);
+  signal?.throwIfAborted();
+  const job = await proofJobOf(model, request, caller);
+  const [{ proveJob }, { queryWriter, solverFor }] = await Promise.all([
+    import("../prover/index.ts"),
+    import("./internal/proofs.ts"),
+  ]);
+  const { value: solver, diagnostics } = solverFor(request.z3, files.packageFolder, process.env);
+  if (!solver) throw diagnosticsError(caller, diagnostics);
+  const save = (path: string, text: string) => {
+    const { failure } = disk.write(path, text);
+    if (failure)
+      throw diagnosticsError(caller, [{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` }]);
+  };
+  const onQuery = request.smt2 === undefined ? undefined : queryWriter(request.smt2, save)(job);
+  const result = await proveJob(job, request, { ...libraryEnvironment(signal), solver, onQuery }).finally(solver.close);
+  signal?.throwIfAborted();
+  const summary = summaryOf(result);
+  const checks = checksOfProof(result, summary);
+  const { finding, machine } = result.violation ?? {};
+  return {
+    ...summary,
+    ...(finding && "trace" in finding && finding.trace && { trace: traceData(machine!, finding.trace) }),
+    checks: checkItems(checks),
+    report: allHold(checks) ? "" : printableLines(proofText(result, summary, checks, { width, paint })),
+  };
+}
+
+async function proofJobOf(of: string | URL | ModelText, options: ProveOptions, caller: Caller): Promise<ProofJob> {
+  const { selectProofs } = await import("../prover/index.ts");
+  const { model, config, set = {}, only = [], action = [] } = options;
+  const { path, files: from } = locateModel(of, caller);
+  const texts = settingTexts(set);
+  const { value: settings, diagnostics } = parseSettings(texts.set, texts.fault);
+  if (!settings) throw diagnosticsError(caller, diagnostics);
+  const library = createLibrary(from);
+  const selected = selectProofs(path, library, { model, config, only, action, settings });
+  const { jobs = [], skipped = [] } = selected.value ?? {};
+  const lacking = jobs.length > 0 ? [] : skipped.map(({ diagnostic }) => diagnostic);
+  const errors = reportableDiagnostics(library.diagnostics, [...selected.diagnostics, ...lacking]);
+  if (errors.length > 0) throw diagnosticsError(caller, errors);
+  if (jobs.length === 1) return jobs[0]!;
+  const names = jobs.map((job) => job.model.name);
+  const problem = jobs.length === 0 ? "no model" : `several models: ${names.join(", ")}`;
+  const hint = names[0] && `choose one, for example \`model: "${names[0]}"\``;
+  throw diagnosticsError(caller, [{ rule: "usage", message: `\`${path}\` has ${problem}`, hint }]);
+}

@@ -1,0 +1,252 @@
+/** `prove PATH…`: proves the selected claims of each model for all sizes, and prints each result. */
+import { queryWriter, solverFor } from "../../../api/internal/proofs.ts";
+import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
+import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
+import { parseSettings, type SkippedModel, Supervisor } from "../../../checker/driver/index.ts";
+import { createLibrary, expandPaths, saveText } from "../../../host/files.ts";
+import type { Solver } from "../../../host/solver/solver.ts";
+import {
+  type Checked,
+  checkedWarning,
+  checkItems,
+  type ExitCode,
+  jsonDiagnostic,
+  jsonText,
+  limitTexts,
+  plural,
+} from "../../../output/report/index.ts";
+import { checksOfProof, proofText, summaryOf } from "../../../output/report/proof/index.ts";
+import {
+  type ProofJob,
+  type ProofRequest,
+  type ProofResult,
+  proveJob,
+  selectProofs,
+  type Violation,
+} from "../../../prover/index.ts";
+import { conclude } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { againLine } from "../invocation/flags.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
+import type { ReportRequest } from "../invocation/reports.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
+
+interface ProveRequest extends ProofRequest, ReportRequest {
+  readonly paths: readonly string[];
+  readonly model?: string;
+  readonly config?: string;
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly only: readonly string[];
+  readonly action: readonly string[];
+  readonly all?: boolean;
+  readonly z3?: string;
+  readonly smt2?: string;
+  readonly quiet?: boolean;
+}
+
+const exitCodesHelp = `
+Exit codes:
+    0  every requested claim is proved
+    3  not proved: not inductive, unknown, unsupported, or a limit was reached
+   10  an assumption is false
+   12  a run from an initial state violates a claim or a lemma
+   75  a run from an initial state has a model error
+  130  interrupted
+  150  error in an input file, or the solver is not installed
+  151  usage error, or a file cannot be read`;
+
+export const prove: Subcommand = {
+  declare(command, call) {
+    command
+      .description(
+        "Prove invariants, step invariants, refinements and the absence of model errors for all sizes, by induction",
+      )
+      .argument("<paths...>", "models to prove: .spec files, or folders to search for them")
+      .addHelpText("after", exitCodesHelp)
+      .action((paths: string[], options: Omit<ProveRequest, "paths">) =>
+        call((context) => proveAll({ ...options, paths }, context)),
+      );
+  },
+};
+
+/** The results of all proofs so far. */
+interface Results {
+  readonly checks: Checked[];
+  readonly json: object[];
+  readonly errors: Diagnostic[];
+  proved: number;
+}
+
+async function proveAll(request: ProveRequest, context: CommandContext): Promise<ExitCode> {
+  const { host, paint } = context;
+  const { jobs, skipped, errors } = selectAll(request, context);
+  const opened = jobs.length > 0 ? solverFor(request.z3, host.packageFolder, host.environment) : undefined;
+  errors.push(...(opened?.diagnostics ?? []));
+  context.printDiagnostics(errors);
+  context.printDiagnostics(
+    skipped.map(({ model, diagnostic: { rule, span, message } }) => ({
+      rule,
+      span,
+      message: `${message}; skipping ${model}`,
+    })),
+    "warning",
+  );
+  const results: Results = { checks: [], json: [], errors, proved: 0 };
+  const solver = opened?.value;
+  try {
+    if (solver) await proveEach(jobs, solver, request, context, results);
+  } finally {
+    solver?.close();
+  }
+  if (!request.json && jobs.length === 0 && errors.length === 0)
+    context.print(`${paint.warning("?")} nothing to prove: the input has no model`);
+  if (!request.json && !request.quiet && solver && jobs.length + skipped.length > 1) {
+    const others = [
+      ...(skipped.length > 0 ? [`; ${plural(new Set(skipped.map(({ model }) => model)).size, "model")} skipped`] : []),
+      ...(errors.length > 0 ? [`; ${plural(errors.length, "error")}`] : []),
+    ];
+    const style = results.proved === jobs.length && errors.length === 0 ? paint.good : paint.bad;
+    context.print(`\n${style(`${results.proved} of ${plural(jobs.length, "proof")} succeeded${others.join("")}`)}`);
+  }
+  const notRequested = skipped.map(
+    ({ model, diagnostic }): Checked => ({
+      suite: model,
+      name: "all claims",
+      file: "",
+      verdict: "not requested",
+      reason: diagnostic.message,
+    }),
+  );
+  return conclude(request, context, {
+    errors,
+    checks: [...results.checks, ...notRequested],
+    warnings: jobs.flatMap((job) =>
+      job.warnings.map((one) => checkedWarning(one, { suite: job.name, file: job.path })),
+    ),
+    json: ({ exit, checks }) => {
+      const document = { schema: "lockstep/prove/1", exit, solver: solver?.version, results: results.json };
+      return `${jsonText({ ...document, diagnostics: errors.map(jsonDiagnostic), checks: checkItems(checks) }, 2)}\n`;
+    },
+  });
+}
+
+function selectAll(request: ProveRequest, { host }: CommandContext) {
+  const jobs: ProofJob[] = [];
+  const skipped: SkippedModel[] = [];
+  const { value: settings, diagnostics } = parseSettings(request.set, request.fault);
+  if (!settings) return { jobs, skipped, errors: [...diagnostics] };
+  const expanded = expandPaths(host, request.paths);
+  const errors = new Set(expanded.diagnostics);
+  const library = createLibrary({ ...host, onFallback: undefined });
+  const watch = new Supervisor(host, request);
+  try {
+    for (const path of expanded.files) {
+      const before = library.diagnostics.length;
+      const selected = watch.cancellable(() => selectProofs(path, library, { ...request, settings }));
+      const found = reportableDiagnostics(library.diagnostics.slice(before), selected.diagnostics);
+      for (const error of found) errors.add(error);
+      if (found.length > 0) continue;
+      jobs.push(...(selected.value?.jobs ?? []));
+      skipped.push(...(selected.value?.skipped ?? []));
+    }
+  } finally {
+    watch.end();
+  }
+  // A requested name that no model has is an error.
+  if (jobs.length > 0) return { jobs, skipped, errors: [...errors] };
+  return { jobs, skipped: [], errors: [...errors, ...skipped.map(({ diagnostic }) => diagnostic)] };
+}
+
+async function proveEach(
+  jobs: readonly ProofJob[],
+  solver: Solver,
+  request: ProveRequest,
+  context: CommandContext,
+  results: Results,
+): Promise<void> {
+  const { host, paint, width } = context;
+  const unwritten: Diagnostic[] = [];
+  const onQueryOf =
+    request.smt2 === undefined
+      ? undefined
+      : queryWriter(request.smt2, (path, text) => {
+          if (unwritten.length === 0) unwritten.push(...[saveText(text, path, host) ?? []].flat());
+        });
+  const hidesProgress = request.quiet === true || (request.json === true && !host.errors.isTerminal);
+  let isInterrupted = false;
+  for (const job of jobs) {
+    if (isInterrupted) {
+      const subject = { suite: job.name, name: "all claims", file: job.path };
+      results.checks.push({ ...subject, verdict: "undecided", reason: limitTexts.interrupted, cause: "interrupt" });
+      continue;
+    }
+    context.printDiagnostics(job.warnings, "warning");
+    const environment = { ...withProgressLine(host, job.name, hidesProgress), solver, onQuery: onQueryOf?.(job) };
+    const result = await proveJob(job, request, environment);
+    isInterrupted = result.limit === "interrupted";
+    const summary = summaryOf(result);
+    const checks = checksOfProof(result, summary);
+    results.checks.push(...checks);
+    if (summary.verdict === "proved") results.proved++;
+    context.listener?.({ kind: "proof", summary });
+    const named = {
+      model:
+        request.model ??
+        (jobs.some((one) => one.path === job.path && one.model.name !== job.model.name) ? job.model.name : undefined),
+    };
+    const config = job.configuration.name === "default" ? undefined : job.configuration.name;
+    const commands = {
+      proveCommand: (options: object) =>
+        againLine(host.command, "prove", [job.path], { ...request, ...named, config, ...options }),
+      checkCommand: (violation: Violation) =>
+        againLine(host.command, "check", [job.path], { ...named, ...checkOptionsOf(violation, job) }),
+    };
+    if (request.json) results.json.push({ file: job.path, ...summary, ...tracesOf(result) });
+    else if (!request.quiet || summary.verdict !== "proved")
+      context.print(proofText(result, summary, checks, { width, paint, ...commands }));
+  }
+  context.printDiagnostics(unwritten);
+  results.errors.push(...unwritten);
+}
+
+function checkOptionsOf({ claim, values, machine, only, walks }: Violation, job: ProofJob) {
+  const { config, settings } = job.checkOptions(values, machine.model);
+  const isFault = (text: string) => !machine.model.parameters.some(({ name }) => text.startsWith(`${name}=`));
+  return {
+    config,
+    set: settings.filter((text) => !isFault(text)),
+    fault: settings.filter(isFault),
+    // The walks depend on the properties.
+    only: !walks && only.includes(claim.name) ? [claim.name] : only,
+    ...(walks && { simulate: true, guided: true, seed: walks.seed, depth: walks.depth, walks: walks.walks }),
+  };
+}
+
+/** The trace of a violation, and the steps that break the induction, as ITF documents. */
+function tracesOf({ job, violation, induction }: ProofResult) {
+  const documentOf = (finding: Finding, values: Violation["values"], property: string) => {
+    const kind = findingKind(finding);
+    if (!("trace" in finding) || !finding.trace || kind === "holds" || kind === "inconclusive") return undefined;
+    const { model } = finding.trace;
+    const { config, settings } = job.checkOptions(values, model);
+    const origin = {
+      source: job.path.replaceAll("\\", "/"),
+      model: model.name,
+      configuration: config ?? "default",
+      parameters: Object.fromEntries(model.parameters.map(({ name, shown }) => [name, shown])),
+      set: settings,
+      fault: [],
+      kind,
+      property: finding.kind === "error" ? finding.failure.rule : property,
+    };
+    return encodeTrace(finding.trace, origin, finding.kind === "error" ? finding.label : undefined);
+  };
+  if (violation) return { trace: documentOf(violation.finding, violation.values, violation.claim.name) };
+  const steps = (induction?.claims ?? []).flatMap((claim) => {
+    if (claim.status !== "not inductive") return [];
+    const { finding, values, omitted } = claim.counterexample;
+    return [{ claim: claim.name, omitted, trace: documentOf(finding, values, claim.name) }];
+  });
+  return steps.length > 0 ? { inductionSteps: steps } : {};
+}
