@@ -16,7 +16,7 @@ const environment = () => ({ ...process.env, TURBO_TELEMETRY_DISABLED: "1", TURB
 const commandFor = (names) => [turbo, "run", ...names.map((name) => `group:${name}`)];
 
 /** The groups of the integration tier, in the order in which they are listed. */
-export const integrationGroups = ["checker", "conformance", "protocols", "explore", "apps", "package"];
+export const integrationGroups = ["checker", "prover", "conformance", "protocols", "explore", "apps", "package"];
 
 /**
  * Describes the named groups of the repository in the working directory, and runs nothing. Each has the `hash` of its

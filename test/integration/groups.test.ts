@@ -19,6 +19,7 @@ const protocolTest = "test/integration/protocols/a.test.ts";
 const files = {
   [checkerTest]: "",
   [protocolTest]: "",
+  "test/integration/prover/a.test.ts": "",
   "test/integration/traces/a.test.ts": "",
   "test/integration/explore/a.test.ts": "",
   "test/e2e/web/a.test.ts": "",
@@ -106,6 +107,8 @@ describe("a change", () => {
     ["src/explore/databases/new.ts", ["explore", "package"]],
     ["test/clients/package-lock.json", ["explore", "package"]],
     ["test/integration/explore/fixture.mjs", ["explore", "package"]],
+    ["src/prover/encoding/new.ts", ["prover", "package"]],
+    ["test/integration/prover/support.ts", ["prover", "package"]],
     [checkerTest, ["checker", "package"]],
     ["src/protocols/raft/server.ts", ["conformance", "protocols", "apps", "package"]],
     ["src/traces/logs/search.ts", all.slice(1)],

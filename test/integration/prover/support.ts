@@ -1,0 +1,61 @@
+/** Proves a model in this process, with the packaged solver and without the cache. */
+
+import { resolve } from "node:path";
+import { afterAll } from "vitest";
+import { libraryEnvironment } from "../../../src/api/environment.ts";
+import { files } from "../../../src/api/model-file.ts";
+import { parseSettings, settingTexts } from "../../../src/checker/driver/index.ts";
+import { createLibrary, withTexts } from "../../../src/host/files.ts";
+import { openSolver, type Solver } from "../../../src/host/solver/solver.ts";
+import type { ProveOptions } from "../../../src/index.ts";
+import { conclusionOf, createPaint } from "../../../src/output/report/index.ts";
+import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/proof/index.ts";
+import { type ProofJob, type ProverEnvironment, proveJob, selectProofs } from "../../../src/prover/index.ts";
+
+type Options = Omit<ProveOptions, "z3" | "smt2"> &
+  Partial<Pick<ProverEnvironment, "solver" | "onQuery">> & { readonly induce?: Parameters<typeof proveJob>[3] };
+
+let shared: Solver | undefined;
+
+/** One process for all tests of a worker, because it takes a second to start. */
+export function solve(script: string): Promise<string> {
+  shared ??= openSolver();
+  return shared.solve(script);
+}
+
+/** Call it once in each test file that proves something. */
+export const closeSolverAfterAll = (): void =>
+  afterAll(() => {
+    shared?.close();
+    shared = undefined;
+  });
+
+/** `model` is the path of a .spec file, or a model's text, whose `use` paths are relative to the working folder. */
+export function proofJob(model: string, { set = {}, only = [], action = [], ...choice }: Options = {}): ProofJob {
+  const path = /^[^\n]*\.spec$/.test(model) ? model : "model.spec";
+  const library = createLibrary(path === model ? files : withTexts(files, new Map([[resolve(path), model]])));
+  const texts = settingTexts(set);
+  const settings = parseSettings(texts.set, texts.fault).value!;
+  const { value, diagnostics } = selectProofs(path, library, { ...choice, only, action, settings });
+  const errors = [...library.diagnostics, ...diagnostics];
+  const job = value?.jobs.at(-1);
+  if (job && errors.length === 0) return job;
+  const lacking = value?.skipped.map(({ diagnostic }) => diagnostic) ?? [];
+  throw new Error([...errors, ...lacking].map(({ message }) => message).join("\n"));
+}
+
+/** Proves the last model of the file. Returns the summary, each claim's status by name, the exit code and the text. */
+export async function proveModel(model: string, options: Options = {}) {
+  const { solver = { solve, cancel: () => shared?.cancel() }, onQuery, signal } = options;
+  const environment = { ...libraryEnvironment(signal), solver, onQuery };
+  const result = await proveJob(proofJob(model, options), options, environment, options.induce);
+  const summary = summaryOf(result);
+  const checks = checksOfProof(result, summary);
+  return {
+    ...summary,
+    result,
+    statuses: Object.fromEntries(summary.claims.map(({ name, status }) => [name, status])),
+    exit: conclusionOf(checks).exit,
+    text: proofText(result, summary, checks, { width: 80, paint: createPaint(false) }),
+  };
+}
