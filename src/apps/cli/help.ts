@@ -3,13 +3,12 @@ import { subcommands } from "./commands/index.ts";
 
 /** Fits on a screen of 24 lines. */
 export function commandsHelp(command: string): string {
-  const main = { group: "Models", summary: "check every reachable state of a model (options below)" };
-  const entries = [["FILE.spec", main] as const, ...subcommands];
+  const entries = [...subcommands];
   const lines = entries.flatMap(([name, { group, summary }], at) => [
     ...(group === entries[at - 1]?.[1].group ? [] : [`${group}:`]),
     `  ${name.padEnd(11)}${summary}`,
   ]);
-  return [`Usage: ${command} COMMAND [options]   (COMMAND --help lists its options)`, ...lines, ""].join("\n");
+  return [`Usage: ${command} FILE.spec to check a model, or COMMAND [--help]`, ...lines, ""].join("\n");
 }
 
 export const checkHelp = (command: string) => `
