@@ -143,7 +143,7 @@ const supervised = (
     const answer = solver.solve(script);
     try {
       for (;;) {
-        const output = await Promise.race([answer, computer?.sleep(pollMilliseconds)]);
+        const output = await (computer ? Promise.race([answer, computer.sleep(pollMilliseconds)]) : answer);
         if (typeof output === "string") return output;
         await pause(watch);
       }

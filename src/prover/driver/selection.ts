@@ -49,7 +49,7 @@ export interface ProofJob extends Claims {
   checkOptions(values: Values, instance: Model): { readonly config?: string; readonly settings: readonly string[] };
 }
 
-export interface ProofChoice {
+export interface SelectionOptions {
   readonly model?: string;
   readonly config?: string;
   readonly all?: boolean;
@@ -70,10 +70,10 @@ type Declared = { readonly proof: ProofConfiguration } | { readonly check: Confi
 /** `timeout` for an action of the model, and `Server.on Vote` for one of a process. */
 export const actionName = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
 
-export function selectProofs(path: string, library: Library, choice: ProofChoice): Phase<ProofSelection> {
+export function selectProofs(path: string, library: Library, options: SelectionOptions): Phase<ProofSelection> {
   const { value: program, diagnostics: linkErrors } = link(path, library);
   if (!program || linkErrors.length > 0) return { diagnostics: linkErrors };
-  const units = program.units.filter(({ name }) => choice.model === undefined || name.text === choice.model);
+  const units = program.units.filter(({ name }) => options.model === undefined || name.text === options.model);
   const jobs: ProofJob[] = [];
   const skipped: SkippedModel[] = [];
   const diagnostics: Diagnostic[] = [];
@@ -82,20 +82,20 @@ export function selectProofs(path: string, library: Library, choice: ProofChoice
       diagnostics.push(...lower(program, unit, []).diagnostics);
       continue;
     }
-    const chosen = declarationsOf(unit, choice);
-    const phases = (chosen.value ?? []).map((declared) => jobOf(path, program, unit, declared, choice));
+    const chosen = declarationsOf(unit, options);
+    const phases = (chosen.value ?? []).map((declared) => jobOf(path, program, unit, declared, options));
     jobs.push(...phases.flatMap(({ value }) => value ?? []));
     for (const diagnostic of uniqueDiagnostics([chosen, ...phases].flatMap((phase) => phase.diagnostics))) {
-      if (isMissingName(diagnostic, choice)) skipped.push({ model: unit.name.text, diagnostic });
+      if (isMissingName(diagnostic, options)) skipped.push({ model: unit.name.text, diagnostic });
       else diagnostics.push(diagnostic);
     }
   }
-  if (choice.model !== undefined && units.length === 0 && !program.skippedNames.has(choice.model))
-    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
+  if (options.model !== undefined && units.length === 0 && !program.skippedNames.has(options.model))
+    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${options.model}` });
   return { value: { jobs, skipped }, diagnostics };
 }
 
-function declarationsOf(unit: Unit, { config, all }: ProofChoice): Phase<readonly Declared[]> {
+function declarationsOf(unit: Unit, { config, all }: SelectionOptions): Phase<readonly Declared[]> {
   const [proofs, checks] = [proofsOf(unit), configurations(unit)];
   const found = (...value: readonly Declared[]) => ({ value, diagnostics: [] });
   if (config === undefined && all && proofs.length > 0) return found(...proofs.map((proof) => ({ proof })));
@@ -113,19 +113,25 @@ function declarationsOf(unit: Unit, { config, all }: ProofChoice): Phase<readonl
   return { diagnostics: [{ rule: "unknown-configuration", message, expected: names.join(", "), hint }] };
 }
 
-function jobOf(path: string, program: Program, unit: Unit, declared: Declared, choice: ProofChoice): Phase<ProofJob> {
+function jobOf(
+  path: string,
+  program: Program,
+  unit: Unit,
+  declared: Declared,
+  options: SelectionOptions,
+): Phase<ProofJob> {
   const [proof, check] = "proof" in declared ? [declared.proof] : [undefined, declared.check];
   const configuration = proof ?? check;
-  const settings = override(configuration.settings, choice.settings);
+  const settings = override(configuration.settings, options.settings);
   const isFixed = (setting: Setting) => !check?.settings.includes(setting);
   const lowered = (given: readonly Setting[], looksAt?: (name: string) => boolean) =>
     lowerForProof(program, unit, override(configuration.settings, given), { isFixed, looksAt });
-  const { value: whole, diagnostics } = lowered(choice.settings);
-  if (!whole) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
+  const { value: whole, diagnostics } = lowered(options.settings);
+  if (!whole) return { diagnostics: blame(diagnostics, options.settings, (some) => lowered(some).value !== undefined) };
   const { value: claims, diagnostics: unknown } = claimsOf(
     whole,
     { proves: proof?.claims, checks: check?.checks },
-    choice.only,
+    options.only,
   );
   if (!claims) return { diagnostics: unknown };
   // A history needs no monitor unless a claim, or something that a claim may assume, reads it.
@@ -135,8 +141,8 @@ function jobOf(path: string, program: Program, unit: Unit, declared: Declared, c
     ...[...claims.uses.values(), ...whole.properties.map(({ uses = [] }) => uses)].flat(),
   ]);
   const looksAt = (name: string) => read.has(name);
-  const model = (whole.histories.length > 0 && lowered(choice.settings, looksAt).value) || whole;
-  const actions = actionsOf(model, choice.action);
+  const model = (whole.histories.length > 0 && lowered(options.settings, looksAt).value) || whole;
+  const actions = actionsOf(model, options.action);
   if (!actions.value) return { diagnostics: actions.diagnostics };
   const sized = (values: Values) =>
     override(
@@ -152,7 +158,7 @@ function jobOf(path: string, program: Program, unit: Unit, declared: Declared, c
     name: configuration.name === "default" ? model.name : `${model.name} (${configuration.name})`,
     configuration,
     model,
-    ...(choice.action.length > 0 && { actions: actions.value }),
+    ...(options.action.length > 0 && { actions: actions.value }),
     disabledFaults: unit.declarations.flatMap((node) =>
       node.kind === "fault" && !model.faults.some(({ kind }) => kind === node.fault.text) ? [node.fault.text] : [],
     ),

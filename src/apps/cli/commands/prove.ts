@@ -10,6 +10,7 @@ import {
   checkedWarning,
   checkItems,
   type ExitCode,
+  exitCodes,
   jsonDiagnostic,
   jsonText,
   limitTexts,
@@ -53,8 +54,8 @@ Exit codes:
    12  a run from an initial state violates a claim or a lemma
    75  a run from an initial state has a model error
   130  interrupted
-  150  error in an input file, or the solver is not installed
-  151  usage error, or a file cannot be read`;
+  150  error in an input file
+  151  usage error, a file cannot be read, or the solver is not installed`;
 
 export const prove: Subcommand = {
   declare(command, call) {
@@ -120,6 +121,7 @@ async function proveAll(request: ProveRequest, context: CommandContext): Promise
   );
   return conclude(request, context, {
     errors,
+    errorCode: opened && !solver ? exitCodes.usage : undefined,
     checks: [...results.checks, ...notRequested],
     warnings: jobs.flatMap((job) =>
       job.warnings.map((one) => checkedWarning(one, { suite: job.name, file: job.path })),
