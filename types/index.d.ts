@@ -656,6 +656,49 @@ export interface ModelText {
  * await lockstep("lock.spec", { Server: program("python3 server.py") });
  */
 export declare function program(command: string): Process;
+/** Options of {@link prove}. They mirror the command line. */
+export interface ProveOptions extends ModelOptions {
+  /** The name of a `proof` or `check` declaration (default: the default `proof`, or else the default `check`). */
+  readonly config?: string;
+  /** Fixes parameters and overrides fault budgets, such as `{ Clients: 3, "crash.total": "any" }`. */
+  readonly set?: ModelOptions["set"];
+  /** The names of the properties, lemmas and loop invariants to prove, or `noModelError` (default: all claims). */
+  readonly only?: readonly string[];
+  /** Tries only the steps of these actions, so that no claim is proved. */
+  readonly action?: readonly string[];
+  /** Multiplies the solver's resource limit for each query (default: 1). */
+  readonly effort?: number;
+  /** Time limit in seconds (default: no limit). If it is reached, the verdict is `not proved`. */
+  readonly maxTime?: number;
+  /** The random seed for the solver and the searches (default: 0). */
+  readonly seed?: number;
+  /** A native Z3 program to run instead of the packaged solver. */
+  readonly z3?: string;
+  /** A folder to which each obligation is written as an SMT-LIB file. */
+  readonly smt2?: string;
+  /** Cancels the proof. The promise then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+/** The result of one proof. Field names match those of `prove --json`. */
+export interface ProveResult extends ProofSummary {
+  /** For `violated` and `error`: a run from an initial state. */
+  readonly trace?: ModelTrace;
+  /** Every claim, and every property that was not requested, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** The failure report as the command line prints it. It is empty if and only if the verdict is `proved`. */
+  readonly report: string;
+}
+/**
+ * Proves a model's invariants, step invariants and refinements, and the absence of model errors, for all sizes.
+ *
+ * `model` is a path, a file URL or the model's text, as for `check`. A failed proof resolves normally, so inspect
+ * `verdict`. The promise rejects if the model or the options are invalid, or if there is no solver.
+ *
+ * @example
+ * const { verdict, report } = await prove("lock-proof.spec");
+ * if (verdict !== "proved") console.error(report);
+ */
+export declare function prove(model: string | URL | ModelText, options?: ProveOptions): Promise<ProveResult>;
 /** Statistics of the runs at one cluster size. */
 export interface SimulatedSize {
   /** The parameters and fault budgets that differ from the protocol's own size. */
@@ -1662,6 +1705,53 @@ export interface CheckItem {
   readonly file?: string;
   readonly line?: number;
 }
+/** A property, lemma or loop invariant that a proof claims, or `noModelError`. */
+export interface ProofClaim {
+  readonly name: string;
+  /** `invariant`, `step invariant`, `refinement`, `lemma`, `step lemma`, `loop invariant` or `no model error`. */
+  readonly kind: string;
+  /**
+   * Only `violated` means that the claim is false. `depends`: its proof assumes claims that are not proved. `partial`:
+   * the steps of the selected actions hold. `undecided`: the proof ended before it.
+   */
+  readonly status: "proved" | "violated" | "not inductive" | "unknown" | "unsupported" | "depends" | "partial" | "undecided";
+  /** Why it is not proved. */
+  readonly reason?: string;
+  /** For `not inductive` and `unknown`: the action whose step fails, or `the initial state` or `any state`. */
+  readonly step?: string;
+  /** For `violated` and `not inductive`: the values of arbitrary parameters in the counterexample, unless they are the defaults. */
+  readonly values?: {
+    readonly [parameter: string]: number;
+  };
+}
+/** What a proof covers. */
+export interface ProofScope {
+  /** The parameters that may have any value. */
+  readonly arbitrary: readonly string[];
+  /** The conditions on those parameters, such as `Servers ≥ 1`. */
+  readonly assumptions: readonly string[];
+  /** The parameters that follow from them, such as `Nodes = 3 * F + 1`. */
+  readonly computed: readonly string[];
+  /** The parameters that keep one value. `reason` says why, if the model forces that. */
+  readonly fixed: readonly {
+    readonly name: string;
+    readonly value: string;
+    readonly reason?: string;
+  }[];
+  /** The process types and member types that have the same number of members in every instance. */
+  readonly fixedTypes: readonly {
+    readonly name: string;
+    readonly members: number;
+  }[];
+  /** Each fault with its limits, such as `any number of crashes` or `no duplication`. */
+  readonly faults: readonly string[];
+  /** Whether the model has networks whose declared capacity the proof lifts. */
+  readonly anyCapacity: boolean;
+  /** The `bound` clauses and constraints. The proof covers only the runs that they do not cut. */
+  readonly bounds: readonly string[];
+  /** The axioms that the model exempts itself from, and the parts that a variant removes. */
+  readonly exemptions: readonly string[];
+}
 /** An event that a mapping's `read` finds in a line. */
 export interface LogEvent {
   /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
@@ -1787,6 +1877,23 @@ interface UntypedKinds {
 type ProcessesOf<Kinds> = string extends keyof Kinds ? Processes : {
   readonly [N in keyof Kinds]?: Kinds[N] extends Kind ? ProcessFor<Kinds[N]> : never;
 };
+interface ProofSummary {
+  readonly model: string;
+  /** The name of the `proof` or `check` declaration. */
+  readonly config: string;
+  /** `violated` and `error` (a model error) come with a real trace. After `not proved`, the claims may still be true. */
+  readonly verdict: "proved" | "violated" | "error" | "not proved";
+  /** The requested claims, and those that their proofs assume. */
+  readonly claims: readonly ProofClaim[];
+  /** What `check` would decide, but this proof does not claim. */
+  readonly notRequested: readonly string[];
+  readonly scope: ProofScope;
+  /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
+  readonly limit?: string;
+  /** The number of obligations, including those that the cache answered. */
+  readonly obligations: number;
+  readonly seconds: number;
+}
 type Assumptions = Pick<Report, "merged" | "uncompared">;
 /** A side effect of the code under test that a pure function would not have. */
 interface CodeWarning {
