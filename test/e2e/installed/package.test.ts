@@ -3,10 +3,21 @@
  * detect a missing file or a fault in the build.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { buildSync } from "esbuild";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { standardSample } from "../../sample.ts";
 import { readPage } from "../docs/page.ts";
 import { protocolCopyTests } from "./package.suite.ts";
@@ -40,9 +51,27 @@ const filesUnder = (folder: string): readonly string[] =>
     statSync(path.join(folder, name)).isFile(),
   );
 
-it("is one folder, without dependencies", () => {
+it("is one folder, with the solver as its only dependency", () => {
   const installed = path.join(project, "node_modules");
-  expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep"]);
+  expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep", "z3-solver"]);
+  const { optionalDependencies } = JSON.parse(readFileSync(path.join(project, home, "package.json"), "utf8"));
+  expect(Object.keys(optionalDependencies)).toEqual(["z3-solver"]);
+});
+
+it("checks without the solver, and says how to install it for a proof", () => {
+  const folder = mkdtempSync(path.join(tmpdir(), "lockstep-no-solver-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const name of ["dist", "spec", "package.json"])
+    cpSync(path.join(project, home, name), path.join(folder, name), { recursive: true });
+  writeFileSync(path.join(folder, "mine.spec"), model);
+  const run = (...args: readonly string[]) =>
+    spawnSync(process.execPath, ["dist/cli.js", ...args], { cwd: folder, encoding: "utf8", env: {} });
+  expect(run("mine.spec").status).toBe(0);
+  expect(run("prove", "mine.spec")).toMatchObject({
+    status: 151,
+    stderr: expect.stringContaining("--include=optional"),
+  });
+  expect(readFileSync(path.join(folder, "dist/plain-check.js"), "utf8")).not.toContain("// src/prover/");
 });
 
 it("has a notice for each bundled package, and the source text of the protocols alone", () => {

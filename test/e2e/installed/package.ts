@@ -5,6 +5,7 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
+  cpSync,
   existsSync,
   mkdtempSync,
   readdirSync,
@@ -28,7 +29,7 @@ const hash = (...texts: readonly (string | Buffer)[]) => {
 /** The name prefix of all cached projects, also those of other checkouts. */
 const projectPrefix = "lockstep-installed-";
 
-/** Returns the folder of a project whose `node_modules` contains only this package. */
+/** Returns the folder of a project whose `node_modules` contains only this package and its solver. */
 export async function installedProject(): Promise<string> {
   const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
   const folders = files.map((pattern) => pattern.split("/")[0]!);
@@ -58,7 +59,9 @@ async function install(project: string): Promise<void> {
   await npm(root, "pack", "--pack-destination", draft);
   const packed = readdirSync(draft).find((name) => name.endsWith(".tgz")) ?? "";
   writeFileSync(path.join(draft, "package.json"), JSON.stringify({ name: "elsewhere", private: true }));
-  await npm(draft, "install", "--no-audit", "--no-fund", "--offline", `./${packed}`);
+  await npm(draft, "install", "--no-audit", "--no-fund", "--offline", "--omit=optional", `./${packed}`);
+  // Offline, npm would install the optional solver only if its cache happens to have it.
+  cpSync(path.join(root, "node_modules/z3-solver"), path.join(draft, "node_modules/z3-solver"), { recursive: true });
   try {
     renameSync(draft, project);
   } catch {

@@ -28,7 +28,9 @@ afterAll(async () => {
 
 it("lists its tools, and returns the whole skill in one answer", async () => {
   const { tools } = await agent.client.listTools();
-  expect(tools.map(({ name }) => name).join(" ")).toBe("check simulate lockstep explore conform history explain more");
+  expect(tools.map(({ name }) => name).join(" ")).toBe(
+    "check prove simulate lockstep explore conform history explain more",
+  );
   const text = readFileSync("skills/lockstep/SKILL.md", "utf8");
   expect(await agent.client.readResource({ uri: "lockstep://skill" })).toMatchObject({ contents: [{ text }] });
   expect((await agent.ask("explain", {})).report).toEqual(text.split(/\n+/).slice(0, -1));
