@@ -1,7 +1,7 @@
 /** The tables about checking models. */
-import { rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { check, count, lockstep, repeated, rounded, settings } from "../measure.js";
+import { check, count, lockstep, repeated, root, rounded, settings } from "../measure.js";
 
 const oneWorker = ["--workers", "1"];
 
@@ -81,4 +81,22 @@ export const walks = {
     const cells = [`\`${name}\``, `\`${[bounds, faults].join(" ").trim()}\``, times.join(", ")];
     return { cpu: runs[0].cpu + runs[1].cpu, cells };
   }),
+};
+
+export const proofs = {
+  columns: ["proof", "obligations", "CPU seconds for seeds 0 to 4", "with the cache"],
+  get rows() {
+    const files = readdirSync(join(root, "models/proofs")).filter((name) => name.endsWith(".spec"));
+    return files.map((file) => (build, folder) => {
+      const run = (env, seed = 0) =>
+        lockstep(build, ["prove", `models/proofs/${file}`, "--seed", `${seed}`, "--json"], {
+          env: { ...process.env, ...env },
+        });
+      const cold = [0, 1, 2, 3, 4].map((seed) => run({ NODE_DISABLE_COMPILE_CACHE: "1" }, seed));
+      const [, cached] = [1, 2].map(() => run({ XDG_CACHE_HOME: folder }));
+      const { obligations } = JSON.parse(cached.stdout).results[0];
+      const times = cold.map(({ cpu }) => rounded(cpu)).join(", ");
+      return { cpu: cold[0].cpu, cells: [`\`${file}\``, count(obligations), times, rounded(cached.cpu)] };
+    });
+  },
 };
