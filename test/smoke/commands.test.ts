@@ -45,6 +45,12 @@ async function closingServer() {
 const log = resolve("test/fixtures/logs/two-phase-commit.jsonl");
 
 const commands: Readonly<Record<string, () => Promise<void>>> = {
+  async prove() {
+    const folder = project({
+      "a.spec": "model A\nparam N = 2\nstate x: 0..N + 1 = 0\naction up when x < N { x += 1 }\ninvariant Low: x ≤ N",
+    });
+    expect(await run(folder, "prove", "a.spec")).toEqual(ending(0, "A is proved for all sizes"));
+  },
   async view() {
     const { text } = start(models(), "view", "counter.spec", "--no-open");
     await eventually(() => expect(text()).toMatch(/http:\S+\s/));

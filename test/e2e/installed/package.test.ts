@@ -162,6 +162,7 @@ it("runs every command with nothing else installed", async () => {
     [0, "✓ OneWriter holds", "mine.spec"],
     [0, '"verdict": "holds"', "mine.spec", "--json"],
     [3, "? Wide is inconclusive", "wide.spec", "--workers", "2", "--max-states", "100000"],
+    [0, "✓ Wide is proved", "prove", "wide.spec", "--only", "noModelError"],
     [0, "model OneWriter", "fmt", "mine.spec"],
     [0, "model OneWriter", "show", "mine.spec"],
     [0, "explain RULE", "explain"],
