@@ -1,0 +1,6 @@
+/** First-order terms, and their text for an SMT solver. This module knows nothing about models. */
+
+export { withClauses } from "./clauses.ts";
+export { smtlibOf } from "./smtlib.ts";
+export * from "./terms.ts";
+export { witness } from "./witness.ts";

@@ -1,0 +1,181 @@
+/**
+ * Prints assertions in SMT-LIB 2, with the declarations and axioms that they need, and with a trigger for each
+ * quantifier for which Z3 would infer none. The text depends only on the assertions, so it can be a key of a cache.
+ */
+import { seen, seenValuesOf, withClauses } from "./clauses.ts";
+import { type Axiom, type FunctionSymbol, isLiteral, not, printedName, type Sort, type Term, True } from "./terms.ts";
+
+/** The printed names of the bound variables. */
+type Names = ReadonlyMap<Term, string>;
+
+/** A closed term with a longer text is defined once, and then named. */
+const maxRepeatedLength = 60;
+
+const list = (head: string, items: readonly string[]): string =>
+  items.length > 0 ? `(${head} ${items.join(" ")})` : head;
+
+/** The commands that assert these formulas. The constant `value.i` is defined as `observed[i]`. */
+export function smtlibOf(assertions: readonly Term[], observed: readonly Term[] = []): string {
+  const printer = new Printer();
+  const asserted = assertions.filter((one) => one !== True).map((one) => `(assert ${printer.formula(one)})`);
+  const values = observed.map(
+    (term, at) => `(declare-fun value.${at} () ${term.sort.name})(assert (= value.${at} ${printer.text(term)}))`,
+  );
+  const axioms = printer.axioms();
+  return [...printer.declarations(), ...axioms, ...asserted, ...values].join("\n");
+}
+
+class Printer {
+  readonly #taken = new Set<string>();
+  readonly #sorts = new Map<string, string>();
+  readonly #symbols = new Map<FunctionSymbol, string>();
+  readonly #closed = new Map<Term, string>();
+  readonly #definitions: string[] = [];
+  #variableCount = 0;
+
+  formula(term: Term, names?: Names): string {
+    return this.text(hasQuantifier(term) ? withClauses(term) : term, names);
+  }
+
+  /** The axioms of the printed symbols. An axiom is omitted if each of its triggers has a symbol that does not occur. */
+  axioms(): readonly string[] {
+    const lines: string[] = [];
+    const visited = new Set<FunctionSymbol>();
+    const occurs = (term: Term): boolean =>
+      (!term.symbol || this.#symbols.has(term.symbol)) && term.operands.every(occurs);
+    let waiting: Axiom[] = [];
+    for (let count = -1; count !== this.#symbols.size; ) {
+      count = this.#symbols.size;
+      for (const symbol of this.#symbols.keys()) {
+        if (!visited.has(symbol)) waiting.push(...(symbol.axioms?.(symbol) ?? []));
+        visited.add(symbol);
+      }
+      const ready = waiting.filter(({ triggers }) => triggers.some((trigger) => trigger.every(occurs)));
+      waiting = waiting.filter((one) => !ready.includes(one));
+      lines.push(...ready.map((one) => this.#axiom(one)));
+    }
+    for (const symbol of [...this.#symbols.keys()]) {
+      const marks = seenValuesOf(symbol);
+      if (marks && this.#symbols.has(marks.body.symbol!)) lines.push(this.#axiom(marks));
+    }
+    return lines;
+  }
+
+  declarations(): readonly string[] {
+    const functions = [...this.#symbols].map(([{ parameters, sort }, name]) => {
+      return `(declare-fun ${name} (${parameters.map((one) => this.#sort(one)).join(" ")}) ${this.#sort(sort)})`;
+    });
+    return [...[...this.#sorts.values()].map((name) => `(declare-sort ${name} 0)`), ...functions, ...this.#definitions];
+  }
+
+  text(term: Term, names: Names = new Map()): string {
+    if (term.free.length > 0 || term.operands.length === 0) return this.#write(term, names);
+    let text = this.#closed.get(term);
+    if (text === undefined) {
+      text = this.#write(term, new Map());
+      if (text.length > maxRepeatedLength) {
+        const name = `t${this.#definitions.length}`;
+        this.#definitions.push(`(define-fun ${name} () ${this.#sort(term.sort)} ${text})`);
+        text = name;
+      }
+      this.#closed.set(term, text);
+    }
+    return text;
+  }
+
+  #write(term: Term, names: Names): string {
+    const { operator, operands, value, symbol } = term;
+    const texts = (parts: readonly Term[]) => parts.map((part) => this.text(part, names));
+    if (operator === "literal") return typeof value === "number" && value < 0 ? `(- ${-value})` : String(value);
+    if (operator === "variable") return names.get(term)!;
+    if (operator === "exists") return this.#exists(term, names);
+    if (operator === "not" && operands[0]!.operator === "and") return list("or", texts(operands[0]!.operands.map(not)));
+    if (symbol && !this.#symbols.has(symbol)) this.#symbols.set(symbol, this.#unique(symbol.name));
+    return list(symbol ? this.#symbols.get(symbol)! : operator, texts(operands));
+  }
+
+  #axiom({ variables, triggers, body, isVerbatim }: Axiom): string {
+    const names = new Map(variables.map((one) => [one, `y${this.#variableCount++}`]));
+    const text = isVerbatim ? this.text(body, names) : this.formula(body, names);
+    if (variables.length === 0) return `(assert ${text})`;
+    const patterns = triggers.map((trigger) => trigger.map((term) => this.text(term, names)).join(" "));
+    return `(assert ${this.#quantifier("forall", [...names], text, patterns)})`;
+  }
+
+  /** Prints nested existentials as one quantifier. One over sets stays nested, so that it is used only when needed. */
+  #exists(root: Term, outer: Names): string {
+    const binders: (readonly [Term, string])[] = [];
+    const conjuncts = new Set<string>();
+    const atoms: { readonly text: string; readonly mentions: readonly string[] }[] = [];
+    const collect = (term: Term, names: Names): void => {
+      const [bound, body] = term.operands as readonly [Term, Term];
+      const isMerged = () =>
+        term === root ||
+        (term.free.length > 0 && (bound.sort.role !== "set" || binders.every(([{ sort }]) => sort.role === "set")));
+      if (term.operator === "and") for (const part of term.operands) collect(part, names);
+      else if (term.operator === "exists" && isMerged()) {
+        const binder = [bound, `y${this.#variableCount++}`] as const;
+        binders.push(binder);
+        collect(body, new Map([...names, binder]));
+      } else {
+        conjuncts.add(this.text(term, names));
+        for (const atom of triggerTermsIn(term, new Set(binders.map(([one]) => one))))
+          atoms.push({ text: this.text(atom, names), mentions: atom.free.map((one) => names.get(one)!) });
+      }
+    };
+    collect(root, outer);
+
+    // Z3 infers no trigger for a nested quantifier, nor for a variable that is no argument of a function.
+    const isNested = root.free.length > 0;
+    const complete = atoms.filter(({ mentions }) => binders.every(([, name]) => mentions.includes(name)));
+    const cover = binders.map(([, name]) => atoms.find(({ mentions }) => mentions.includes(name))?.text);
+    const combined = () => binders.map((binder, at) => cover[at] ?? this.text(seen(binder[0]), new Map([binder])));
+    const patterns =
+      isNested && complete.length > 0
+        ? [...new Set(complete.map(({ text }) => text))]
+        : isNested || cover.includes(undefined)
+          ? [[...new Set(combined())].join(" ")]
+          : [];
+    const body = conjuncts.size > 1 ? list("and", [...conjuncts]) : [...conjuncts][0]!;
+    return this.#quantifier("exists", binders, body, patterns);
+  }
+
+  #quantifier(word: string, binders: readonly (readonly [Term, string])[], body: string, patterns: string[]): string {
+    const declared = binders.map(([{ sort }, name]) => `(${name} ${this.#sort(sort)})`).join(" ");
+    const annotations = patterns.map((pattern) => ` :pattern (${pattern})`).join("");
+    return `(${word} (${declared}) ${annotations ? `(! ${body}${annotations})` : body})`;
+  }
+
+  #sort({ name, role }: Sort): string {
+    if (role === "builtin") return name;
+    if (!this.#sorts.has(name)) this.#sorts.set(name, this.#unique(name));
+    return this.#sorts.get(name)!;
+  }
+
+  /** The `$` keeps a user's name apart from those of the solver, such as `seq.len`. */
+  #unique(name: string): string {
+    const wanted = `$${printedName(name).replace(/[^\w.]/g, "_")}`;
+    let text = wanted;
+    for (let count = 2; this.#taken.has(text); count++) text = `${wanted}.${count}`;
+    this.#taken.add(text);
+    return text;
+  }
+}
+
+const quantified = new WeakMap<Term, boolean>();
+
+function hasQuantifier(term: Term): boolean {
+  if (!quantified.has(term)) quantified.set(term, term.operator === "exists" || term.operands.some(hasQuantifier));
+  return quantified.get(term)!;
+}
+
+/** The calls in `term` that can be triggers: those of variables and constants, or with a set that a witness names. */
+function triggerTermsIn(term: Term, bound: ReadonlySet<Term>): readonly Term[] {
+  if (term.operator === "exists" || term.free.length === 0) return [];
+  const isPlain = (part: Term): boolean =>
+    isLiteral(part) || part.operator === "variable" || (part.operator === "call" && part.operands.length === 0);
+  const isNamedSet = (part: Term): boolean =>
+    part.sort.role === "set" && part.operands.every(isPlain) && !part.free.some((one) => bound.has(one));
+  if (term.operator === "call" && term.operands.every((part) => isPlain(part) || isNamedSet(part))) return [term];
+  return term.operands.flatMap((part) => triggerTermsIn(part, bound));
+}
