@@ -1,0 +1,171 @@
+/**
+ * Encodes the condition under which evaluating an expression is no model error. It may be too strong, but is never too
+ * weak: it requires the body of a quantifier to be defined for all items, although the interpreter can stop early.
+ */
+import { type Binder, type Expr, partsOf } from "../../language/ir/index.ts";
+import {
+  all,
+  and,
+  andThen,
+  any,
+  atMost,
+  between,
+  literal,
+  not,
+  same,
+  type Term,
+  True,
+  whenever,
+} from "../logic/index.ts";
+import { membersOf } from "./builtins.ts";
+import { contains, hasPath, updated } from "./collections.ts";
+import { isOfShape } from "./counting.ts";
+import { casesWithField, type Evaluator, isBoundName, isOrderedChoice } from "./expressions.ts";
+import { refuse, within } from "./limits.ts";
+import { domainOf, equal, every, hasAtLeast, itemsOf } from "./quantifiers.ts";
+import { isBounded } from "./shapes.ts";
+import { type Frame, withLocal } from "./state.ts";
+import { expect, isCase, type Value } from "./values.ts";
+
+export const isDefined = (expr: Expr | undefined, frame: Frame, evaluator: Evaluator): Term =>
+  expr ? within(expr.span, () => definedness(expr, frame, evaluator)) : True;
+
+/** Whether the domains and `where` are defined for all combinations, and `parts` for those that satisfy `where`. */
+export function areRowsDefined(
+  [binder, ...rest]: readonly Binder[],
+  where: Expr | undefined,
+  parts: readonly (Expr | undefined)[],
+  frame: Frame,
+  evaluator: Evaluator,
+): Term {
+  const defined = (part: Expr | undefined) => isDefined(part, frame, evaluator);
+  if (!binder)
+    return and(
+      defined(where),
+      whenever(evaluator.term(where, frame), () => all(parts.map(defined))),
+    );
+  const isRowDefined = (item: Value) =>
+    areRowsDefined(rest, where, parts, withLocal(frame, binder.local, item), evaluator);
+  return and(defined(binder.domain), every(evaluator.collection(binder.domain, frame), isRowDefined));
+}
+
+function definedness(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
+  const defined = (part: Expr | undefined, inner = frame) => isDefined(part, inner, evaluator);
+  const term = (part: Expr) => evaluator.term(part, frame);
+  switch (expr.kind) {
+    case "logic": {
+      if (expr.operator === "iff") break;
+      const continues = (operand: Expr) => (expr.operator === "or" ? not(term(operand)) : term(operand));
+      const from = ([operand, ...rest]: readonly Expr[]): Term =>
+        andThen(defined(operand), () => (rest.length > 0 ? whenever(continues(operand!), () => from(rest)) : True));
+      return from(expr.operands);
+    }
+    case "if": {
+      const condition = term(expr.condition);
+      const branches = [
+        whenever(condition, () => defined(expr.then)),
+        whenever(not(condition), () => defined(expr.otherwise)),
+      ];
+      return and(defined(expr.condition), ...branches);
+    }
+    case "match": {
+      const arms = evaluator.arms(expr.subject, expr.arms, frame);
+      return and(defined(expr.subject), ...arms.map((one) => whenever(one.is, () => defined(one.body, one.frame))));
+    }
+    case "letIn":
+      return and(
+        defined(expr.value),
+        defined(expr.body, withLocal(frame, expr.local, evaluator.value(expr.value, frame))),
+      );
+    case "apply": {
+      const body = defined(expr.define.body, evaluator.enter(expr.define, expr.arguments, expr.self, frame));
+      return and(...[expr.self, ...expr.arguments].map((part) => defined(part)), body);
+    }
+    case "old":
+      return defined(expr.operand, { ...frame, state: frame.old });
+    case "quantifier":
+      return areRowsDefined(expr.binders, undefined, [expr.body], frame, evaluator);
+    case "setOf":
+    case "sequenceOf":
+    case "aggregate":
+      return areRowsDefined(expr.binders, expr.where, [expr.value], frame, evaluator);
+    case "mapOf":
+      return and(
+        areRowsDefined(expr.binders, expr.where, [expr.key, expr.value], frame, evaluator),
+        isFunction(expr, frame, evaluator),
+      );
+    case "choose": {
+      const { steps } = evaluator.rows([expr.binder], expr.where, frame);
+      const isUnique = isOrderedChoice(expr) ? True : not(hasAtLeast(2, steps));
+      return and(areRowsDefined([expr.binder], expr.where, [], frame, evaluator), hasAtLeast(1, steps), isUnique);
+    }
+    case "fold":
+    case "recurse":
+      // Their evaluation is refused.
+      return term(expr);
+  }
+  return andThen(all(partsOf(expr).map((part) => defined(part))), () => precondition(expr, frame, evaluator));
+}
+
+/** What an expression needs once all its operands have values. */
+function precondition(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
+  const { types } = evaluator;
+  const value = (part: Expr) => evaluator.value(part, frame);
+  switch (expr.kind) {
+    case "checked":
+      return isOfShape(value(expr.operand), types.declared(expr.type));
+    case "index":
+      return hasPath(value(expr.collection), [value(expr.index)]);
+    case "valueOf":
+      return isCase(value(expr.option), 1);
+    case "caseField":
+      return any(casesWithField(expr).map(([tag]) => isCase(value(expr.operand), tag)));
+    case "arithmetic":
+      return expr.operator === "div" || expr.operator === "mod"
+        ? not(same(evaluator.term(expr.right, frame), literal(0)))
+        : True;
+    case "with": {
+      let base = value(expr.base);
+      return all(
+        expr.changes.map((change) => {
+          const path = evaluator.path(change.path, frame);
+          const exists = hasPath(base, path);
+          base = updated(base, path, value(change.value), types.inferred(expr.type));
+          return exists;
+        }),
+      );
+    }
+    case "builtin": {
+      const { name } = expr;
+      const first = () => value(expr.arguments[0]!);
+      if (name === "head" || name === "last" || name === "tail")
+        return atMost(literal(1), expect("seq", first()).length);
+      if (name === "indexOf") return contains(expect("seq", first()), value(expr.arguments[1]!));
+      if (name === "memberAt") {
+        const { low, high } = types.members(membersOf(expr.type)).bounds!;
+        return between(low, expect("term", first()), high);
+      }
+      const isOfSet = (name === "min" || name === "max") && expr.arguments[0]!.type.kind !== "int";
+      return isOfSet ? hasAtLeast(1, itemsOf(evaluator.collection(expr.arguments[0]!, frame))) : True;
+    }
+    default:
+      return True;
+  }
+}
+
+/** Whether a map comprehension has exactly one value for each value of its key type. */
+function isFunction(expr: Extract<Expr, { kind: "mapOf" }>, frame: Frame, evaluator: Evaluator): Term {
+  const { binders, where, key, value, type } = expr;
+  const differ = (a: Frame, b: Frame) => {
+    const agree = (part: Expr) => equal(evaluator.value(part, a), evaluator.value(part, b));
+    return andThen(agree(key), () => not(agree(value)));
+  };
+  const someRow = (test: (row: Frame) => Term) => evaluator.someRow(binders, where, frame, test);
+  const isUnambiguous = isBoundName(key, binders) ? True : not(someRow((a) => someRow((b) => differ(a, b))));
+  const keys = type.kind === "map" ? evaluator.types.declared(type.key) : undefined;
+  if (keys && isBounded(keys))
+    return and(isUnambiguous, every(domainOf(keys), expect("map", evaluator.value(expr, frame)).keys.has));
+  // The key type is inferred. It is that of the domain, if the domain is a whole type.
+  const isWhole = isBoundName(key, binders) && !where && binders[0]!.domain.kind === "domain";
+  return isWhole ? True : refuse("a map whose keys have no declared type");
+}

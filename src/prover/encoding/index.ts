@@ -1,0 +1,18 @@
+/**
+ * Encodes a typed model in first-order logic. A proof is only as sound as this module and `logic`. Each file imports
+ * only from those listed above it:
+ * - `shapes`, `values`, `quantifiers`: types and symbolic values
+ * - `arithmetic`, `counting`, `collections`: their operations, and all axioms
+ * - `types`, `state`, `networks`: the parts of a model
+ * - `builtins`, `expressions`, `errors`: expressions
+ * - `run`, `independence`, `loops`, `statements`: code
+ * - `system`: initial states, steps and properties
+ */
+
+export type { Evaluator } from "./expressions.ts";
+export { Unsupported, withWorkLimit } from "./limits.ts";
+export { valuesOf } from "./quantifiers.ts";
+export { type State, slotOf } from "./state.ts";
+export { System, type Transition } from "./system.ts";
+export { casesOf, firstIndexOf, Types } from "./types.ts";
+export { expect, fieldOf, isCase, payloadOf, type Value } from "./values.ts";

@@ -1,0 +1,294 @@
+/** A model as a transition system in logic: its states, initial states, steps and properties. */
+import {
+  type Action,
+  allCodeIn,
+  conjunctsOf,
+  type Expr,
+  type Message,
+  type Model,
+  mentions,
+  type Property,
+  type Variable,
+} from "../../language/ir/index.ts";
+import { all, any, False, ite, literal, not, or, type Term, True } from "../logic/index.ts";
+import { contains } from "./collections.ts";
+import { isOfShape, isWithinMaxima } from "./counting.ts";
+import { isDefined } from "./errors.ts";
+import { Evaluator } from "./expressions.ts";
+import { refuse, within } from "./limits.ts";
+import { arbitrary, domainOf, equal, every, fits, someOf } from "./quantifiers.ts";
+import { type ErrorMode, Run } from "./run.ts";
+import { booleans, type Shape } from "./shapes.ts";
+import { type Frame, frameOf, type State, slotOf, withLocal } from "./state.ts";
+import { Executor } from "./statements.ts";
+import { Types } from "./types.ts";
+import { expect, fieldOf, isCase, memoized, payloadOf, product, type Value } from "./values.ts";
+
+/** A step, or the start of a run. `state` is the result, if all of `run.assumed` hold. */
+export interface Transition {
+  readonly run: Run;
+  readonly state: State;
+}
+
+export class System {
+  readonly evaluator: Evaluator;
+  readonly #model: Model;
+
+  /** `types` is given for the abstract model of a refinement. */
+  constructor(model: Model, types: Types = new Types(model, false)) {
+    this.#model = model;
+    this.evaluator = new Evaluator(model, types, (action, state, self) => this.#isEnabled(action, state, self));
+    if (model.attacker) refuse("an attacker", model.faults.find(({ kind }) => kind === "attacker")?.span);
+    const hidden = model.variables.find(({ role }) => role === "incarnation" || role === "monitor");
+    if (hidden) refuse(hidden.role === "monitor" ? "`linearizable`" : "`dropsReplies`", hidden.span);
+  }
+
+  /** The conditions on the parameters. */
+  assumptions(): readonly Term[] {
+    return this.#model.sizes?.assumptions.map(({ condition }) => this.evaluator.types.size(condition)) ?? [];
+  }
+
+  /** A state of which nothing is known. It is the same in each call. */
+  anyState(): State {
+    const variables = this.#model.variables.map((one) => [slotOf(one), this.#anyValue(one)] as const);
+    return new Map([...variables, ...this.evaluator.networks.slots("arbitrary")]);
+  }
+
+  /** What holds of each state of a run without model errors. */
+  wellTyped(state: State): readonly Term[] {
+    const { types, networks } = this.evaluator;
+    return [
+      ...this.#model.variables.map((one) => fits(state.get(slotOf(one))!, types.ofVariable(one))),
+      ...networks.wellFormed(state),
+    ];
+  }
+
+  /** The rest of `wellTyped`, which needs the sizes of sets. Most proofs do without it. */
+  withinMaxima(state: State): readonly Term[] {
+    const { types, networks } = this.evaluator;
+    const isTooLarge = (message: Message) => (envelope: Value) =>
+      not(isWithinMaxima(envelope, networks.shapeOf(message)));
+    return [
+      ...this.#model.variables.map((one) => isWithinMaxima(state.get(slotOf(one))!, types.ofVariable(one))),
+      ...this.#model.messages.map((message) =>
+        not(networks.someInFlight(state, { message, fields: [] }, isTooLarge(message))),
+      ),
+    ];
+  }
+
+  /** A search takes steps only from states that satisfy these. */
+  constraints(state: State): readonly Term[] {
+    return this.#model.constraints.map((constraint) => this.evaluator.term(constraint, frameOf(state)));
+  }
+
+  initial(errorMode: ErrorMode): Transition {
+    const run = Run.withConstants(errorMode);
+    return { run, state: this.#initialize(run) };
+  }
+
+  /** Any step of the action. Constants stand for `self`, the parameters, the message and each `pick`. */
+  step(action: Action, state: State, errorMode: ErrorMode): Transition {
+    const run = Run.withConstants(errorMode);
+    return { run, state: this.#take(action, state, run) };
+  }
+
+  /** Whether a property holds in `state`, or of the step from `old`. */
+  holds(property: Property, state: State, old?: State): Term {
+    if (!property.abstraction) return this.evaluator.term(property.formula, frameOf(state, old));
+    return within(property.span, () => {
+      const abstract = new System(property.abstraction!.model, this.evaluator.types);
+      const target = this.#imageOf(property, state);
+      const isTarget = (other: State) => all([...target].map(([slot, value]) => equal(other.get(slot)!, value)));
+      const startsThere = (run: Run) => {
+        abstract.#initialize(run, target);
+        return run.reached();
+      };
+      if (!old) return Run.forSomeChoices("exclude", startsThere);
+      const source = this.#imageOf(property, old);
+      const leadsThere = (action: Action) =>
+        Run.forSomeChoices("exclude", (run) => {
+          const after = abstract.#take(action, source, run);
+          return run.reached(isTarget(after));
+        });
+      return or(isTarget(source), someOf(abstract.#model.actions, leadsThere));
+    });
+  }
+
+  /** Whether evaluating a property's formula, or a constraint, is no model error. */
+  isDefined(owner: Property | Expr, state: State, old?: State): Term {
+    const frame = frameOf(state, old);
+    if (!("formula" in owner)) return isDefined(owner, frame, this.evaluator);
+    if (!owner.abstraction) return isDefined(owner.formula, frame, this.evaluator);
+    return all(
+      this.#mappingOf(owner).map(([{ process }, expr]) => {
+        const isDefinedFor = (self?: Value) => isDefined(expr, { ...frame, self }, this.evaluator);
+        return process ? every(domainOf(this.evaluator.types.processes([process])), isDefinedFor) : isDefinedFor();
+      }),
+    );
+  }
+
+  /** The expression for each abstract variable. The formula repeats that of a process for each of today's members. */
+  #mappingOf({ formula, abstraction, span }: Property): readonly (readonly [Variable, Expr])[] {
+    const items = formula.kind === "tuple" ? [...formula.items] : [];
+    return abstraction!.model.variables.map((variable) => {
+      const [item] = items.splice(0, variable.process?.members.length ?? 1);
+      if (item && !variable.process) return [variable, item];
+      return item?.kind === "apply" ? [variable, item.define.body] : refuse(`the mapping of ${variable.name}`, span);
+    });
+  }
+
+  #imageOf(property: Property, state: State): State {
+    const { evaluator } = this;
+    const slots = this.#mappingOf(property).map(([variable, expr]) => {
+      const valueFor = (self?: Value) => evaluator.value(expr, { ...frameOf(state), self });
+      return [slotOf(variable), this.#forEachOwner(variable, valueFor)] as const;
+    });
+    return new Map([...slots, ["end of channels", literal(1)]]);
+  }
+
+  #forEachOwner({ process }: Variable, valueFor: (self?: Value) => Value): Value {
+    if (!process) return valueFor();
+    return {
+      kind: "map",
+      keys: domainOf(this.evaluator.types.processes([process])),
+      at: memoized(valueFor as (self: Value) => Value),
+    };
+  }
+
+  #anyValue(variable: Variable): Value {
+    const name = `${variable.process?.name ?? "state"}.${variable.name}#${variable.id}`;
+    return arbitrary(this.evaluator.types.ofVariable(variable), { name, operands: [] });
+  }
+
+  /** Builds any initial state, or assumes that `given` is one. */
+  #initialize(run: Run, given?: State): State {
+    const { evaluator } = this;
+    const state = new Map(evaluator.networks.slots("empty"));
+    for (const variable of this.#model.initializationOrder) {
+      const { mode, value: expr } = variable.initial;
+      const [slot, shape, frame] = [slotOf(variable), evaluator.types.ofVariable(variable), frameOf(new Map(state))];
+      const initialOf = (self?: Value) => evaluator.value(expr, { ...frame, self });
+      const value =
+        given?.get(slot) ?? (mode === "value" ? this.#forEachOwner(variable, initialOf) : this.#anyValue(variable));
+      const forAll = (test: (own: Value, self?: Value) => Term) => {
+        const owners = variable.process && expect("map", value);
+        return owners ? every(owners.keys, (self) => test(owners.at(self), self)) : test(value);
+      };
+      const choicesOf = (self?: Value) => evaluator.collection(expr, { ...frame, self });
+      const own = evaluator.types.declared(variable.type);
+      run.check(True, () => forAll((_, self) => isDefined(expr, { ...frame, self }, evaluator)));
+      if (mode === "value") run.check(True, () => isOfShape(value, shape));
+      else if (!given) run.check(True, () => forAll((_, self) => every(choicesOf(self), (one) => isOfShape(one, own))));
+      if (mode === "choice")
+        run.assume(
+          True,
+          forAll((one, self) => contains(choicesOf(self), one)),
+        );
+      else if (given)
+        run.assume(
+          True,
+          forAll((one, self) => equal(one, initialOf(self))),
+        );
+      run.assume(True, fits(value, shape));
+      state.set(slot, value);
+    }
+    const executor = new Executor(evaluator, run);
+    for (const condition of this.#model.initially)
+      run.assume(True, executor.condition(condition, { frame: frameOf(state), path: True }));
+    return state;
+  }
+
+  /** Runs an instance of the action in the interpreter's order, which decides what is a model error. */
+  #take(action: Action, state: State, run: Run, actor?: Value): State {
+    return within(action.span, () => {
+      if (action.rounds) refuse("a synchronous network");
+      const inBody = allCodeIn(action.body).find(({ kind }) => kind === "enabled");
+      if (inBody) refuse("`enabled` in the body of an action", inBody.span);
+      const { types } = this.evaluator;
+      const executor = new Executor(this.evaluator, run);
+      const actors = action.process && types.processes([action.process]);
+      const self = actors && (actor ?? run.choose(actors, "self", action));
+      if (self) run.assume(True, fits(self, actors));
+      let frame: Frame = { ...frameOf(state), self };
+      const require = (condition: Expr) => run.assume(True, executor.condition(condition, { frame, path: True }));
+
+      const { early, late } = requirementsOf(action);
+      early.forEach(require);
+      for (const binder of action.parameters) {
+        frame = executor.choose(binder, { frame, path: True });
+        if (frame.locals.get(binder.local.id)!.kind === "nothing") return state;
+      }
+      const taken = action.receives ? this.#receive(action.receives, frame, run) : this.#disturb(action, frame, run);
+      frame = { ...taken, state };
+      late.forEach(require);
+      if (action.bound) {
+        run.cuts.push(run.reached(not(this.evaluator.term(action.bound, frame))));
+        require(action.bound);
+      }
+      return executor.body(action.body, { frame: taken, path: True }).state;
+    });
+  }
+
+  /** Chooses a message for a handler, and takes it out of the network. */
+  #receive(receives: NonNullable<Action["receives"]>, frame: Frame, run: Run): Frame {
+    const { networks } = this.evaluator;
+    const { message, sender, content } = receives;
+    const shape = networks.shapeOf(message);
+    const chosen = expect("product", run.choose(shape, message.name, receives));
+    const envelope = product(new Map(chosen.fields).set("to", frame.self!));
+    const [from, body] = [fieldOf(envelope, "from"), fieldOf(envelope, "body")];
+    const canForge = networks.canForge(frame.state, {
+      message,
+      from,
+      fields: message.fields.map(({ name }) => fieldOf(body, name)),
+    });
+    const isForged = canForge === False ? False : expect("term", run.choose(booleans, "isForged", content));
+    run.assume(True, ite(isForged, canForge, networks.isDeliverable(frame.state, message, envelope)));
+    const isKept = networks.disciplineOf(message) === "set";
+    const state = isKept ? frame.state : networks.remove(frame.state, message, envelope, not(isForged));
+    return withLocal(withLocal({ ...frame, state }, sender, from), content, body);
+  }
+
+  /** Loses or duplicates a message, if the action is one of those faults. */
+  #disturb({ kind, affectedMessages: messages }: Action, frame: Frame, run: Run): Frame {
+    if (!messages) return frame;
+    const { networks } = this.evaluator;
+    const cases = new Map(
+      messages.map((message, at) => [at, { name: message.name, shape: networks.shapeOf(message) }]),
+    );
+    if (cases.size === 0) run.assume(True, False);
+    const chosen = run.choose({ kind: "sum", cases } satisfies Shape, "message", messages);
+    let { state } = frame;
+    for (const [at, message] of messages.entries()) {
+      const [is, envelope] = [isCase(chosen, at), payloadOf(chosen, at)];
+      run.assume(is, networks.has(frame.state, message, envelope));
+      if (kind === "duplication") run.assume(is, networks.hasGapBehind(frame.state, message, envelope));
+      state = networks[kind === "loss" ? "remove" : "duplicate"](state, message, envelope, is);
+    }
+    return { ...frame, state };
+  }
+
+  /** A step that a bound cuts counts as enabled. A step that fails is a model error of the same state. */
+  #isEnabled(action: Action, state: State, actor: Value | undefined): Term {
+    if (this.#model.constraints.length > 0 && !action.urgent) refuse("`enabled` in a model with a `constraint`");
+    if (action.kind === "duplication") refuse("`enabled` of a duplication");
+    return Run.forSomeChoices("ignore", (run) => {
+      this.#take(action, state, run, actor);
+      return any([run.reached(), ...run.cuts]);
+    });
+  }
+}
+
+/** The conditions and the guard. Those that are `early` are evaluated even if there is no parameter value or message. */
+function requirementsOf({
+  parameters,
+  receives,
+  conditions,
+  guard,
+}: Action): Record<"early" | "late", readonly Expr[]> {
+  const own = [...parameters.map(({ local }) => local), ...(receives ? [receives.sender, receives.content] : [])];
+  const isLate = (formula: Expr) => mentions(formula, new Set(own.map(({ id }) => id)));
+  const [hidden, conjuncts] = [conditions.map(({ condition }) => condition), [...conjunctsOf(guard)]];
+  const later = conjuncts.some(isLate) ? conjuncts.splice(conjuncts.findIndex(isLate)) : [];
+  return { early: [...hidden.filter((one) => !isLate(one)), ...conjuncts], late: [...hidden.filter(isLate), ...later] };
+}
