@@ -3,7 +3,7 @@ import { closest, type Diagnostic, type Phase, type Span } from "../../base/sour
 import { conditionsOf } from "../../checker/counterexample/index.ts";
 import { isListed } from "../../checker/driver/index.ts";
 import { allCodeIn, type Model, noModelError, type ProofConfiguration } from "../../language/ir/index.ts";
-import type { ClaimResult } from "./induction.ts";
+import type { ClaimResult } from "../induction/index.ts";
 
 export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
 

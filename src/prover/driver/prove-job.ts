@@ -5,7 +5,6 @@
 import { assert } from "../../base/support/index.ts";
 import { type CheckerEnvironment, limitOf, Supervisor } from "../../checker/driver/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
-import { isAuxiliary } from "./claims.ts";
 import {
   type ClaimResult,
   type Induction,
@@ -13,7 +12,8 @@ import {
   type InductionRequest,
   induce,
   SolverError,
-} from "./induction.ts";
+} from "../induction/index.ts";
+import { isAuxiliary } from "./claims.ts";
 import {
   quickSearch,
   type Search,

@@ -1,0 +1,189 @@
+/**
+ * Decides the obligations of one claim. Whether Z3 finds a proof depends on the hypotheses that it is given and on its
+ * seed, so there are several attempts. Any `unsat` is a proof, under the hypotheses of that attempt.
+ *
+ * The order is: short attempts, a counterexample in small instances, longer attempts, and larger instances.
+ */
+import type { Model } from "../../language/ir/index.ts";
+import type { Claim } from "./claims.ts";
+import { Counterexamples, unlessUnsupported } from "./counterexamples.ts";
+import type { Values } from "./instances.ts";
+import { type Hypothesis, isAboutSteps, nameOfPlace, type Obligation, Obligations } from "./obligations.ts";
+import type { ClaimOutcome, InductionCounterexample, InductionEnvironment } from "./result.ts";
+import { type Effort, type Solver, standardScript } from "./solver.ts";
+
+/** The claims that a proof may assume. `isEarlier` says which of them precede the claim. */
+export interface Usable {
+  /** Those in its `using`, or else the same as `all`. */
+  readonly named: readonly Claim[];
+  readonly all: readonly Claim[];
+  isEarlier(other: Claim): boolean;
+}
+
+/** The hypotheses under which an obligation holds. */
+export type Proof = readonly Hypothesis[];
+
+const short: Effort = { units: 300_000, round: 0, guesses: false };
+const long = (round: number, guesses: boolean): Effort => ({ units: 1_500_000, round, guesses });
+
+/** The sets of hypotheses to try. Each includes the one before it. */
+function tiersOf({ claim, place }: Obligation, claims: readonly Claim[], { isEarlier }: Usable): readonly Proof[] {
+  const at = (when: Hypothesis["when"], some: readonly Claim[]) => some.map((one) => ({ claim: one, when }));
+  const invariants = claims.filter((one) => !isAboutSteps(one));
+  // The obligations of a loop or of a model error are about the middle of a step, which may have no end.
+  const earlier = claim.subject.kind === "loop" || claim.subject.kind === "errors" ? [] : claims.filter(isEarlier);
+  const after = at(
+    "after",
+    earlier.filter((one) => !isAboutSteps(one)),
+  );
+  const before = [...at("before", invariants), ...at("after", earlier.filter(isAboutSteps))];
+  const tiers = typeof place === "string" ? [after] : [before, [...before, ...after]];
+  const withNone = claim.uses && place !== "the initial state" ? tiers : [[], ...tiers];
+  return withNone.filter((tier, index) => tier.length !== withNone[index - 1]?.length);
+}
+
+export class Attempts {
+  readonly obligations: Obligations;
+  /** How many obligations have been sent to the solver. */
+  count = 0;
+  readonly #model: Model;
+  readonly #solver: Solver;
+  readonly #environment: InductionEnvironment;
+  readonly #counterexamples: Counterexamples;
+  #counting: Obligations | undefined;
+
+  constructor(model: Model, solver: Solver, environment: InductionEnvironment) {
+    this.obligations = new Obligations(model);
+    this.#model = model;
+    this.#solver = solver;
+    this.#environment = environment;
+    this.#counterexamples = new Counterexamples(model, environment.instantiate, solver);
+  }
+
+  /** The short attempts alone. */
+  async quickly(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
+    for (const tier of this.#tiers(obligation, usable.named, usable))
+      if (await this.#proves(obligation, tier, short)) return tier;
+    return undefined;
+  }
+
+  /** Decides the obligations that the short attempts left open. It stops at the first that has no proof. */
+  async thoroughly(
+    open: readonly Obligation[],
+    usable: Usable,
+    onProof: (obligation: Obligation, proof: Proof) => void,
+  ): Promise<ClaimOutcome | undefined> {
+    const { instances } = this.#counterexamples;
+    const tried = new Map(open.map((one) => [one, [] as Values[]]));
+    const search = async (obligation: Obligation, sizes: readonly Values[], claims: readonly Claim[]) => {
+      const hypotheses = this.#tiers(obligation, claims, usable).at(-1)!;
+      for (const values of sizes) {
+        const found = await this.#counterexamples.find(obligation, hypotheses, values);
+        if (found === "none" && !tried.get(obligation)!.includes(values)) tried.get(obligation)!.push(values);
+        if (typeof found !== "string") return this.#counterexamples.smallest(obligation, hypotheses, found);
+      }
+      return undefined;
+    };
+    /** Prefers a state that satisfies all lemmas, because then no `using` can help. */
+    const refute = async (obligation: Obligation, sizes: readonly Values[]): Promise<ClaimOutcome | undefined> => {
+      const found = await search(obligation, sizes, usable.named);
+      if (!found) return undefined;
+      const better = found.omitted.length > 0 && (await search(obligation, [found.values, ...sizes], usable.all));
+      return this.#failure(obligation, usable, { status: "not inductive", counterexample: better || found });
+    };
+
+    const small = instances.small();
+    for (const obligation of open) {
+      const outcome = await refute(obligation, small);
+      if (outcome) return outcome;
+    }
+    for (const obligation of open) {
+      const proof = await this.#retry(obligation, usable);
+      if (proof) {
+        onProof(obligation, proof);
+        continue;
+      }
+      const suggested = await this.#suggestedValues(obligation, usable);
+      const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
+      return (
+        (await refute(obligation, [...suggested, ...instances.large()])) ??
+        this.#failure(obligation, usable, { status: "unknown", tried: tried.get(obligation)!, approximatedLoops })
+      );
+    }
+    return undefined;
+  }
+
+  async #retry(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
+    const tiers = this.#tiers(obligation, usable.named, usable);
+    const whole = tiers.at(-1)!;
+    const needed =
+      whole.length > 1
+        ? await this.#counterexamples.needed(obligation, whole, this.#counterexamples.instances.small().at(-1)!)
+        : undefined;
+    const likely = needed ? [needed, ...tiers.slice(-2)] : tiers.slice(-2);
+    for (const [round, guesses] of [false, true].entries())
+      for (const tier of likely) if (await this.#proves(obligation, tier, long(round + 1, guesses))) return tier;
+    // Some proofs need the exact meaning of `isQuorum`, such as that one vote is no majority of three.
+    this.#counting ??= new Obligations(this.#model, true);
+    const counted = unlessUnsupported(() => this.#counting!.at(obligation.claim, obligation.place));
+    for (const tier of counted ? new Set([likely[0]!, whole]) : []) {
+      let holds = true;
+      for (const one of counted!) holds &&= await this.#proves(one, tier, long(3, false), this.#counting);
+      if (holds) return tier;
+    }
+    return undefined;
+  }
+
+  /** The values of the parameters in the solver's candidate model. They find a bug that needs `N ≥ 20`, for example. */
+  async #suggestedValues(obligation: Obligation, usable: Usable): Promise<readonly Values[]> {
+    const { instances } = this.#counterexamples;
+    const names = [...instances.defaults.keys()];
+    const parameters = names.map((parameter) => this.obligations.system.evaluator.types.size({ parameter }));
+    const query = this.obligations.query(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!);
+    const found = await this.#solver.valuesOf(query, parameters, short);
+    const values = found && new Map(names.map((name, at) => [name, found[at] as number]));
+    return values && instances.isAllowed(values) ? [values] : [];
+  }
+
+  #tiers(obligation: Obligation, claims: readonly Claim[], usable: Usable): readonly Proof[] {
+    const canAssume = (one: Hypothesis) => unlessUnsupported(() => this.obligations.assume(one, obligation));
+    return tiersOf(obligation, claims, usable).map((tier) => tier.filter(canAssume));
+  }
+
+  async #proves(
+    obligation: Obligation,
+    hypotheses: Proof,
+    effort: Effort,
+    source = this.obligations,
+  ): Promise<boolean> {
+    const query = source.query(obligation, hypotheses);
+    const isProved = (await this.#solver.check(query, effort)) === "unsat";
+    if (isProved) this.#report(obligation, query, true);
+    return isProved;
+  }
+
+  #failure(
+    obligation: Obligation,
+    usable: Usable,
+    outcome:
+      | { status: "not inductive"; counterexample: InductionCounterexample }
+      | Omit<Extract<ClaimOutcome, { status: "unknown" }>, "step">,
+  ): ClaimOutcome {
+    this.#report(
+      obligation,
+      this.obligations.query(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!),
+      false,
+    );
+    return { ...outcome, step: nameOfPlace(obligation.place) };
+  }
+
+  #report({ claim, place }: Obligation, query: Parameters<typeof standardScript>[0], isProved: boolean): void {
+    this.count += 1;
+    this.#environment.onQuery?.({
+      claim: claim.name,
+      step: nameOfPlace(place),
+      script: standardScript(query),
+      isProved,
+    });
+  }
+}

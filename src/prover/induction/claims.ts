@@ -1,0 +1,88 @@
+/**
+ * The claims of a model, and the order in which they are proved.
+ *
+ * The proof of a claim may assume any invariant in the state before a step. It may assume a claim in the state after
+ * the step, or of the step itself, only if that claim is earlier in the order. So no argument is circular.
+ */
+import type { Span } from "../../base/source/index.ts";
+import { allCodeIn, type Expr, type Model, noModelError, type Property } from "../../language/ir/index.ts";
+import type { ClaimKind } from "./result.ts";
+
+export type Subject =
+  | { readonly kind: "property"; readonly property: Property }
+  | { readonly kind: "loop" }
+  /** No step and no initial state has a model error. */
+  | { readonly kind: "errors" }
+  /** A part of `noModelError`: a property or a constraint always has a value. */
+  | { readonly kind: "definedness"; readonly of: Property | Expr };
+
+export interface Claim {
+  readonly name: string;
+  readonly kind: ClaimKind;
+  readonly span?: Span;
+  readonly subject: Subject;
+  /** The claims that its proof assumes. If absent, the prover tries none, and then all. */
+  readonly uses?: readonly string[] | undefined;
+}
+
+export const propertyOf = ({ subject }: Claim): Property | undefined =>
+  subject.kind === "property" ? subject.property : undefined;
+
+/** The name of the claim that a property always has a value. No user can write it. */
+export const definednessOf = (name: string): string => `the value of ${name}`;
+
+/** All claims in the order of the proof. `uses` has the `using` lists of a `proof` declaration. */
+export function claimsOf(model: Model, uses: ReadonlyMap<string, readonly string[]>): readonly Claim[] {
+  const properties = model.properties.flatMap((property): Claim[] => {
+    const { name, kind, isLemma, span } = property;
+    if (kind === "reachable") return [];
+    const shown = !isLemma ? kind : kind === "invariant" ? "lemma" : "step lemma";
+    return [
+      { name, kind: shown, span, subject: { kind: "property", property }, uses: uses.get(name) ?? property.uses },
+    ];
+  });
+  const invariants = allCodeIn(model.actions).flatMap((code) => (code.kind === "for" && code.invariants) || []);
+  const loops = invariants.map(({ name, span, uses: own }): Claim => {
+    return { name, kind: "loop invariant", span, subject: { kind: "loop" }, uses: uses.get(name) ?? own };
+  });
+  const ofErrors = { kind: "no model error", uses: uses.get(noModelError) } as const;
+  const definedness = (name: string, of: Property | Expr): Claim => ({
+    kind: ofErrors.kind,
+    name: definednessOf(name),
+    span: of.span,
+    subject: { kind: "definedness", of },
+  });
+  const rank = ({ kind }: Claim) => (kind.endsWith("lemma") ? 0 : kind === "refinement" ? 2 : 1);
+  const isShadowed = properties.some(({ name }) => name === noModelError);
+  return [
+    ...new Map(loops.map((loop) => [loop.name, loop])).values(),
+    ...inDependencyOrder(properties.sort((a, b) => rank(a) - rank(b))).flatMap((claim) => [
+      definedness(claim.name, propertyOf(claim)!),
+      claim,
+    ]),
+    ...model.constraints.map((constraint, at) => definedness(`constraint ${at + 1}`, constraint)),
+    ...(isShadowed ? [] : [{ ...ofErrors, name: noModelError, subject: { kind: "errors" } } as const]),
+  ];
+}
+
+/** Puts each claim after those that it uses. Claims that use each other keep their order. */
+function inDependencyOrder(claims: readonly Claim[]): readonly Claim[] {
+  const named = new Map(claims.map((claim) => [claim.name, claim]));
+  const reached = new Map(
+    claims.map((claim) => {
+      const found = new Set([claim]);
+      for (const { uses = [] } of found) for (const name of uses) if (named.has(name)) found.add(named.get(name)!);
+      return [claim, found];
+    }),
+  );
+  const ordered = new Set<Claim>();
+  const place = (claim: Claim): void => {
+    if (ordered.has(claim)) return;
+    const used = claims.filter((other) => reached.get(claim)!.has(other));
+    const cycle = used.filter((other) => reached.get(other)!.has(claim));
+    for (const other of used) if (!cycle.includes(other)) place(other);
+    for (const other of cycle) ordered.add(other);
+  };
+  claims.forEach(place);
+  return [...ordered];
+}

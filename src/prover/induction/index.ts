@@ -1,0 +1,4 @@
+/** Proves claims by induction, and explains a failure with a counterexample that the interpreter has confirmed. */
+
+export { induce } from "./induce.ts";
+export * from "./result.ts";

@@ -1,0 +1,197 @@
+/**
+ * Proves claims by induction over the steps of a model, for all values of its arbitrary parameters. A claim is proved
+ * only if its own obligations hold, and every claim that they assume is proved too.
+ */
+import { type Action, noModelError } from "../../language/ir/index.ts";
+import { Unsupported } from "../encoding/index.ts";
+import { withTerms } from "../logic/index.ts";
+import { Attempts, type Proof, type Usable } from "./attempts.ts";
+import { type Claim, claimsOf, definednessOf, propertyOf } from "./claims.ts";
+import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
+import {
+  type ClaimOutcome,
+  type ClaimResult,
+  type Induction,
+  type InductionEnvironment,
+  type InductionRequest,
+  SolverError,
+} from "./result.ts";
+import { Solver } from "./solver.ts";
+
+export const induce = (request: InductionRequest, environment: InductionEnvironment): Promise<Induction> =>
+  withTerms(() => new Prover(request, environment).run());
+
+/** The result of a claim's own obligations. */
+interface Progress {
+  /** Absent if they all hold. */
+  readonly failure?: ClaimOutcome | undefined;
+  /** The names of the claims that they assume. */
+  readonly assumed: ReadonlySet<string>;
+}
+
+class Prover {
+  readonly #request: InductionRequest;
+  readonly #environment: InductionEnvironment;
+  readonly #solver: Solver;
+  readonly #claims: readonly Claim[];
+  readonly #progress = new Map<string, Progress>();
+  #attempts: Attempts | undefined;
+
+  constructor(request: InductionRequest, environment: InductionEnvironment) {
+    this.#request = request;
+    this.#environment = environment;
+    this.#solver = new Solver(environment.solve, request);
+    this.#claims = claimsOf(request.model, request.uses);
+  }
+
+  async run(): Promise<Induction> {
+    await this.#proveNeeded();
+    // A claim may have assumed a failed one without needing it.
+    const retried = new Set<string>();
+    for (;;) {
+      const unproved = this.#unproved();
+      const claim = this.#needed().find(
+        ({ name }) => unproved.has(name) && !this.#progress.get(name)!.failure && !retried.has(name),
+      );
+      if (!claim) break;
+      retried.add(claim.name);
+      const failed = new Set([...unproved].filter((name) => this.#progress.get(name)!.failure || retried.has(name)));
+      const again = claim.uses ? undefined : await this.#prove(claim, failed);
+      if (!again || again.failure) continue;
+      this.#progress.set(claim.name, again);
+      await this.#proveNeeded();
+    }
+    return { claims: this.#results(), obligations: this.#attempts?.count ?? 0 };
+  }
+
+  /** The requested claims, and all that their proofs have assumed so far. */
+  #needed(): readonly Claim[] {
+    const names = new Set(this.#request.claims);
+    const coversErrors = this.#claims.some(({ name, subject }) => names.has(name) && subject.kind === "errors");
+    if (coversErrors)
+      for (const { name, subject } of this.#claims)
+        if (subject.kind === "definedness" && !("formula" in subject.of)) names.add(name);
+    for (const name of names) {
+      for (const other of this.#progress.get(name)?.assumed ?? []) names.add(other);
+      if (coversErrors && this.#claims.some((one) => one.name === definednessOf(name))) names.add(definednessOf(name));
+    }
+    return this.#claims.filter(({ name }) => names.has(name));
+  }
+
+  async #proveNeeded(): Promise<void> {
+    for (;;) {
+      const claim = this.#needed().find(({ name }) => !this.#progress.has(name));
+      if (!claim) return;
+      this.#progress.set(claim.name, await this.#prove(claim));
+    }
+  }
+
+  /** The claims that have failed, or that assume one that is not proved. */
+  #unproved(): ReadonlySet<string> {
+    const names = new Set([...this.#progress].filter(([, { failure }]) => failure).map(([name]) => name));
+    for (const name of names)
+      for (const [other, { assumed }] of this.#progress) if (assumed.has(name)) names.add(other);
+    return names;
+  }
+
+  #results(): readonly ClaimResult[] {
+    const unproved = this.#unproved();
+    const needed = this.#needed();
+    return needed.flatMap(({ name, kind, span, subject }): ClaimResult[] => {
+      if (subject.kind === "definedness") return [];
+      const parts = needed.filter(
+        (one) => one.name === name || (subject.kind === "errors" && one.subject.kind === "definedness"),
+      );
+      const own = parts.map((part) => this.#progress.get(part.name)!).reverse();
+      const on = [...new Set(own.flatMap(({ assumed }) => [...assumed]))].filter(
+        (one) => one !== name && unproved.has(one),
+      );
+      const status = this.#request.actions ? "partial" : "proved";
+      const outcome =
+        own.find(({ failure }) => failure)?.failure ??
+        (on.length > 0 ? { status: "depends" as const, on } : { status });
+      return [{ name, kind, span, ...outcome } as ClaimResult];
+    });
+  }
+
+  /** With `failed`, it makes only the short attempts, without those claims. */
+  async #prove(claim: Claim, failed?: ReadonlySet<string>): Promise<Progress> {
+    const assumed = new Set<string>();
+    const record = ({ transition }: Obligation, proof: Proof) => {
+      for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
+      for (const { invariant } of transition?.run.obligations ?? []) assumed.add(invariant.name);
+    };
+    try {
+      const attempts = await this.#start();
+      const usable = this.#usableBy(claim, failed);
+      const quickly = async (obligation: Obligation) => {
+        this.#report(claim, nameOfPlace(obligation.place));
+        const proof = await attempts.quickly(obligation, usable);
+        if (proof) record(obligation, proof);
+        return proof;
+      };
+      if (this.#mayFollow(claim, usable)) {
+        const [whole] = attempts.obligations.at(claim, "any state");
+        if (!whole || (await quickly(whole))) return { assumed };
+      }
+      const open: Obligation[] = [];
+      for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
+        if (await quickly(obligation)) continue;
+        if (failed) return { assumed, failure: { status: "depends", on: [] } };
+        open.push(obligation);
+      }
+      return { assumed, failure: await attempts.thoroughly(open, usable, record) };
+    } catch (problem) {
+      if (!(problem instanceof Unsupported)) throw problem;
+      const at = problem.span ?? claim.span ?? this.#request.model.variables[0]!.span;
+      return { assumed, failure: { status: "unsupported", construct: problem.message, at } };
+    }
+  }
+
+  /** Everything follows from a contradiction, so the solver must not find one in the assumptions and types. */
+  async #start(): Promise<Attempts> {
+    if (this.#attempts) return this.#attempts;
+    const attempts = new Attempts(this.#request.model, this.#solver, this.#environment);
+    const { system, before } = attempts.obligations;
+    const given = [...system.assumptions(), ...system.wellTyped(before), ...system.initial("ignore").run.assumed];
+    if ((await this.#solver.check(given, { units: 100_000, round: 0, guesses: false })) === "unsat")
+      throw new SolverError("the assumptions contradict each other, or the model has no initial state");
+    this.#attempts = attempts;
+    return attempts;
+  }
+
+  #places(): readonly (Action | "the initial state")[] {
+    const { model, actions } = this.#request;
+    return actions ? model.actions.filter(({ id }) => actions.includes(id)) : ["the initial state", ...model.actions];
+  }
+
+  /** Whether to try first if the claim holds in every state that satisfies the earlier claims. */
+  #mayFollow(claim: Claim, { named, isEarlier }: Usable): boolean {
+    if (isAboutSteps(claim) || claim.subject.kind === "errors") return false;
+    if (claim.subject.kind === "definedness") return true;
+    return claim.kind !== "refinement" && !!claim.uses && named.every((one) => isEarlier(one) && !isAboutSteps(one));
+  }
+
+  #usableBy(claim: Claim, failed: ReadonlySet<string> | undefined): Usable {
+    const claims = this.#claims;
+    const assumable = claims.filter(
+      (one) => one !== claim && propertyOf(one) && one.kind !== "refinement" && !failed?.has(one.name),
+    );
+    const all = assumable.filter(
+      (one) => propertyOf(one)!.isLemma || this.#request.available.includes(one.name) || claim.uses?.includes(one.name),
+    );
+    const named = claim.uses ? all.filter(({ name }) => claim.uses!.includes(name)) : all;
+    return { named, all, isEarlier: (other) => claims.indexOf(other) < claims.indexOf(claim) };
+  }
+
+  #report({ name, subject }: Claim, step: string): void {
+    const shown = this.#needed().filter((one) => one.subject.kind !== "definedness");
+    const done = shown.filter((one) => this.#progress.has(one.name)).length;
+    this.#environment.onProgress?.({
+      claim: subject.kind === "definedness" ? noModelError : name,
+      step,
+      done,
+      total: shown.length,
+    });
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * Writes the scripts for Z3, and reads its answers. A query is limited by resource units instead of time, so it has the
+ * same answer on every machine.
+ */
+import { smtlibOf, type Term } from "../logic/index.ts";
+import { type InductionEnvironment, type InductionRequest, SolverError } from "./result.ts";
+
+export type Answer = "sat" | "unsat" | "unknown";
+
+export interface Effort {
+  /** In Z3's resource units. A million take about a second. */
+  readonly units: number;
+  /** Which of the random seeds to use. */
+  readonly round: number;
+  /** Whether Z3 also guesses instances of quantifiers from candidate models (MBQI), and not only from triggers. */
+  readonly guesses: boolean;
+}
+
+/** A script that any solver can run. */
+export const standardScript = (assertions: readonly Term[]): string =>
+  `(set-logic ALL)\n${smtlibOf(assertions)}\n(check-sat)\n`;
+
+export class Solver {
+  readonly #solve: InductionEnvironment["solve"];
+  readonly #request: Pick<InductionRequest, "seed" | "effort">;
+
+  constructor(solve: InductionEnvironment["solve"], request: Pick<InductionRequest, "seed" | "effort">) {
+    this.#solve = solve;
+    this.#request = request;
+  }
+
+  /** Z3 skips a command that it cannot read, and still answers. So anything but the answer is an error. */
+  async check(assertions: readonly Term[], effort: Effort): Promise<Answer> {
+    const output = (await this.#solve(this.#script(smtlibOf(assertions), effort))).trim();
+    if (output === "sat" || output === "unsat" || output === "unknown") return output;
+    throw new SolverError(output.split("\n").find((line) => line.includes("(error")) ?? (output || "no answer"));
+  }
+
+  /** The values of `observed` in a model of the assertions, or in a candidate for one. They are only a hint. */
+  async valuesOf(
+    assertions: readonly Term[],
+    observed: readonly Term[],
+    effort: Effort,
+  ): Promise<readonly (number | boolean)[] | undefined> {
+    if (observed.length === 0) return (await this.check(assertions, effort)) === "unsat" ? undefined : [];
+    const names = observed.map((_, at) => `value.${at}`).join(" ");
+    const output = await this.#solve(`${this.#script(smtlibOf(assertions, observed), effort)}(get-value (${names}))`);
+    const values = [...output.matchAll(/\(value\.\d+\s+(true|false|\d+|\(- \d+\))\)/g)].map(([, text]) =>
+      text === "true" || text === "false" ? text === "true" : Number(text!.replace(/[() ]/g, "")),
+    );
+    return values.length === observed.length ? values : undefined;
+  }
+
+  /** The indices of few `optional` formulas that contradict the assertions. They are only a hint. */
+  async coreOf(
+    assertions: readonly Term[],
+    optional: readonly Term[],
+    effort: Effort,
+  ): Promise<readonly number[] | undefined> {
+    const options = "(set-option :produce-unsat-cores true)(set-option :smt.core.minimize true)";
+    const command = `(check-sat-assuming (${optional.map((_, at) => `value.${at}`).join(" ")}))`;
+    const output = await this.#solve(
+      `${options}${this.#script(smtlibOf(assertions, optional), effort, command)}(get-unsat-core)`,
+    );
+    return /^unsat\s/.test(output) ? [...output.matchAll(/value\.(\d+)/g)].map(([, at]) => Number(at)) : undefined;
+  }
+
+  #script(body: string, { units, round, guesses }: Effort, command?: string): string {
+    const { seed, effort } = this.#request;
+    return [
+      `(set-option :smt.random_seed ${(Math.abs(seed) * 16 + round) % 2 ** 31})`,
+      body,
+      `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(units * effort))})`,
+      command ?? `(check-sat-using (with smt :mbqi ${guesses}))`,
+      "(set-option :rlimit 0)",
+    ].join("\n");
+  }
+}
