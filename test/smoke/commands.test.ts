@@ -47,7 +47,8 @@ const log = resolve("test/fixtures/logs/two-phase-commit.jsonl");
 const commands: Readonly<Record<string, () => Promise<void>>> = {
   async prove() {
     const folder = project({
-      "a.spec": "model A\nparam N = 2\nstate x: 0..N + 1 = 0\naction up when x < N { x += 1 }\ninvariant Low: x ≤ N",
+      "a.spec":
+        "model A\nparam N = 2\nassume N ≥ 0\nstate x: 0..N + 1 = 0\naction up when x < N { x += 1 }\ninvariant Low: x ≤ N",
     });
     expect(await run(folder, "prove", "a.spec")).toEqual(ending(0, "A is proved for all sizes"));
   },
