@@ -69,14 +69,26 @@ function strongest(conditions: readonly Size[]): readonly Size[] {
     const { operator, operands } = condition;
     const [left, right] = operands;
     if ((operator !== ">=" && operator !== ">") || typeof right !== "number") return undefined;
-    return { of: showSize(left!), least: operator === ">" ? right + 1 : right };
+    const [term, offset] = withoutOffset(left!);
+    return { of: showSize(term), least: (operator === ">" ? right + 1 : right) - offset, isPlain: offset === 0 };
   });
   return conditions.filter((_, at) => {
     const own = bounds[at];
-    const implies = (other: typeof own, index: number) =>
-      own && other?.of === own.of && (other.least > own.least || (other.least === own.least && index < at));
+    const implies = (other: typeof own, index: number) => {
+      if (!own || other?.of !== own.of) return false;
+      if (other.least !== own.least) return other.least > own.least;
+      return other.isPlain === own.isPlain ? index < at : other.isPlain;
+    };
     return !bounds.some(implies);
   });
+}
+
+/** Splits `N + 1` into `N` and 1. */
+function withoutOffset(size: Size): readonly [term: Size, offset: number] {
+  if (typeof size !== "object" || !("operator" in size)) return [size, 0];
+  const [term, offset] = size.operands;
+  if ((size.operator !== "+" && size.operator !== "-") || typeof offset !== "number") return [size, 0];
+  return [term!, size.operator === "+" ? offset : -offset];
 }
 
 /** One occurrence, several, and the fault as such. */
