@@ -4,7 +4,8 @@ use "../from-tla/bcast-byz.spec"
 ///
 /// A process that has not received INIT needs N - 2T > T echoes before it acts, and the Byzantine processes alone
 /// cannot supply them. So without INIT no correct process is the first to echo.
-model bcastByzProof from bcastByz cites "Srikanth & Toueg, Distributed Computing 2(2), 1987", "Fig. 7"
+model bcastByzProof from bcastByz
+  cites "Srikanth & Toueg, Distributed Computing 2(2), 1987", "Fig. 7"
 
 lemma EchoesAreReal: echoed ⊆ honest ∧ ∀ p ∈ Process: p.received ⊆ echoed ∪ faulty
 lemma NobodyStarts using Faults, EchoesAreReal: Broadcast ∨ (echoed = {} ∧ ∀ p ∈ Process: p.place = V0)
@@ -16,7 +17,6 @@ invariant AcceptedIsRelayed: ∀ p ∈ Process: p.place = AC → len(echoed) ≥
 proof default { Broadcast = False }
   proves Faults, noModelError
   proves Unforgeability using NobodyStarts
-proof relay { }
-  proves AcceptedIsRelayed using Faults, EchoesAreReal
+proof relay { } proves AcceptedIsRelayed using Faults, EchoesAreReal
 
-check default { Broadcast = False } expect holds
+check default { } expect holds

@@ -5,7 +5,8 @@ use "../from-tla/mc-lamport-mutex.spec"
 /// An acknowledgement from q tells p two things: q has recorded p's request, and p has received every request of q that
 /// could beat it. So two processes in the critical section would each beat the other. Both facts need FIFO channels;
 /// `ReleaseComesFirst` and `LaterRequestsLose` say where.
-model LamportMutexProof from MCLamportMutex cites "Lamport, CACM 21(7), 1978"
+model LamportMutexProof from MCLamportMutex
+  cites "Lamport, CACM 21(7), 1978"
 
 replace param N = 2
 
