@@ -146,10 +146,11 @@ async function checkConsole(block: ConsoleBlock, session: Session, updates: Upda
 /** Progress lines, which appear only on a slow machine: `raft, 5.1 s: 1,200 product states, 4,000 steps`. */
 const progress = /^[^\n:]+, [\d.]+ s: .*\n/gm;
 
-/** Masks durations and time percentages, which vary between runs. */
+/** Masks durations and time percentages, which vary between runs, and the number of obligations of a proof. */
 const normalise = (text: string) =>
   text
     .replace(/\d+(\.\d+)?(\s+)s\b/g, "0.0$2s")
+    .replace(/[\d,]+ obligations/g, "0 obligations")
     .replace(/(?<=peak disk use )[\d.]+ \w+/g, "0 bytes")
     .replace(/ +time$| +\d+\.\d%$/gm, " 0%")
     .trimEnd();
