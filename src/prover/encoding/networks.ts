@@ -33,7 +33,15 @@ import {
 import { isOfShape, lengthOf } from "./counting.ts";
 import { refuse } from "./limits.ts";
 import { domainOf, equal, everyValue, fits, someOf, someValue, type Test, valuesOf, withKey } from "./quantifiers.ts";
-import { hasCollection, integers, listedIntegers, type ProductShape, productShape, type Shape } from "./shapes.ts";
+import {
+  boxSortOf,
+  hasCollection,
+  integers,
+  listedIntegers,
+  type ProductShape,
+  productShape,
+  type Shape,
+} from "./shapes.ts";
 import { type Slot, type State, slotOf } from "./state.ts";
 import { byName, type Types } from "./types.ts";
 import { type Bag, expect, fieldOf, type MapValue, memoized, product, type SetValue, type Value } from "./values.ts";
@@ -54,6 +62,12 @@ const listedSends = 6;
 const positionOf = (envelope: Value): Term => expect("term", fieldOf(envelope, "position"));
 const sameChannel = (envelope: Value) => ({ from: fieldOf(envelope, "from"), to: fieldOf(envelope, "to") });
 const anyEnvelope = (message: Message): Pattern => ({ message, fields: [] });
+
+/** Whether the value can be an argument of a function. A collection needs a box for that. */
+const isArgument = (value: Value | undefined, shape: Shape): boolean =>
+  value !== undefined &&
+  (!hasCollection(shape) ||
+    ("box" in value && "isListed" in shape && !shape.isListed && value.box?.among === boxSortOf(shape).name));
 
 export class Networks {
   readonly #model: Model;
@@ -302,8 +316,8 @@ export class Networks {
   }
 
   /**
-   * The shape of the parts that a pattern leaves open, and the envelope for their values. A given collection is left
-   * open too, because only a box can be an argument of a function. The second result says that it is the given one.
+   * The shape of the parts that a pattern leaves open, and the envelope for their values. A given part that is
+   * no argument is left open too. The second result says that it is the given one.
    */
   #completions({ message, fields, from, to, position }: Pattern): {
     readonly free: Shape;
@@ -320,7 +334,7 @@ export class Networks {
     const parts = [...shape.fields].flatMap(([name, part]) =>
       name === "body" ? [...body.fields].map(([field, one]) => [`.${field}`, one] as const) : [[name, part] as const],
     );
-    const free = productShape(parts.filter(([name, part]) => !given.get(name) || hasCollection(part)));
+    const free = productShape(parts.filter(([name, part]) => !isArgument(given.get(name), part)));
     const complete = memoized((rest: Value) => {
       const part = (name: string) => (free.fields.has(name) ? fieldOf(rest, name) : given.get(name)!);
       const content = product([...body.fields.keys()].map((name) => [name, part(`.${name}`)]));
