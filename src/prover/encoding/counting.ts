@@ -25,7 +25,9 @@ import {
   minus,
   not,
   or,
+  outerConditionIn,
   plus,
+  replaced,
   same,
   sum,
   type Term,
@@ -82,14 +84,34 @@ export function sizeOf(set: SetValue): Term {
   const known = set.isDomain && cardinalityOf(item);
   if (known) return known;
   if (items || isListed(item)) return totalOf(set, () => literal(1));
-  const sort = boxSortOf(setsOf(item));
-  const has = (one: Value) => and(fits(one, erased(item)), set.has(one));
-  const isBoxOfSet = (box: Term) => everyValue(erased(item), (one) => same(setAt(box, item).has(one), has(one)));
-  return sizeOfBox(set.box?.among === sort.name ? set.box.term : witness("set", sort, isBoxOfSet), item);
+  if (set.box?.among === boxSortOf(setsOf(item)).name) return sizeOfBox(set.box.term, item);
+  return sizeByCases((one) => and(fits(one, erased(item)), set.has(one)), item, maxCaseSplits);
 }
 
-const sizeOfBox = (box: Term, item: Shape): Term =>
+const maxCaseSplits = 2;
+
+/**
+ * Moves conditions that do not depend on the item out of the set. The voters for an unknown case of a union then have
+ * the same box as in a lemma about each case, so the solver finds that lemma.
+ */
+function sizeByCases(has: Test, item: Shape, splits: number): Term {
+  const condition = splits > 0 && outerConditionIn(someValue(erased(item), has));
+  if (condition) {
+    const sizeIf = (value: Term) => sizeByCases((one) => replaced(has(one), condition, value), item, splits - 1);
+    return ite(condition, sizeIf(True), sizeIf(False));
+  }
+  const isBoxOfSet = (box: Term) => equal(setAt(box, item), { kind: "set", item: erased(item), has });
+  return sizeOfBox(witness("set", boxSortOf(setsOf(item)), isBoxOfSet), item);
+}
+
+const anySizeOf = (box: Term, item: Shape): Term =>
   call("size", Int, [box], { axioms: (symbol) => sizeAxioms(symbol, erased(item)) });
+
+/** The size of a constant set, such as the faulty processes, has its own name, which triggers more axioms. */
+const sizeOfBox = (box: Term, item: Shape): Term =>
+  box.symbol?.parameters.length === 0
+    ? call("sizeOfConstant", Int, [box], { axioms: (symbol) => constantSizeAxioms(symbol, erased(item)) })
+    : anySizeOf(box, item);
 
 function sizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
   const about = (count: number, body: (sets: readonly SetValue[], sizes: readonly Term[]) => Term) =>
@@ -116,16 +138,29 @@ function sizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
       ifFinite((whole) => implies(below(whole, plus(m, n)), some(a, b.has))),
       ifFinite((whole) => implies(below(plus(m, n), whole), isMissed(a, b))),
     );
-  // With c as the faulty processes: a large set has a correct process, and two large sets share one.
-  const three = (a: SetValue, b: SetValue, c: SetValue, m: Term, n: Term, k: Term) =>
-    and(
-      implies(below(plus(n, k), m), hasAtLeast(1, without(without(a, b), c))),
-      ifFinite((whole) => implies(below(plus(whole, k), plus(m, n)), some(without(a, c), b.has))),
-    );
+  return [about(1, ([set], [size]) => one(set!, size!)), about(2, ([a, b], [m, n]) => two(a!, b!, m!, n!))];
+}
+
+/**
+ * With c as the faulty processes: a large set has a correct process, and two large sets share one. This is true of any
+ * three sets, but the solver is too slow if it tries them all.
+ */
+function constantSizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
+  const [sort, whole] = [symbol.parameters[0]!, cardinalityOf(item)];
   return [
-    about(1, ([set], [size]) => one(set!, size!)),
-    about(2, ([a, b], [m, n]) => two(a!, b!, m!, n!)),
-    about(3, ([a, b, c], [m, n, k]) => three(a!, b!, c!, m!, n!, k!)),
+    axiom([sort], (box) => ({
+      triggers: [[apply(symbol, [box])]],
+      body: same(apply(symbol, [box]), anySizeOf(box, item)),
+    })),
+    axiom([sort, sort, sort], (first, second, third) => {
+      const [a, b, c] = [setAt(first, item), setAt(second, item), setAt(third, item)];
+      const [m, n, k] = [anySizeOf(first, item), anySizeOf(second, item), apply(symbol, [third])];
+      const body = and(
+        implies(below(plus(n, k), m), hasAtLeast(1, without(without(a, b), c))),
+        whole ? implies(below(plus(whole, k), plus(m, n)), some(without(a, c), b.has)) : True,
+      );
+      return { triggers: [[m, n, k]], body };
+    }),
   ];
 }
 
@@ -238,7 +273,7 @@ export function containsMajority(set: SetValue, of: SetValue): Term {
       return { triggers: [both], body: implies(all(both), some(setAt(a, item), setAt(b, item).has)) };
     }),
     axiom(symbol.parameters, (box) => {
-      const size = sizeOfBox(box, item);
+      const size = anySizeOf(box, item);
       return { triggers: [[size]], body: same(apply(symbol, [box]), below(whole, arithmetic("*", literal(2), size))) };
     }),
   ];

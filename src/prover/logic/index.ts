@@ -1,5 +1,6 @@
 /** First-order terms, and their text for an SMT solver. This module knows nothing about models. */
 
+export { outerConditionIn, replaced } from "./cases.ts";
 export { withClauses } from "./clauses.ts";
 export { smtlibOf } from "./smtlib.ts";
 export * from "./terms.ts";
