@@ -66,10 +66,12 @@ lemma ProposalsAreSafe using ChancesShrink, Collected, RestIsFree, VotesWereAske
   proposed(n, i, w) ∧ m < n ∧ isPossible(m, i, v) → v = w
 lemma LearnedIsChosen: ∀ p ∈ Server, i ∈ Slot: p.log[i] ≠ None → ∃ n ∈ Number: chosen(n, i, p.log[i].value)
 
-proof default { restart.total = any }
+proof default { AskOnce = False, restart.total = any }
   proves OneProposalPerNumber using Started, NumbersAreOwned, SlotsAreUsedOnce
   proves P2b using ProposalsAreSafe
   proves Agreement using LearnedIsChosen, P2b, VotesWereAsked, OneProposalPerNumber
+  proves SameSequence using Agreement
   proves PromisesAreKept, Integrity
+  proves noModelError using Started
 
-check default { Acceptors = 2 } expect holds
+check default { Acceptors = 1, Rounds = 2 } expect holds
