@@ -287,7 +287,7 @@ export function containsMajority(set: SetValue, of: SetValue): Term {
 /** Whether a value may be stored as this shape. */
 export const isOfShape = (value: Value, shape: Shape): Term => and(fits(value, shape), isWithinMaxima(value, shape));
 
-const hasMaximum = (shape: Shape): boolean =>
+export const hasMaximum = (shape: Shape): boolean =>
   ((shape.kind === "set" || shape.kind === "bag") && !!shape.max) || partsOfShape(shape).some(hasMaximum);
 
 /** Whether each set and bag in the value is within its maximum size. */

@@ -40,6 +40,7 @@ import {
   uniqueSuffix,
 } from "../logic/index.ts";
 import { calculate, compare } from "./arithmetic.ts";
+import { hasMaximum } from "./counting.ts";
 import { refuse } from "./limits.ts";
 import { maxListed } from "./quantifiers.ts";
 import {
@@ -190,8 +191,12 @@ export class Types {
         }));
         return { kind: "sum", cases: new Map(cases.entries()) };
       }
-      case "map":
-        return { kind: "map", key: this.declared(type.key), value: this.declared(type.value), isTotal: true, isListed };
+      case "map": {
+        const key = this.declared(type.key);
+        // `fits` would require an entry for the larger ones too.
+        if (!isListed && hasMaximum(key)) refuse("a map whose keys are sets or bags with a maximum size");
+        return { kind: "map", key, value: this.declared(type.value), isTotal: true, isListed };
+      }
       default: {
         const max = this.isInstance ? (Number.isFinite(type.max) ? type.max : undefined) : bounds?.high;
         return {
