@@ -4,7 +4,7 @@ import type { Binder, Expr, Stmt } from "../../language/ir/index.ts";
 import { and, any, False, not, type Term, True } from "../logic/index.ts";
 import { contains, hasPath, shapeAt, updated } from "./collections.ts";
 import { isWithinMaxima } from "./counting.ts";
-import { isDefined } from "./errors.ts";
+import { areRowsDefined, isDefined } from "./errors.ts";
 import type { Evaluator } from "./expressions.ts";
 import { within } from "./limits.ts";
 import { executeLoop, type Flow, type Interpreter } from "./loops.ts";
@@ -68,6 +68,12 @@ export class Executor implements Interpreter {
     return expect("term", this.value(expr, flow));
   }
 
+  /** The interpreter lists all choices before it takes one, so an error in any of them leaves no step. */
+  excludeFailingChoices(binders: readonly Binder[], where: Expr | undefined, { frame, path }: Flow): void {
+    if (this.run.errorMode === "exclude")
+      this.run.assume(path, areRowsDefined(binders, where, [], frame, this.evaluator));
+  }
+
   /** Binds the name to any item of its domain, or to `nothing` if that cannot have one. */
   choose(binder: Binder, flow: Flow): Frame {
     const items = itemsOf(this.value(binder.domain, flow) as Collection);
@@ -127,6 +133,7 @@ export class Executor implements Interpreter {
       case "for":
         return executeLoop(statement, flow, this);
       case "pick": {
+        this.excludeFailingChoices(statement.binders, statement.where, flow);
         let inner = flow;
         for (const binder of statement.binders) {
           inner = { path, frame: this.choose(binder, inner) };

@@ -214,6 +214,7 @@ export class System {
 
       const { early, late } = requirementsOf(action);
       early.forEach(require);
+      executor.excludeFailingChoices(action.parameters, undefined, { frame, path: True });
       for (const binder of action.parameters) {
         frame = executor.choose(binder, { frame, path: True });
         if (frame.locals.get(binder.local.id)!.kind === "nothing") return state;
