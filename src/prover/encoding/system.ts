@@ -2,6 +2,7 @@
 import {
   type Action,
   allCodeIn,
+  type CodeHolder,
   conjunctsOf,
   type Expr,
   type Message,
@@ -78,6 +79,7 @@ export class System {
 
   /** A search takes steps only from states that satisfy these. */
   constraints(state: State): readonly Term[] {
+    refuseEnabled(this.#model.constraints, "a `constraint`");
     return this.#model.constraints.map((constraint) => this.evaluator.term(constraint, frameOf(state)));
   }
 
@@ -94,8 +96,10 @@ export class System {
 
   /** Whether a property holds in `state`, or of the step from `old`. */
   holds(property: Property, state: State, old?: State): Term {
+    if (this.#model.constraints.length > 0) refuseEnabled(property.formula, "a model with a `constraint`");
     if (!property.abstraction) return this.evaluator.term(property.formula, frameOf(state, old));
     return within(property.span, () => {
+      refuseEnabled(property.abstraction!.model.actions, "an abstract model");
       const abstract = new System(property.abstraction!.model, this.evaluator.types);
       const target = this.#imageOf(property, state);
       const isTarget = (other: State) => all([...target].map(([slot, value]) => equal(other.get(slot)!, value)));
@@ -163,6 +167,8 @@ export class System {
   /** Builds any initial state, or assumes that `given` is one. */
   #initialize(run: Run, given?: State): State {
     const { evaluator } = this;
+    const { variables, initially } = this.#model;
+    refuseEnabled([variables.map(({ initial }) => initial.value), initially], "an initial condition");
     const state = new Map(evaluator.networks.slots("empty"));
     for (const variable of this.#model.initializationOrder) {
       const { mode, value: expr } = variable.initial;
@@ -193,7 +199,7 @@ export class System {
       state.set(slot, value);
     }
     const executor = new Executor(evaluator, run);
-    for (const condition of this.#model.initially)
+    for (const condition of initially)
       run.assume(True, executor.condition(condition, { frame: frameOf(state), path: True }));
     return state;
   }
@@ -202,8 +208,7 @@ export class System {
   #take(action: Action, state: State, run: Run, actor?: Value): State {
     return within(action.span, () => {
       if (action.rounds) refuse("a synchronous network");
-      const inBody = allCodeIn(action.body).find(({ kind }) => kind === "enabled");
-      if (inBody) refuse("`enabled` in the body of an action", inBody.span);
+      refuseEnabled(action.body, "the body of an action");
       const { types } = this.evaluator;
       const executor = new Executor(this.evaluator, run);
       const actors = action.process && types.processes([action.process]);
@@ -271,13 +276,21 @@ export class System {
 
   /** A step that a bound cuts counts as enabled. A step that fails is a model error of the same state. */
   #isEnabled(action: Action, state: State, actor: Value | undefined): Term {
-    if (this.#model.constraints.length > 0 && !action.urgent) refuse("`enabled` in a model with a `constraint`");
     if (action.kind === "duplication") refuse("`enabled` of a duplication");
     return Run.forSomeChoices("ignore", (run) => {
       this.#take(action, state, run, actor);
       return any([run.reached(), ...run.cuts]);
     });
   }
+}
+
+/**
+ * `enabled` is false of an action that fails, but its encoding is then unreliable. It is therefore encoded only in
+ * states from which a search takes that step, and reports the failure.
+ */
+function refuseEnabled(code: CodeHolder, place: string): void {
+  const found = allCodeIn(code).find(({ kind }) => kind === "enabled");
+  if (found) refuse(`\`enabled\` in ${place}`, found.span);
 }
 
 /** The conditions and the guard. Those that are `early` are evaluated even if there is no parameter value or message. */
