@@ -1,0 +1,4 @@
+import { encodingTests } from "../../integration/prover/encoding/encoding.suite.ts";
+import { extendedSample } from "../../sample.ts";
+
+encodingTests(extendedSample);
