@@ -23,8 +23,8 @@ export interface Usable {
 /** The hypotheses under which an obligation holds. */
 export type Proof = readonly Hypothesis[];
 
-const short: Effort = { units: 300_000, round: 0, guesses: false };
-const long = (round: number, guesses: boolean): Effort => ({ units: 1_500_000, round, guesses });
+const short = (instances: Effort["instances"]): Effort => ({ units: 400_000, round: 0, instances });
+const long = (instances: Effort["instances"], round: number): Effort => ({ units: 1_500_000, round, instances });
 
 /** The sets of hypotheses to try. Each includes the one before it. */
 function tiersOf({ claim, place }: Obligation, claims: readonly Claim[], { isEarlier }: Usable): readonly Proof[] {
@@ -62,8 +62,11 @@ export class Attempts {
 
   /** The short attempts alone. */
   async quickly(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
-    for (const tier of this.#tiers(obligation, usable.named, usable))
-      if (await this.#proves(obligation, tier, short)) return tier;
+    const tiers = this.#tiers(obligation, usable.named, usable);
+    // A claim often does not follow from the earlier ones, and then induction is tried next.
+    const units = obligation.place === "any state" ? 150_000 : undefined;
+    for (const effort of [short("triggers"), { ...short("models"), ...(units && { units }) }])
+      for (const tier of tiers) if (await this.#proves(obligation, tier, effort)) return tier;
     return undefined;
   }
 
@@ -121,14 +124,14 @@ export class Attempts {
         ? await this.#counterexamples.needed(obligation, whole, this.#counterexamples.instances.small().at(-1)!)
         : undefined;
     const likely = needed ? [needed, ...tiers.slice(-2)] : tiers.slice(-2);
-    for (const [round, guesses] of [false, true].entries())
-      for (const tier of likely) if (await this.#proves(obligation, tier, long(round + 1, guesses))) return tier;
+    for (const effort of [long("models", 1), long("triggers", 2)])
+      for (const tier of likely) if (await this.#proves(obligation, tier, effort)) return tier;
     // Some proofs need the exact meaning of `isQuorum`, such as that one vote is no majority of three.
     this.#counting ??= new Obligations(this.#model, true);
     const counted = unlessUnsupported(() => this.#counting!.at(obligation.claim, obligation.place));
     for (const tier of counted ? new Set([likely[0]!, whole]) : []) {
       let holds = true;
-      for (const one of counted!) holds &&= await this.#proves(one, tier, long(3, false), this.#counting);
+      for (const one of counted!) holds &&= await this.#proves(one, tier, long("models", 3), this.#counting);
       if (holds) return tier;
     }
     return undefined;
@@ -140,7 +143,7 @@ export class Attempts {
     const names = [...instances.defaults.keys()];
     const parameters = names.map((parameter) => this.obligations.system.evaluator.types.size({ parameter }));
     const query = this.obligations.query(obligation, this.#tiers(obligation, usable.named, usable).at(-1)!);
-    const found = await this.#solver.valuesOf(query, parameters, short);
+    const found = await this.#solver.valuesOf(query, parameters, short("triggers"));
     const values = found && new Map(names.map((name, at) => [name, found[at] as number]));
     return values && instances.isAllowed(values) ? [values] : [];
   }

@@ -15,7 +15,7 @@ import type { InductionCounterexample, InductionEnvironment } from "./result.ts"
 import type { Effort, Solver } from "./solver.ts";
 import { type StateParts, StateReader } from "./state-reader.ts";
 
-const effort: Effort = { units: 10_000_000, round: 0, guesses: false };
+const effort: Effort = { units: 10_000_000, round: 0, instances: "models" };
 
 interface Instance {
   readonly model: Model;

@@ -154,7 +154,7 @@ class Prover {
     const attempts = new Attempts(this.#request.model, this.#solver, this.#environment);
     const { system, before } = attempts.obligations;
     const given = [...system.assumptions(), ...system.wellTyped(before), ...system.initial("ignore").run.assumed];
-    if ((await this.#solver.check(given, { units: 100_000, round: 0, guesses: false })) === "unsat")
+    if ((await this.#solver.check(given, { units: 100_000, round: 0, instances: "triggers" })) === "unsat")
       throw new SolverError("the assumptions contradict each other, or the model has no initial state");
     this.#attempts = attempts;
     return attempts;

@@ -12,9 +12,15 @@ export interface Effort {
   readonly units: number;
   /** Which of the random seeds to use. */
   readonly round: number;
-  /** Whether Z3 also guesses instances of quantifiers from candidate models (MBQI), and not only from triggers. */
-  readonly guesses: boolean;
+  /**
+   * How Z3 instantiates quantifiers. With `triggers` alone, it soon runs out of instances if there is no proof. With
+   * `models`, it also guesses them from candidate models (MBQI), which finds more proofs but often uses the whole limit.
+   */
+  readonly instances: "triggers" | "models";
 }
+
+/** Z3's automatic configuration would turn MBQI on again. The order of case splits is the one that Dafny uses. */
+const triggersOnly = "(set-option :auto_config false)(set-option :smt.mbqi false)(set-option :smt.case_split 3)";
 
 /** A script that any solver can run. */
 export const standardScript = (assertions: readonly Term[]): string =>
@@ -65,13 +71,14 @@ export class Solver {
     return /^unsat\s/.test(output) ? [...output.matchAll(/value\.(\d+)/g)].map(([, at]) => Number(at)) : undefined;
   }
 
-  #script(body: string, { units, round, guesses }: Effort, command?: string): string {
+  #script(body: string, { units, round, instances }: Effort, command = "(check-sat)"): string {
     const { seed, effort } = this.#request;
     return [
       `(set-option :smt.random_seed ${(Math.abs(seed) * 16 + round) % 2 ** 31})`,
+      instances === "triggers" ? triggersOnly : "",
       body,
       `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(units * effort))})`,
-      command ?? `(check-sat-using (with smt :mbqi ${guesses}))`,
+      command,
       "(set-option :rlimit 0)",
     ].join("\n");
   }
