@@ -2,7 +2,7 @@
 import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Property } from "../../language/ir/index.ts";
 import { type State, System, type Transition, Types, Unsupported, withWorkLimit } from "../encoding/index.ts";
-import { any, not, type Term, True } from "../logic/index.ts";
+import { any, not, symbolsIn, type Term, True } from "../logic/index.ts";
 import { type Claim, propertyOf } from "./claims.ts";
 
 /** `any state` is for a claim that follows from earlier ones, without induction. */
@@ -64,7 +64,13 @@ export class Obligations {
   /** The assertions that are unsatisfiable if the obligation holds. */
   query(obligation: Obligation, hypotheses: readonly Hypothesis[]): readonly Term[] {
     const assumed = hypotheses.map((one) => this.assume(one, obligation));
-    return [...new Set([...assumed, ...obligation.context, not(obligation.goal)])];
+    const assertions = [...new Set([...assumed, ...obligation.context, not(obligation.goal)])];
+    // The type of a variable that nothing else mentions would only slow the solver down.
+    const types = new Set(this.#given);
+    const mentioned = symbolsIn(assertions.filter((one) => !types.has(one)));
+    const isRelevant = (one: Term) =>
+      [...symbolsIn([one])].some((symbol) => symbol.role !== "parameter" && mentioned.has(symbol));
+    return assertions.filter((one) => !types.has(one) || isRelevant(one));
   }
 
   #build(claim: Claim, place: Place): readonly Obligation[] {

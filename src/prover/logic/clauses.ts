@@ -99,9 +99,14 @@ function splitExistential(bound: Term, body: Term, isPositive: boolean): Term {
   const close = (part: Term): Term => {
     const [own, ...others] = conjunctsOf(part).filter((one) => mentions(one, bound));
     if (!own) return part;
-    if (others.length > 0 || !isProjectable(own)) return bind(bound, isPositive ? and(part, seen(bound)) : part);
-    const rest = conjunctsOf(part).filter((one) => one !== own);
-    return and(...rest, projection(own.symbol!, own.operands, own.operands.indexOf(bound)));
+    if (others.length === 0 && isProjectable(own)) {
+      const rest = conjunctsOf(part).filter((one) => one !== own);
+      return and(...rest, projection(own.symbol!, own.operands, own.operands.indexOf(bound)));
+    }
+    if (isPositive) return bind(bound, and(part, seen(bound)));
+    // The other disjunctions move out, so that an enclosing quantifier can be split at them.
+    const outer = conjunctsOf(part).filter((one) => isDisjunction(one) && !mentions(one, bound));
+    return and(...outer, bind(bound, all(conjunctsOf(part).filter((one) => !outer.includes(one)))));
   };
   const hidesProjection = (part: Term) =>
     isDisjunction(part) && disjunctsOf(part).some((branch) => conjunctsOf(branch).some(isProjectable));

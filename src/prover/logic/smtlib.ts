@@ -1,9 +1,13 @@
 /**
- * Prints assertions in SMT-LIB 2, with the declarations and axioms that they need, and with a trigger for each
- * quantifier for which Z3 would infer none. The text depends only on the assertions, so it can be a key of a cache.
+ * Prints assertions in SMT-LIB 2, with the declarations, axioms and triggers that they need. The text depends only on
+ * the assertions, so it can be a key of a cache.
  */
 import { seen, seenValuesOf, withClauses } from "./clauses.ts";
-import { type Axiom, type FunctionSymbol, isLiteral, not, printedName, type Sort, type Term, True } from "./terms.ts";
+import { type Axiom, type FunctionSymbol, not, printedName, type Sort, type Term, True } from "./terms.ts";
+import { type Candidate, candidatesIn, triggersOf } from "./triggers.ts";
+
+/** A bound variable and its printed name. */
+type Binder = readonly [Term, string];
 
 /** The printed names of the bound variables. */
 type Names = ReadonlyMap<Term, string>;
@@ -104,9 +108,9 @@ class Printer {
 
   /** Prints nested existentials as one quantifier. One over sets stays nested, so that it is used only when needed. */
   #exists(root: Term, outer: Names): string {
-    const binders: (readonly [Term, string])[] = [];
+    const binders: Binder[] = [];
     const conjuncts = new Set<string>();
-    const atoms: { readonly text: string; readonly mentions: readonly string[] }[] = [];
+    const candidates: Candidate<Binder>[] = [];
     const collect = (term: Term, names: Names): void => {
       const [bound, body] = term.operands as readonly [Term, Term];
       const isMerged = () =>
@@ -119,28 +123,23 @@ class Printer {
         collect(body, new Map([...names, binder]));
       } else {
         conjuncts.add(this.text(term, names));
-        for (const atom of triggerTermsIn(term, new Set(binders.map(([one]) => one))))
-          atoms.push({ text: this.text(atom, names), mentions: atom.free.map((one) => names.get(one)!) });
+        const inScope = binders.filter(([one, name]) => names.get(one) === name);
+        for (const call of candidatesIn(term))
+          candidates.push({
+            text: this.text(call, names),
+            mentions: inScope.filter(([one]) => call.free.includes(one)),
+          });
       }
     };
     collect(root, outer);
 
-    // Z3 infers no trigger for a nested quantifier, nor for a variable that is no argument of a function.
-    const isNested = root.free.length > 0;
-    const complete = atoms.filter(({ mentions }) => binders.every(([, name]) => mentions.includes(name)));
-    const cover = binders.map(([, name]) => atoms.find(({ mentions }) => mentions.includes(name))?.text);
-    const combined = () => binders.map((binder, at) => cover[at] ?? this.text(seen(binder[0]), new Map([binder])));
-    const patterns =
-      isNested && complete.length > 0
-        ? [...new Set(complete.map(({ text }) => text))]
-        : isNested || cover.includes(undefined)
-          ? [[...new Set(combined())].join(" ")]
-          : [];
+    const markOf = (binder: Binder) => this.text(seen(binder[0]), new Map([binder]));
+    const patterns = triggersOf(binders, candidates, root.free.length > 0, markOf);
     const body = conjuncts.size > 1 ? list("and", [...conjuncts]) : [...conjuncts][0]!;
     return this.#quantifier("exists", binders, body, patterns);
   }
 
-  #quantifier(word: string, binders: readonly (readonly [Term, string])[], body: string, patterns: string[]): string {
+  #quantifier(word: string, binders: readonly Binder[], body: string, patterns: readonly string[]): string {
     const declared = binders.map(([{ sort }, name]) => `(${name} ${this.#sort(sort)})`).join(" ");
     const annotations = patterns.map((pattern) => ` :pattern (${pattern})`).join("");
     return `(${word} (${declared}) ${annotations ? `(! ${body}${annotations})` : body})`;
@@ -167,15 +166,4 @@ const quantified = new WeakMap<Term, boolean>();
 function hasQuantifier(term: Term): boolean {
   if (!quantified.has(term)) quantified.set(term, term.operator === "exists" || term.operands.some(hasQuantifier));
   return quantified.get(term)!;
-}
-
-/** The calls in `term` that can be triggers: those of variables and constants, or with a set that a witness names. */
-function triggerTermsIn(term: Term, bound: ReadonlySet<Term>): readonly Term[] {
-  if (term.operator === "exists" || term.free.length === 0) return [];
-  const isPlain = (part: Term): boolean =>
-    isLiteral(part) || part.operator === "variable" || (part.operator === "call" && part.operands.length === 0);
-  const isNamedSet = (part: Term): boolean =>
-    part.sort.role === "set" && part.operands.every(isPlain) && !part.free.some((one) => bound.has(one));
-  if (term.operator === "call" && term.operands.every((part) => isPlain(part) || isNamedSet(part))) return [term];
-  return term.operands.flatMap((part) => triggerTermsIn(part, bound));
 }

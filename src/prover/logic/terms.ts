@@ -284,3 +284,16 @@ export function substitute(term: Term, bound: Term, by: Term): Term {
   };
   return visit(term);
 }
+
+/** The functions that occur in these terms, or in their axioms. */
+export function symbolsIn(roots: readonly Term[]): ReadonlySet<FunctionSymbol> {
+  const parts = new Set(roots);
+  const found = new Set<FunctionSymbol>();
+  for (const { operands, symbol } of parts) {
+    for (const operand of operands) parts.add(operand);
+    if (!symbol || found.has(symbol)) continue;
+    found.add(symbol);
+    for (const { body } of symbol.axioms?.(symbol) ?? []) parts.add(body);
+  }
+  return found;
+}
