@@ -23,7 +23,7 @@ export interface Usable {
 /** The hypotheses under which an obligation holds. */
 export type Proof = readonly Hypothesis[];
 
-const short = (instances: Effort["instances"]): Effort => ({ units: 400_000, round: 0, instances });
+const short = (instances: Effort["instances"]): Effort => ({ units: 500_000, round: 0, instances });
 const long = (instances: Effort["instances"], round: number): Effort => ({ units: 1_500_000, round, instances });
 
 /** The sets of hypotheses to try. Each includes the one before it. */
@@ -63,9 +63,9 @@ export class Attempts {
   /** The short attempts alone. */
   async quickly(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
     const tiers = this.#tiers(obligation, usable.named, usable);
-    // A claim often does not follow from the earlier ones, and then induction is tried next.
-    const units = obligation.place === "any state" ? 150_000 : undefined;
-    for (const effort of [short("triggers"), { ...short("models"), ...(units && { units }) }])
+    // A claim often does not follow from the earlier ones. Then the search for models would use its whole limit.
+    const limit = obligation.place === "any state" ? { units: 100_000 } : {};
+    for (const effort of [short("triggers"), { ...short("models"), ...limit }])
       for (const tier of tiers) if (await this.#proves(obligation, tier, effort)) return tier;
     return undefined;
   }
