@@ -95,13 +95,13 @@ export class Attempts {
       return this.#failure(obligation, usable, { status: "not inductive", counterexample: better || found });
     };
 
-    const small = instances.small();
+    const cheap = this.#counterexamples.cheap();
     for (const obligation of open) {
-      const outcome = await refute(obligation, small);
+      const outcome = await refute(obligation, cheap);
       if (outcome) return outcome;
     }
     for (const obligation of open) {
-      const proof = await this.#retry(obligation, usable);
+      const proof = await this.#retry(obligation, usable, cheap.at(-1));
       if (proof) {
         onProof(obligation, proof);
         continue;
@@ -109,21 +109,19 @@ export class Attempts {
       const suggested = await this.#suggestedValues(obligation, usable);
       const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
       return (
-        (await refute(obligation, [...suggested, ...instances.large()])) ??
+        (await refute(obligation, [...instances.small().slice(cheap.length), ...suggested, ...instances.large()])) ??
         this.#failure(obligation, usable, { status: "unknown", tried: tried.get(obligation)!, approximatedLoops })
       );
     }
     return undefined;
   }
 
-  async #retry(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
-    const tiers = this.#tiers(obligation, usable.named, usable);
+  /** `sample` is an instance in which to find the hypotheses that matter. */
+  async #retry(obligation: Obligation, usable: Usable, sample: Values | undefined): Promise<Proof | undefined> {
+    const tiers = this.#tiers(obligation, usable.named, usable).slice(-2);
     const whole = tiers.at(-1)!;
-    const needed =
-      whole.length > 1
-        ? await this.#counterexamples.needed(obligation, whole, this.#counterexamples.instances.small().at(-1)!)
-        : undefined;
-    const likely = needed ? [needed, ...tiers.slice(-2)] : tiers.slice(-2);
+    const needed = sample && !obligation.claim.uses && (await this.#counterexamples.needed(obligation, whole, sample));
+    const likely = needed ? [needed, ...tiers] : tiers;
     for (const effort of [long("models", 1), long("triggers", 2)])
       for (const tier of likely) if (await this.#proves(obligation, tier, effort)) return tier;
     // Some proofs need the exact meaning of `isQuorum`, such as that one vote is no majority of three.

@@ -4,7 +4,7 @@
  */
 import { cached } from "../../base/support/index.ts";
 import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
-import type { Action, Model } from "../../language/ir/index.ts";
+import { type Action, cardinality, type Message, type Model } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { all, any, not, type Term } from "../logic/index.ts";
 import { type Claim, claimsOf, propertyOf } from "./claims.ts";
@@ -16,6 +16,11 @@ import type { Effort, Solver } from "./solver.ts";
 import { type StateParts, StateReader } from "./state-reader.ts";
 
 const effort: Effort = { units: 10_000_000, round: 0, instances: "models" };
+
+/** The number of distinct envelopes is what makes the query of an instance large. */
+const maxCheapEnvelopes = 3000;
+const envelopeCount = ({ from, to, fields }: Message): number =>
+  cardinality({ kind: "tuple", items: [from, to, ...fields.map(({ type }) => type)] });
 
 interface Instance {
   readonly model: Model;
@@ -45,6 +50,18 @@ export class Counterexamples {
     this.instances = new Instances(model);
     this.#instantiate = instantiate;
     this.#solver = solver;
+  }
+
+  /** The first of the small instances, as long as searching one costs less than a longer attempt at the proof. */
+  cheap(): readonly Values[] {
+    const small = this.instances.small();
+    const firstCostly = small.findIndex((values) => {
+      const instance = this.#instanceFor(values);
+      return (
+        !instance || instance.model.messages.reduce((count, one) => count + envelopeCount(one), 0) > maxCheapEnvelopes
+      );
+    });
+    return firstCostly < 0 ? small : small.slice(0, Math.max(1, firstCostly));
   }
 
   /** A confirmed counterexample in this instance. `skipped` means that the instance is too large, or does not compile. */
