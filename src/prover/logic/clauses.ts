@@ -19,6 +19,7 @@ import {
   Int,
   implies,
   literal,
+  nodeCountOf,
   not,
   or,
   rebuild,
@@ -31,6 +32,8 @@ export const seen = (term: Term): Term => call("seen", Bool, [term]);
 
 /** How many clauses the splitting of one quantifier may produce. */
 const maxClauses = 24;
+/** A conjunct with more nodes is not copied into several clauses, or nested quantifiers would grow exponentially. */
+const maxCopiedNodes = 200;
 
 export const withClauses = (formula: Term): Term => splitQuantifiers(withoutKnown(formula, new Set()));
 
@@ -125,6 +128,7 @@ function splitExistential(bound: Term, body: Term, isPositive: boolean): Term {
     if (shortest && shortest !== part) budget -= disjunctsOf(shortest).length;
     if (!shortest || (shortest !== part && budget < 0)) return close(part);
     const rest = parts.filter((one) => one !== shortest);
+    if (rest.some((one) => nodeCountOf(one) > maxCopiedNodes)) return close(part);
     return any(disjunctsOf(shortest).map((branch) => split(and(...rest, branch))));
   };
   return split(body);

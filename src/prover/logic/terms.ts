@@ -5,7 +5,7 @@
  * A bound variable is named by its depth. A formula that a step leaves alone is therefore the same term after the step.
  * A binder is always deeper than the free variables of its body, so substitution cannot capture a variable.
  */
-import { assert } from "../../base/support/index.ts";
+import { assert, cached } from "../../base/support/index.ts";
 
 /** `role` guides the choice of triggers. Two sorts are the same if their names are. */
 export interface Sort {
@@ -128,6 +128,12 @@ export function literal(value: number | boolean): Term {
 export const isLiteral = (term: Term): boolean => term.operator === "literal";
 export const numberOf = (term: Term | undefined): number | undefined =>
   typeof term?.value === "number" ? term.value : undefined;
+
+const nodeCounts = new WeakMap<Term, number>();
+
+/** The size of a term, with each part counted as often as it occurs. */
+export const nodeCountOf = (term: Term): number =>
+  cached(nodeCounts, term, () => term.operands.reduce((total, part) => total + nodeCountOf(part), 1));
 
 /** Whether the term depends only on parameters. */
 export const isSize = (term: Term): boolean =>
