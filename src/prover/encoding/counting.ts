@@ -118,7 +118,7 @@ function sizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom[] {
     axiom(Array(count).fill(symbol.parameters[0]), (...boxes) => {
       const sizes = boxes.map((box) => apply(symbol, [box]));
       const sets = boxes.map((box) => setAt(box, item));
-      return { triggers: [sizes], body: body(sets, sizes) };
+      return { triggers: [sizes], body: body(sets, sizes), isLazy: true };
     });
   const whole = cardinalityOf(item);
   const ifFinite = (body: (whole: Term) => Term) => (whole ? body(whole) : True);
@@ -159,7 +159,7 @@ function constantSizeAxioms(symbol: FunctionSymbol, item: Shape): readonly Axiom
         implies(below(plus(n, k), m), hasAtLeast(1, without(without(a, b), c))),
         whole ? implies(below(plus(whole, k), plus(m, n)), some(without(a, c), b.has)) : True,
       );
-      return { triggers: [[m, n, k]], body };
+      return { triggers: [[m, n, k]], body, isLazy: true };
     }),
   ];
 }

@@ -15,6 +15,9 @@ type Names = ReadonlyMap<Term, string>;
 /** A closed term with a longer text is defined once, and then named. */
 const maxRepeatedLength = 60;
 
+/** Z3 delays an instance that weighs more than 10. */
+const lazyWeight = 11;
+
 const list = (head: string, items: readonly string[]): string =>
   items.length > 0 ? `(${head} ${items.join(" ")})` : head;
 
@@ -98,12 +101,12 @@ class Printer {
     return list(symbol ? this.#symbols.get(symbol)! : operator, texts(operands));
   }
 
-  #axiom({ variables, triggers, body, isVerbatim }: Axiom): string {
+  #axiom({ variables, triggers, body, isVerbatim, isLazy }: Axiom): string {
     const names = new Map(variables.map((one) => [one, `y${this.#variableCount++}`]));
     const text = isVerbatim ? this.text(body, names) : this.formula(body, names);
     if (variables.length === 0) return `(assert ${text})`;
     const patterns = triggers.map((trigger) => trigger.map((term) => this.text(term, names)).join(" "));
-    return `(assert ${this.#quantifier("forall", [...names], text, patterns)})`;
+    return `(assert ${this.#quantifier("forall", [...names], text, patterns, isLazy)})`;
   }
 
   /** Prints nested existentials as one quantifier. One over sets stays nested, so that it is used only when needed. */
@@ -139,9 +142,16 @@ class Printer {
     return this.#quantifier("exists", binders, body, patterns);
   }
 
-  #quantifier(word: string, binders: readonly Binder[], body: string, patterns: readonly string[]): string {
+  #quantifier(
+    word: string,
+    binders: readonly Binder[],
+    body: string,
+    patterns: readonly string[],
+    isLazy = false,
+  ): string {
     const declared = binders.map(([{ sort }, name]) => `(${name} ${this.#sort(sort)})`).join(" ");
-    const annotations = patterns.map((pattern) => ` :pattern (${pattern})`).join("");
+    const annotations =
+      patterns.map((pattern) => ` :pattern (${pattern})`).join("") + (isLazy ? ` :weight ${lazyWeight}` : "");
     return `(${word} (${declared}) ${annotations ? `(! ${body}${annotations})` : body})`;
   }
 

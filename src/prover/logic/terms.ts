@@ -23,6 +23,8 @@ export interface Axiom {
   readonly body: Term;
   /** Set if `body` must not be rewritten, because it defines a result of the rewriting. */
   readonly isVerbatim?: true;
+  /** Set if instances create values that trigger much else. The solver then adds them only when it has no others. */
+  readonly isLazy?: true;
 }
 
 export interface SymbolFacts {
