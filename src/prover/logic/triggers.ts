@@ -2,7 +2,7 @@
  * Chooses the triggers of a quantifier: the terms whose occurrence makes the solver instantiate it. A poor choice can
  * lose a proof, but never create one.
  */
-import { isLiteral, type Term } from "./terms.ts";
+import { isLiteral, isSize, type Term } from "./terms.ts";
 
 /** A term that can be part of a trigger. `mentions` has the variables of the quantifier that occur in it. */
 export interface Candidate<Variable> {
@@ -13,11 +13,15 @@ export interface Candidate<Variable> {
 const isPlain = (term: Term): boolean =>
   isLiteral(term) || term.operator === "variable" || (term.operator === "call" && term.operands.length === 0);
 
+/** Z3 matches nested calls, and arithmetic only if it has no variables, as in `primaryOf(v)` with `v mod (3 * F + 1)`. */
+const isMatchable = (term: Term): boolean =>
+  isPlain(term) || isSize(term) || (term.operator === "call" && term.operands.every(isMatchable));
+
 /** The calls in `term` whose arguments are variables, constants, or sets that a witness names. */
 export function candidatesIn(term: Term): readonly Term[] {
   if (term.operator === "exists" || term.free.length === 0) return [];
   const isArgument = (part: Term) =>
-    isPlain(part) || (part.sort.role === "set" && part.operator === "call" && part.operands.every(isPlain));
+    isPlain(part) || (part.sort.role === "set" && part.operator === "call" && part.operands.every(isMatchable));
   return term.operator === "call" && term.operands.every(isArgument) ? [term] : term.operands.flatMap(candidatesIn);
 }
 
