@@ -22,6 +22,9 @@ export interface Effort {
 /** Z3's automatic configuration would turn MBQI on again. The order of case splits is the one that Dafny uses. */
 const triggersOnly = "(set-option :auto_config false)(set-option :smt.mbqi false)(set-option :smt.case_split 3)";
 
+/** A long query gets at least this many units for its length, because reading it already takes some. */
+const unitsPerCharacter = 10;
+
 /** A script that any solver can run. */
 export const standardScript = (assertions: readonly Term[]): string =>
   `(set-logic ALL)\n${smtlibOf(assertions)}\n(check-sat)\n`;
@@ -77,7 +80,7 @@ export class Solver {
       `(set-option :smt.random_seed ${(Math.abs(seed) * 16 + round) % 2 ** 31})`,
       instances === "triggers" ? triggersOnly : "",
       body,
-      `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(units * effort))})`,
+      `(set-option :rlimit ${Math.min(2 ** 31, Math.ceil(Math.max(units, unitsPerCharacter * body.length) * effort))})`,
       command,
       "(set-option :rlimit 0)",
     ].join("\n");
