@@ -14,8 +14,8 @@ define pending(e: Enactor) = copies(Read from e) + copies(Active to e) + copies(
 /// An enactor waits for each reply, so no message belongs to an earlier attempt.
 lemma OneAtATime: ∀ e ∈ Enactor: pending(e) ≤ (if e.working = None then 0 else 1)
 lemma AppliesItsPlan using OneAtATime: ∀ e ∈ Enactor, p ∈ Plan: inFlight(Apply { plan: p } from e) → e.working = Some(p)
-lemma AppliedIsReached using OneAtATime, AppliesItsPlan: ∀ e ∈ Enactor:
-  inFlight(Applied to e) → e.working ≠ None ∧ e.working.value ≤ dns.active
+lemma AppliedIsReached using OneAtATime, AppliesItsPlan:
+  ∀ e ∈ Enactor: inFlight(Applied to e) → e.working ≠ None ∧ e.working.value ≤ dns.active
 lemma CleansBehind using AppliedIsReached: ∀ p ∈ Plan: inFlight(CleanUp { plan: p }) → p ≤ dns.active
 lemma DeletedAreOlder using CleansBehind: ∀ p ∈ dns.deleted: p < dns.active
 

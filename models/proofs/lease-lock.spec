@@ -38,8 +38,8 @@ lemma ReleasesWereIssued using HoldersOwn: ∀ t ∈ Token: inFlight(Release { t
 lemma GrantsAreGood: ∀ c ∈ Client, r ∈ Request, t ∈ Token:
   inFlight(Grant { request: r, token: t } to c)
     → r ≤ c.asked ∧ (c.isAsking ∧ r = c.asked → owns(c, t) ∧ endsFirst(askedTimer(c)))
-lemma HoldersOwn using AskersAreTiming, GrantsAreGood: ∀ c ∈ Client:
-  c.token > 0 → up(c) ∧ owns(c, c.token) ∧ endsFirst(heldTimer(c))
+lemma HoldersOwn using AskersAreTiming, GrantsAreGood:
+  ∀ c ∈ Client: c.token > 0 → up(c) ∧ owns(c, c.token) ∧ endsFirst(heldTimer(c))
 
 /// `noModelError` is not claimed: `Token` has room for two tokens per request, and enough duplicates use more.
 proof default { drift.total = 0, crash.total = any, crash.atOnce = any, duplication.total = any, partition.total = any }

@@ -21,11 +21,12 @@ define isPossible(n: Number, i: Slot, v: Value) = isQuorum(
 
 lemma Started: ∀ p ∈ Server: p.phase ≠ Idle → p.round > 0
 /// §2.5: no two servers share a number.
-lemma NumbersAreOwned using Started: ∀ p ∈ Server, n ∈ Number, i ∈ Slot, v ∈ Value:
-  proposes(p, n, i, v) → ∃ r ∈ 0..p.round-1: n = r * Servers + index(p)
+lemma NumbersAreOwned using Started:
+  ∀ p ∈ Server, n ∈ Number, i ∈ Slot, v ∈ Value: proposes(p, n, i, v) → ∃ r ∈ 0..p.round-1: n = r * Servers + index(p)
 /// With one number, a server moves through the slots and never returns to one.
-lemma SlotsAreUsedOnce using Started, NumbersAreOwned: ∀ p ∈ Server, n ∈ Number, i ∈ Slot, v ∈ Value:
-  proposes(p, n, i, v) ∧ (p.phase = Preparing ∨ (p.phase = Leading ∧ i ≥ p.next)) → n < p.number
+lemma SlotsAreUsedOnce using Started, NumbersAreOwned:
+  ∀ p ∈ Server, n ∈ Number, i ∈ Slot, v ∈ Value:
+    proposes(p, n, i, v) ∧ (p.phase = Preparing ∨ (p.phase = Leading ∧ i ≥ p.next)) → n < p.number
 
 // ------------------------------------------------------------------------------------------------ what phase 1 learns
 
@@ -43,27 +44,27 @@ lemma VotesWereAsked: ∀ a ∈ Acceptor, n ∈ Number, i ∈ Slot, v ∈ Value:
 lemma LastVote: ∀ a ∈ Acceptor, i ∈ Slot:
   covers(a.accepted[i], a, a.promised + 1, i) ∧ isGenuine(a.accepted[i], a.promised + 1, i)
 lemma SkipsOnlyKnown: ∀ p ∈ Server, first, i ∈ Slot: sent(Prepare { first } from p) ∧ i < first → p.log[i] ≠ None
-lemma PromisesAreTrue using LastVote,
-    SkipsOnlyKnown: ∀ a ∈ Acceptor, p ∈ Server, n ∈ Number, reports ∈ Map<Slot, Report>:
-  sent(Promise { number: n, accepted: reports } from a to p)
-    → n ≤ a.promised ∧ ∀ i ∈ Slot: isGenuine(reports[i], n, i) ∧ (isOpen(p, i) → covers(reports[i], a, n, i))
-lemma Collected using PromisesAreTrue: ∀ p ∈ Server, i ∈ Slot:
-  p.phase = Preparing
-    → ∧ isGenuine(p.highest[i], p.number, i)
-      ∧ ∀ a ∈ p.promises: p.number ≤ a.promised ∧ (isOpen(p, i) → covers(p.highest[i], a, p.number, i))
+lemma PromisesAreTrue using LastVote, SkipsOnlyKnown:
+  ∀ a ∈ Acceptor, p ∈ Server, n ∈ Number, reports ∈ Map<Slot, Report>:
+    sent(Promise { number: n, accepted: reports } from a to p)
+      → n ≤ a.promised ∧ ∀ i ∈ Slot: isGenuine(reports[i], n, i) ∧ (isOpen(p, i) → covers(reports[i], a, n, i))
+lemma Collected using PromisesAreTrue:
+  ∀ p ∈ Server, i ∈ Slot:
+    p.phase = Preparing
+      → ∧ isGenuine(p.highest[i], p.number, i)
+        ∧ ∀ a ∈ p.promises: p.number ≤ a.promised ∧ (isOpen(p, i) → covers(p.highest[i], a, p.number, i))
 
 // ---------------------------------------------------------------------------------------------------------- agreement
 
 /// Acceptors only raise their promises, so what is impossible stays so.
 step lemma ChancesShrink: ∀ n ∈ Number, i ∈ Slot, v ∈ Value: isPossible(n, i, v) → old(isPossible(n, i, v))
 /// No acceptor of the leader's majority had voted in its remaining slots, so it may propose anything there.
-lemma RestIsFree using ChancesShrink, Collected: ∀ p ∈ Server, m ∈ Number, i ∈ Slot, v ∈ Value:
-  p.phase = Leading ∧ i ≥ p.next ∧ m < p.number → ¬isPossible(m, i, v)
+lemma RestIsFree using ChancesShrink, Collected:
+  ∀ p ∈ Server, m ∈ Number, i ∈ Slot, v ∈ Value: p.phase = Leading ∧ i ≥ p.next ∧ m < p.number → ¬isPossible(m, i, v)
 /// §2.2, P2c: a majority that could choose v shares an acceptor with the leader's majority. That acceptor reported its
 /// vote, so the highest report is v itself or a later proposal, which by induction is v too.
-lemma ProposalsAreSafe using ChancesShrink, Collected, RestIsFree, VotesWereAsked,
-    OneProposalPerNumber: ∀ m, n ∈ Number, i ∈ Slot, v, w ∈ Value:
-  proposed(n, i, w) ∧ m < n ∧ isPossible(m, i, v) → v = w
+lemma ProposalsAreSafe using ChancesShrink, Collected, RestIsFree, VotesWereAsked, OneProposalPerNumber:
+  ∀ m, n ∈ Number, i ∈ Slot, v, w ∈ Value: proposed(n, i, w) ∧ m < n ∧ isPossible(m, i, v) → v = w
 lemma LearnedIsChosen: ∀ p ∈ Server, i ∈ Slot: p.log[i] ≠ None → ∃ n ∈ Number: chosen(n, i, p.log[i].value)
 
 proof default { AskOnce = False, restart.total = any }

@@ -24,31 +24,35 @@ define isWanted(v: Value) = ∃ p ∈ Proposer: p.round > 0 ∧ p.wanted = v
 
 lemma Started: ∀ p ∈ Proposer: p.phase = Preparing → p.round > 0
 /// Only its owner proposes with a number, and it has then finished phase 1 of that round for good.
-lemma NumbersAreOwned using Started: ∀ p, q ∈ Proposer, n ∈ Number, r ∈ 1..Rounds:
-  sent(Accept { number: n } from p) ∧ n = (r - 1) * Proposers + index(q)
-    → p = q ∧ r ≤ p.round ∧ (r = p.round → p.phase ≠ Preparing)
+lemma NumbersAreOwned using Started:
+  ∀ p, q ∈ Proposer, n ∈ Number, r ∈ 1..Rounds:
+    sent(Accept { number: n } from p) ∧ n = (r - 1) * Proposers + index(q)
+      → p = q ∧ r ≤ p.round ∧ (r = p.round → p.phase ≠ Preparing)
 
 // ---------------------------------------------------------------------------------------------- what phase 1 learns
 
 lemma VotesWereAsked: ∀ a ∈ Acceptor, n ∈ Number, v ∈ Value:
   voted(a, n, v) → sent(Accept { number: n, value: v }) ∧ n ≤ a.promised
 /// An acceptor remembers its highest vote.
-lemma LastVote using VotesWereAsked: ∀ a ∈ Acceptor:
-  covers(a.accepted, a, a.promised + 1) ∧ isProposal(a.accepted, a.promised + 1)
+lemma LastVote using VotesWereAsked:
+  ∀ a ∈ Acceptor: covers(a.accepted, a, a.promised + 1) ∧ isProposal(a.accepted, a.promised + 1)
 /// A promise stays true, because its sender casts no more votes below its number.
-lemma PromisesAreTrue using VotesWereAsked, LastVote: ∀ a ∈ Acceptor, n ∈ Number, report ∈ Report:
-  sent(Promise { number: n, accepted: report } from a) → n ≤ a.promised ∧ covers(report, a, n) ∧ isProposal(report, n)
+lemma PromisesAreTrue using VotesWereAsked, LastVote:
+  ∀ a ∈ Acceptor, n ∈ Number, report ∈ Report:
+    sent(Promise { number: n, accepted: report } from a) → n ≤ a.promised ∧ covers(report, a, n) ∧ isProposal(report, n)
 /// So the highest report is at least as high as every earlier vote of the acceptors that have promised.
-lemma Collected using PromisesAreTrue: ∀ p ∈ Proposer:
-  p.phase = Preparing
-    → isProposal(p.highest, p.number) ∧ ∀ a ∈ p.promises: p.number ≤ a.promised ∧ covers(p.highest, a, p.number)
+lemma Collected using PromisesAreTrue:
+  ∀ p ∈ Proposer:
+    p.phase = Preparing
+      → isProposal(p.highest, p.number) ∧ ∀ a ∈ p.promises: p.number ≤ a.promised ∧ covers(p.highest, a, p.number)
 
 // -------------------------------------------------------------------------------------------------- one chosen value
 
 /// Once w is proposed, no majority can choose another value with a lower number m. Above the highest report, the
 /// promises rule that out. At it, the only proposal is for w. Below it, this lemma holds of the reported proposal.
-lemma ProposalsAreSafe using OneProposalPerNumber, VotesWereAsked, Collected: ∀ m, n ∈ Number, v, w ∈ Value:
-  sent(Accept { number: n, value: w }) ∧ m < n ∧ v ≠ w → ¬isQuorum({ a for a in Acceptor where mayVote(a, m, v) })
+lemma ProposalsAreSafe using OneProposalPerNumber, VotesWereAsked, Collected:
+  ∀ m, n ∈ Number, v, w ∈ Value:
+    sent(Accept { number: n, value: w }) ∧ m < n ∧ v ≠ w → ¬isQuorum({ a for a in Acceptor where mayVote(a, m, v) })
 lemma DecidedIsChosen: ∀ l ∈ Learner: l.decided ≠ None → ∃ n ∈ Number: chosen(n, l.decided.value)
 /// A proposer proposes its own value, or that of an earlier proposal.
 lemma ProposalsAreWanted using Started, Collected: ∀ v ∈ Value: sent(Accept { value: v }) → isWanted(v)

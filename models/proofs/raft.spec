@@ -21,6 +21,11 @@ ghost termCommit: Map<Term, Index> = { t: 0 for t in Term }
 /// The log has an entry of term t at index i.
 define holds(entries: Entries, i: Int, t: Term) = i ≤ len(entries) ∧ entries[i].term = t
 
+/// A log that has been compared with the leader's up to index i. It stays as it is while they agree. After a difference,
+/// it is a prefix of the leader's.
+define copied(own: Entries, source: Entries, i: Int) =
+  if i = 0 ∨ holds(own, i, source[i].term) then own else source[1..i]
+
 process Server {
   /// How much of each term's log this server stored during that term.
   ghost stored: Map<Term, Index> = { t: 0 for t in Term }
@@ -43,13 +48,9 @@ process Server {
 
   after recordCommitted { termCommit[currentTerm] := max(termCommit[currentTerm], index) }
 
-  /// The log is untouched while it agrees with the leader's. After that, it is a prefix of the leader's.
+  /// Rules 3 and 4 copy the leader's log, one entry at a time.
   loop invariant CopiesLeadersLog in on AppendEntries for i using SentFromTermLog, LogsHaveOrigins, TermLogsHaveOrigins:
-    log
-      = let last = msg.prevLogIndex + i - 1 in
-        if last = 0 ∨ holds(old(log), last, termLog[currentTerm][last].term)
-          then old(log)
-          else termLog[currentTerm][1..last]
+    log = copied(old(log), termLog[currentTerm], msg.prevLogIndex + i - 1)
 
   /// If commitIndex has moved, it is at an entry of this term that a majority stores, and the ghosts record that.
   loop invariant CommitsOwnTerm in advanceCommitIndex for n:
@@ -87,9 +88,8 @@ lemma Backed: ∀ s, c ∈ Server, t ∈ Term: backs(s, t, c) → hasVoted(s, t,
 /// A server has one vote in each term.
 lemma OneBacked using Backed: ∀ s, c, d ∈ Server, t ∈ Term: backs(s, t, c) ∧ backs(s, t, d) → c = d
 /// A leader keeps the votes of a majority for ever. Two majorities intersect, so a term has one leader.
-lemma LeadersHadQuorums using Backed, OneBacked: ∀ t ∈ Term, c ∈ leaders[t]: isQuorum(
-  { s for s in Server where isTaken(s, t, c) }
-)
+lemma LeadersHadQuorums using Backed, OneBacked:
+  ∀ t ∈ Term, c ∈ leaders[t]: isQuorum({ s for s in Server where isTaken(s, t, c) })
 lemma LeadersAreRecorded: ∀ s ∈ Server: s.role = Leader → s ∈ leaders[s.currentTerm]
 /// A server does not run again in a term that it has won.
 lemma WinsOnce: ∀ t ∈ Term, c ∈ leaders[t]: c.currentTerm > t ∨ (c.currentTerm = t ∧ c.role ≠ Candidate)
@@ -101,34 +101,32 @@ define agreesWith(entries: Entries, t: Term, i: Index) =
   i ≤ len(entries) ∧ i ≤ len(termLog[t]) ∧ ∀ j ∈ 1..i: entries[j] = termLog[t][j]
 
 lemma NoLeaderNoLog using LeadersAreRecorded: ∀ t ∈ Term: len(termLog[t]) > 0 → leaders[t] ≠ {}
-lemma LeaderHasTermLog using LeadersAreRecorded, ElectionSafety: ∀ s ∈ Server:
-  s.role = Leader → s.log = termLog[s.currentTerm] ∧ s.stored[s.currentTerm] = len(s.log)
+lemma LeaderHasTermLog using LeadersAreRecorded, ElectionSafety:
+  ∀ s ∈ Server: s.role = Leader → s.log = termLog[s.currentTerm] ∧ s.stored[s.currentTerm] = len(s.log)
 /// Only the one leader of a term writes its log, and it only appends.
-step lemma TermLogsGrow using LeaderHasTermLog, NoLeaderNoLog, WinsOnce, ElectionSafety: ∀ t ∈ Term:
-  len(old(termLog[t])) ≤ len(termLog[t]) ∧ ∀ i ∈ 1..len(old(termLog[t])): termLog[t][i] = old(termLog[t][i])
+step lemma TermLogsGrow using LeaderHasTermLog, NoLeaderNoLog, WinsOnce, ElectionSafety:
+  ∀ t ∈ Term: len(old(termLog[t])) ≤ len(termLog[t]) ∧ ∀ i ∈ 1..len(old(termLog[t])): termLog[t][i] = old(termLog[t][i])
 lemma StoredExists using TermLogsGrow, SentFromTermLog: ∀ s ∈ Server, t ∈ Term: s.stored[t] ≤ len(termLog[t])
-lemma RepliesAreTrue using StoredExists, TermLogsGrow: ∀ s, c ∈ Server, t ∈ Term, i ∈ Index:
-  inFlight(AppendEntriesResponse { term: t, success: True, matchIndex: i } from s to c) → i ≤ s.stored[t]
-lemma MatchIsStored using RepliesAreTrue, StoredExists, TermLogsGrow: ∀ c, s ∈ Server:
-  c.role = Leader → c.matchIndex[s] ≤ s.stored[c.currentTerm]
-lemma NextIsInLog using MatchIsStored, StoredExists, LeaderHasTermLog: ∀ c, s ∈ Server:
-  c.role = Leader → c.nextIndex[s] ≤ len(c.log) + 1
+lemma RepliesAreTrue using StoredExists, TermLogsGrow:
+  ∀ s, c ∈ Server, t ∈ Term, i ∈ Index:
+    inFlight(AppendEntriesResponse { term: t, success: True, matchIndex: i } from s to c) → i ≤ s.stored[t]
+lemma MatchIsStored using RepliesAreTrue, StoredExists, TermLogsGrow:
+  ∀ c, s ∈ Server: c.role = Leader → c.matchIndex[s] ≤ s.stored[c.currentTerm]
+lemma NextIsInLog using MatchIsStored, StoredExists, LeaderHasTermLog:
+  ∀ c, s ∈ Server: c.role = Leader → c.nextIndex[s] ≤ len(c.log) + 1
 /// An AppendEntries carries a piece of its term's log.
-lemma SentFromTermLog using TermLogsGrow, LeaderHasTermLog, LeadersAreRecorded,
-    NextIsInLog: ∀ t, pt ∈ Term, p ∈ Index, es ∈ Entries:
-  inFlight(AppendEntries { term: t, prevLogIndex: p, prevLogTerm: pt, entries: es })
-    → ∧ leaders[t] ≠ {}
-      ∧ p + len(es) ≤ len(termLog[t])
-      ∧ p > 0 → termLog[t][p].term = pt
-      ∧ ∀ j ∈ 1..len(es): es[j] = termLog[t][p + j]
+lemma SentFromTermLog using TermLogsGrow, LeaderHasTermLog, LeadersAreRecorded, NextIsInLog:
+  ∀ t, pt ∈ Term, p ∈ Index, es ∈ Entries:
+    inFlight(AppendEntries { term: t, prevLogIndex: p, prevLogTerm: pt, entries: es })
+      → ∧ leaders[t] ≠ {}
+        ∧ p + len(es) ≤ len(termLog[t])
+        ∧ p > 0 → termLog[t][p].term = pt
+        ∧ ∀ j ∈ 1..len(es): es[j] = termLog[t][p + j]
 /// Up to any entry, a log is the log of that entry's term.
-lemma LogsHaveOrigins using TermLogsGrow, TermLogsHaveOrigins, LeaderHasTermLog,
-    SentFromTermLog: ∀ s ∈ Server, i ∈ 1..len(s.log): agreesWith(s.log, s.log[i].term, i)
-lemma TermLogsHaveOrigins using LogsHaveOrigins, TermLogsGrow: ∀ t ∈ Term, i ∈ 1..len(termLog[t]): agreesWith(
-  termLog[t],
-  termLog[t][i].term,
-  i
-)
+lemma LogsHaveOrigins using TermLogsGrow, TermLogsHaveOrigins, LeaderHasTermLog, SentFromTermLog:
+  ∀ s ∈ Server, i ∈ 1..len(s.log): agreesWith(s.log, s.log[i].term, i)
+lemma TermLogsHaveOrigins using LogsHaveOrigins, TermLogsGrow:
+  ∀ t ∈ Term, i ∈ 1..len(termLog[t]): agreesWith(termLog[t], termLog[t][i].term, i)
 
 // ---------------------------------------------------------------------------------------------- leader completeness
 
@@ -137,54 +135,59 @@ define accepted(s: Server, t: Term, i: Slot) = i ≤ s.stored[t] ∧ holds(termL
 /// A majority has left term t without storing index i, so the leader of t can never count a majority for it.
 define isAbandoned(t: Term, i: Slot) = isQuorum({ s for s in Server where s.currentTerm > t ∧ s.stored[t] < i })
 
-lemma NoFutureEntries using NoFutureTermEntries, SentFromTermLog: ∀ s ∈ Server, i ∈ 1..len(s.log):
-  s.log[i].term ≤ s.currentTerm
+lemma NoFutureEntries using NoFutureTermEntries, SentFromTermLog:
+  ∀ s ∈ Server, i ∈ 1..len(s.log): s.log[i].term ≤ s.currentTerm
 lemma NoFutureTermEntries using NoFutureEntries: ∀ t ∈ Term, i ∈ 1..len(termLog[t]): termLog[t][i].term ≤ t
 lemma RequestsDescribeLogs: ∀ c ∈ Server, t, lt ∈ Term, li ∈ Index:
   inFlight(RequestVote { term: t, lastLogIndex: li, lastLogTerm: lt } from c)
     → t ≤ c.currentTerm ∧ (c.role = Candidate ∧ c.currentTerm = t → li = c.lastLogIndex ∧ lt = c.lastLogTerm)
-lemma VotesWereRequested using RequestsDescribeLogs: ∀ s, c ∈ Server, t ∈ Term:
-  inFlight(RequestVoteResponse { term: t, voteGranted: True } from s to c) → t ≤ c.currentTerm
+lemma VotesWereRequested using RequestsDescribeLogs:
+  ∀ s, c ∈ Server, t ∈ Term:
+    inFlight(RequestVoteResponse { term: t, voteGranted: True } from s to c) → t ≤ c.currentTerm
 /// An entry that is not abandoned stays with the servers that accepted it.
 lemma AcceptorsKeep using TermLogsGrow, StoredExists, LeaderHasTermLog, SentFromTermLog, NoFutureEntries,
-    LeadersInherit, LogsHaveOrigins, TermLogsHaveOrigins: ∀ s ∈ Server, t ∈ Term, i ∈ Slot:
-  accepted(s, t, i) → holds(s.log, i, t) ∨ isAbandoned(t, i)
+    LeadersInherit, LogsHaveOrigins, TermLogsHaveOrigins:
+  ∀ s ∈ Server, t ∈ Term, i ∈ Slot: accepted(s, t, i) → holds(s.log, i, t) ∨ isAbandoned(t, i)
 /// It passes to the candidates that they vote for.
 lemma CandidatesInherit using TermLogsGrow, StoredExists, Backed, VotesWereRequested, AcceptorsKeep,
-    RequestsDescribeLogs, UpToDateInherit: ∀ s, c ∈ Server, t ∈ Term, i ∈ Slot:
-  c.role = Candidate ∧ backs(s, c.currentTerm, c) ∧ t < c.currentTerm ∧ accepted(s, t, i)
-    → holds(c.log, i, t) ∨ isAbandoned(t, i)
+    RequestsDescribeLogs, UpToDateInherit:
+  ∀ s, c ∈ Server, t ∈ Term, i ∈ Slot:
+    c.role = Candidate ∧ backs(s, c.currentTerm, c) ∧ t < c.currentTerm ∧ accepted(s, t, i)
+      → holds(c.log, i, t) ∨ isAbandoned(t, i)
 /// So it passes to every later leader: if none of its voters accepted the entry, they have abandoned it.
-lemma LeadersInherit using TermLogsGrow, StoredExists, Backed, CandidatesInherit, LeadersHadQuorums,
-    LeaderHasTermLog: ∀ t, u ∈ Term, i ∈ Slot:
-  t < u ∧ leaders[u] ≠ {} ∧ holds(termLog[t], i, t) → holds(termLog[u], i, t) ∨ isAbandoned(t, i)
+lemma LeadersInherit using TermLogsGrow, StoredExists, Backed, CandidatesInherit, LeadersHadQuorums, LeaderHasTermLog:
+  ∀ t, u ∈ Term, i ∈ Slot:
+    t < u ∧ leaders[u] ≠ {} ∧ holds(termLog[t], i, t) → holds(termLog[u], i, t) ∨ isAbandoned(t, i)
 /// §5.4.1: a log that is at least as up to date as another has all of its entries that are not abandoned.
-lemma UpToDateInherit using LeadersInherit, NoLeaderNoLog, LogsHaveOrigins, NoFutureTermEntries,
-    TermLogsHaveOrigins: ∀ s, c ∈ Server, t ∈ Term, i ∈ Slot:
-  holds(s.log, i, t) ∧ (c.lastLogTerm > s.lastLogTerm ∨ (c.lastLogTerm = s.lastLogTerm ∧ len(c.log) ≥ len(s.log)))
-    → holds(c.log, i, t) ∨ isAbandoned(t, i)
+lemma UpToDateInherit using LeadersInherit, NoLeaderNoLog, LogsHaveOrigins, NoFutureTermEntries, TermLogsHaveOrigins:
+  ∀ s, c ∈ Server, t ∈ Term, i ∈ Slot:
+    holds(s.log, i, t) ∧ (c.lastLogTerm > s.lastLogTerm ∨ (c.lastLogTerm = s.lastLogTerm ∧ len(c.log) ≥ len(s.log)))
+      → holds(c.log, i, t) ∨ isAbandoned(t, i)
 /// §5.4.2: a majority stored each committed entry in its own term, so it is never abandoned. Figure 8 breaks this.
-lemma CommitsHadQuorums using TermLogsGrow, StoredExists, LeaderHasTermLog, MatchIsStored, RepliesAreTrue: ∀ t ∈ Term:
-  termCommit[t] > 0
-    → holds(termLog[t], termCommit[t], t) ∧ isQuorum({ s for s in Server where s.stored[t] ≥ termCommit[t] })
-lemma LaterLogsHaveCommits using CommitsHadQuorums, LeadersInherit, TermLogsHaveOrigins: ∀ t, u ∈ Term:
-  t ≤ u ∧ leaders[u] ≠ {} → agreesWith(termLog[u], t, termCommit[t])
-lemma CommittedIsInTermLog using TermLogsGrow, CommitsHadQuorums, LeaderHasTermLog: ∀ i ∈ Slot: match committed[i] {
-  None: True,
-  Some(c): i ≤ termCommit[c.term] ∧ termLog[c.term][i] = c.entry
-}
+lemma CommitsHadQuorums using TermLogsGrow, StoredExists, LeaderHasTermLog, MatchIsStored, RepliesAreTrue:
+  ∀ t ∈ Term:
+    termCommit[t] > 0
+      → holds(termLog[t], termCommit[t], t) ∧ isQuorum({ s for s in Server where s.stored[t] ≥ termCommit[t] })
+lemma LaterLogsHaveCommits using CommitsHadQuorums, LeadersInherit, TermLogsHaveOrigins:
+  ∀ t, u ∈ Term: t ≤ u ∧ leaders[u] ≠ {} → agreesWith(termLog[u], t, termCommit[t])
+lemma CommittedIsInTermLog using TermLogsGrow, CommitsHadQuorums, LeaderHasTermLog:
+  ∀ i ∈ Slot: match committed[i] {
+    None: True,
+    Some(c): i ≤ termCommit[c.term] ∧ termLog[c.term][i] = c.entry
+  }
 
 // --------------------------------------------------------------------------------------------- state machine safety
 
 /// Up to its commitIndex, a server's log is what the leader of some term committed.
 lemma CommitIndexIsCommitted using TermLogsGrow, LeaderHasTermLog, SentCommitIsCommitted, SentFromTermLog,
-    LaterLogsHaveCommits, LogsHaveOrigins, TermLogsHaveOrigins: ∀ s ∈ Server:
-  s.commitIndex > 0
-    → ∃ t ∈ Term: t ≤ s.currentTerm ∧ s.commitIndex ≤ termCommit[t] ∧ agreesWith(s.log, t, s.commitIndex)
-lemma SentCommitIsCommitted using CommitIndexIsCommitted: ∀ u ∈ Term, i ∈ Slot:
-  inFlight(AppendEntries { term: u, leaderCommit: i }) → ∃ t ∈ Term: t ≤ u ∧ i ≤ termCommit[t]
-lemma AppliedIsCommitted using TermLogsGrow, CommitIndexIsCommitted, CommitsHadQuorums: ∀ s ∈ Server, i ∈ Slot:
-  s.applied[i] ≠ None → ∃ t ∈ Term: i ≤ termCommit[t] ∧ s.applied[i] = Some(termLog[t][i])
+    LaterLogsHaveCommits, LogsHaveOrigins, TermLogsHaveOrigins:
+  ∀ s ∈ Server:
+    s.commitIndex > 0
+      → ∃ t ∈ Term: t ≤ s.currentTerm ∧ s.commitIndex ≤ termCommit[t] ∧ agreesWith(s.log, t, s.commitIndex)
+lemma SentCommitIsCommitted using CommitIndexIsCommitted:
+  ∀ u ∈ Term, i ∈ Slot: inFlight(AppendEntries { term: u, leaderCommit: i }) → ∃ t ∈ Term: t ≤ u ∧ i ≤ termCommit[t]
+lemma AppliedIsCommitted using TermLogsGrow, CommitIndexIsCommitted, CommitsHadQuorums:
+  ∀ s ∈ Server, i ∈ Slot: s.applied[i] ≠ None → ∃ t ∈ Term: i ≤ termCommit[t] ∧ s.applied[i] = Some(termLog[t][i])
 lemma AppliesOnlyCommitted: ∀ s ∈ Server: s.lastApplied ≤ s.commitIndex
 
 proof default { restart.total = any, crash.total = any, crash.atOnce = any, duplication.total = any }

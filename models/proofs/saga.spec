@@ -23,17 +23,19 @@ lemma LogIsOrdered: ∀ c ∈ Coordinator:
 /// Compensation starts at `begun` and moves down, so an old request never reaches a transaction that must still stand.
 lemma CompensatesDownwards: ∀ c ∈ Coordinator, t ∈ Service:
   inFlight(Compensate from c to t) → ¬goesForward(c) ∧ index(t) ≥ c.begun
-lemma RepliesAreTrue using CompensatesDownwards: ∀ c ∈ Coordinator, t ∈ Service:
-  ∧ inFlight(Executed from t to c) ∧ goesForward(c) → t.outcome[c] = Done
-  ∧ inFlight(Refuse from t to c) ∨ inFlight(Undone from t to c) → isClosed(t, c)
+lemma RepliesAreTrue using CompensatesDownwards:
+  ∀ c ∈ Coordinator, t ∈ Service:
+    ∧ inFlight(Executed from t to c) ∧ goesForward(c) → t.outcome[c] = Done
+    ∧ inFlight(Refuse from t to c) ∨ inFlight(Undone from t to c) → isClosed(t, c)
 
 // ------------------------------------------------------------------------------------------ the two sides of `begun`
 
-lemma EarlierAreDone using LogIsOrdered, CompensatesDownwards, RepliesAreTrue: ∀ c ∈ Coordinator, t ∈ Service:
-  index(t) < c.begun ∨ (goesForward(c) ∧ index(t) ≤ c.ended) → t.outcome[c] = Done
+lemma EarlierAreDone using LogIsOrdered, CompensatesDownwards, RepliesAreTrue:
+  ∀ c ∈ Coordinator, t ∈ Service: index(t) < c.begun ∨ (goesForward(c) ∧ index(t) ≤ c.ended) → t.outcome[c] = Done
 /// A later service has not been asked, or is closed.
-lemma LaterAreNotDone using RepliesAreTrue: ∀ c ∈ Coordinator, t ∈ Service:
-  index(t) > c.begun → t.outcome[c] ≠ Done ∧ (inFlight(Execute from c to t) → isClosed(t, c))
+lemma LaterAreNotDone using RepliesAreTrue:
+  ∀ c ∈ Coordinator, t ∈ Service:
+    index(t) > c.begun → t.outcome[c] ≠ Done ∧ (inFlight(Execute from c to t) → isClosed(t, c))
 
 proof default { crash.total = any, crash.atOnce = any, duplication.total = any }
 

@@ -23,9 +23,10 @@ define abortSent = sent(Decision { commit: False })
 
 lemma ReportsAreTrue: ∀ s, p ∈ Site: p ∉ s.operational ∨ sent(Recovered from p) → ¬works(p)
 /// While s1 works, it is the coordinator of every site, and there are no backups.
-lemma EarlierHaveFailed using ReportsAreTrue: ∀ s, p ∈ Site:
-  ∧ p < s.coordinator → ¬works(p)
-  ∧ sent(Align from s) → s ≠ s1 ∧ (p < s → ¬works(p))
+lemma EarlierHaveFailed using ReportsAreTrue:
+  ∀ s, p ∈ Site:
+    ∧ p < s.coordinator → ¬works(p)
+    ∧ sent(Align from s) → s ≠ s1 ∧ (p < s → ¬works(p))
 lemma OnlyTheFirstAsks: ∀ s ∈ Site: sent(Transaction from s) ∨ sent(Prepare from s) → s = s1
 
 // ----------------------------------------------------------------------------------------------- the first coordinator
@@ -36,26 +37,30 @@ lemma FirstKnows using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks:
     → (∧ ¬commitSent ∧ ¬abortSent
        ∧ sent(Prepare) → s1.phase = Prepared
        ∧ sent(Transaction) → s1.phase ≠ Initial)
-lemma RepliesAreTrue using EarlierHaveFailed, FirstKnows: ∀ s ∈ Site:
-  ∧ isOpen(s1) ∧ sent(Vote { yes: True } from s) → s.phase ∈ {Waiting, Prepared}
-  ∧ isOpen(s1) ∧ sent(Ack from s) → s.phase = Prepared
-lemma FirstCounts using EarlierHaveFailed, FirstKnows, AlignedIsTrue: ∀ s ∈ s1.answers:
-  isOpen(s1) → (if s1.phase = Prepared then sent(Ack from s) else sent(Vote { yes: True } from s))
+lemma RepliesAreTrue using EarlierHaveFailed, FirstKnows:
+  ∀ s ∈ Site:
+    ∧ isOpen(s1) ∧ sent(Vote { yes: True } from s) → s.phase ∈ {Waiting, Prepared}
+    ∧ isOpen(s1) ∧ sent(Ack from s) → s.phase = Prepared
+lemma FirstCounts using EarlierHaveFailed, FirstKnows, AlignedIsTrue:
+  ∀ s ∈ s1.answers: isOpen(s1) → (if s1.phase = Prepared then sent(Ack from s) else sent(Vote { yes: True } from s))
 /// Prepare means that all sites voted yes. From then on, a site aborts only if it is told to.
-lemma PrepareIsUnanimous using EarlierHaveFailed, RepliesAreTrue, FirstCounts, BackupsStayPut: ∀ s ∈ Site:
-  sent(Prepare) → s.phase ≠ Initial ∧ ¬sent(Align { phase: Initial }) ∧ (s.phase = Aborted → abortSent)
-lemma CommitNeedsPrepare using BackupsStayPut: ∀ s ∈ Site:
-  ∧ s.phase = Prepared ∨ sent(Align { phase: Prepared }) ∨ commitSent → sent(Prepare)
-  ∧ s.phase = Committed → commitSent
+lemma PrepareIsUnanimous using EarlierHaveFailed, RepliesAreTrue, FirstCounts, BackupsStayPut:
+  ∀ s ∈ Site: sent(Prepare) → s.phase ≠ Initial ∧ ¬sent(Align { phase: Initial }) ∧ (s.phase = Aborted → abortSent)
+lemma CommitNeedsPrepare using BackupsStayPut:
+  ∀ s ∈ Site:
+    ∧ s.phase = Prepared ∨ sent(Align { phase: Prepared }) ∨ commitSent → sent(Prepare)
+    ∧ s.phase = Committed → commitSent
 
 // ------------------------------------------------------------------------------------------------------------- backups
 
 /// A backup takes over once, and keeps the state that it announces until it decides.
-lemma BackupsStayPut using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks: ∀ b ∈ Site, phase ∈ Phase:
-  sent(Align { phase } from b) → phase ∉ {Committed, Aborted} ∧ (isOpen(b) → b.coordinator = b ∧ b.phase = phase)
+lemma BackupsStayPut using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks:
+  ∀ b ∈ Site, phase ∈ Phase:
+    sent(Align { phase } from b) → phase ∉ {Committed, Aborted} ∧ (isOpen(b) → b.coordinator = b ∧ b.phase = phase)
 /// A site that has answered a working backup stays in the backup's state until one of them decides.
-lemma AlignedIsTrue using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks, BackupsStayPut: ∀ b, s ∈ Site:
-  sent(Aligned from s to b) → sent(Align from b) ∧ (isOpen(b) ∧ isOpen(s) → s.coordinator = b ∧ s.phase = b.phase)
+lemma AlignedIsTrue using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks, BackupsStayPut:
+  ∀ b, s ∈ Site:
+    sent(Aligned from s to b) → sent(Align from b) ∧ (isOpen(b) ∧ isOpen(s) → s.coordinator = b ∧ s.phase = b.phase)
 lemma BackupsCount using EarlierHaveFailed: ∀ b ∈ Site, s ∈ b.answers: b ≠ s1 → sent(Aligned from s to b)
 
 // ----------------------------------------------------------------------------------------------------------- decisions

@@ -14,8 +14,8 @@ define mayVote(a: Acceptor, b: Ballot, v: Value) = a.votedFor(b, v) ∨ a.promis
 lemma VotesAreSafe: ∀ a ∈ Acceptor, b, c ∈ Ballot, v, w ∈ Value:
   a.votedFor(b, v) ∧ c < b ∧ w ≠ v → ¬isQuorum({ x for x in Acceptor where mayVote(x, c, w) })
 /// Within one ballot, all votes agree. Between ballots, the votes of the higher one are safe.
-lemma OneChosen using OneValueInABallot, VotesAreSafe: ∀ b, c ∈ Ballot, v, w ∈ Value:
-  chosenAt(b, v) ∧ chosenAt(c, w) → v = w
+lemma OneChosen using OneValueInABallot, VotesAreSafe:
+  ∀ b, c ∈ Ballot, v, w ∈ Value: chosenAt(b, v) ∧ chosenAt(c, w) → v = w
 
 proof default { }
 

@@ -68,7 +68,8 @@ export class DeclarationPrinter extends StatementPrinter {
       case "property": {
         const modifier = d.modifier ? `${d.modifier} ` : "";
         const cites = d.cites.map((cite) => [" ", this.cites(cite)]);
-        return this.after([modifier, d.form, " ", d.name.text, ...cites, indent(this.#using(d.uses)), ":"], d.formula);
+        const head = [modifier, d.form, " ", d.name.text, ...cites, indent(this.#using(d.uses)), ":"];
+        return this.after(head, d.formula, !d.uses);
       }
       case "terminal":
         return this.after("terminal when", d.condition);
@@ -209,7 +210,7 @@ export class DeclarationPrinter extends StatementPrinter {
         return ["after ", targetText(d.target), " ", this.block(d.body)];
       case "loop invariant": {
         const head = `loop invariant ${d.name.text} in ${targetText(d.target)} for ${d.variable.text}`;
-        return this.after([head, indent(this.#using(d.uses)), ":"], d.formula);
+        return this.after([head, indent(this.#using(d.uses)), ":"], d.formula, !d.uses);
       }
       default:
         return unreachable(d);

@@ -261,14 +261,14 @@ export abstract class ExpressionPrinter extends ListPrinter {
     return /^(?:set|record|map|sequence|setOf|mapOf|sequenceOf|tuple|quantifier)$/.test(e.kind);
   }
 
-  /** `head e`. Moves `e` to the next line if it is too long and does not start with a bracket. */
-  protected after(head: Doc, e: Expression): Doc {
+  /** `head e`. Moves `e` to the next line if it is too long and does not start with a bracket, or if not `mayHug`. */
+  protected after(head: Doc, e: Expression, mayHug = true): Doc {
     const comments = this.commentsBefore(e.span.start);
     const trailing = comments.filter(({ own }) => !own).map(({ layout }) => layout);
     const above = comments.filter(({ own }) => own).map(({ layout }) => [layout, hardLine]);
     const body = this.expression(e);
     if (above.length > 0) return [head, ...trailing, indent(hardLine, above, body)];
-    return this.#hugs(e) ? [head, ...trailing, " ", body] : group(head, ...trailing, indent(line, body));
+    return mayHug && this.#hugs(e) ? [head, ...trailing, " ", body] : group(head, ...trailing, indent(line, body));
   }
 
   #elements(items: readonly Expression[]): Element[] {
