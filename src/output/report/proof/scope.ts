@@ -3,6 +3,7 @@ import { spanText } from "../../../base/source/index.ts";
 import { oneLine } from "../../../checker/counterexample/index.ts";
 import {
   allCodeIn,
+  type Expr,
   type Fault,
   type Model,
   parametersIn,
@@ -46,7 +47,12 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
   const fixedTypes = memberTypes.filter((type) => parametersIn(sizes.boundsOf(type)?.high ?? 0).length === 0);
   return {
     arbitrary: parameters.filter(({ kind }) => kind === "arbitrary").map(({ name }) => name),
-    assumptions: strongest(sizes.assumptions.map(({ condition }) => condition)).map(showSize),
+    assumptions: [
+      ...strongest(sizes.assumptions.map(({ condition }) => condition)).map(showSize),
+      ...(parameters.some(({ kind }) => kind === "arbitrary") && mayLackInitialState(model)
+        ? ["an initial state exists"]
+        : []),
+    ],
     computed: parameters.flatMap((one) => (one.kind === "computed" ? `${one.name} = ${showSize(one.formula)}` : [])),
     fixed: parameters.flatMap((one) =>
       one.kind === "fixed" ? { name: one.name, value: one.shown, ...(one.reason && { reason: one.reason }) } : [],
@@ -60,6 +66,18 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     bounds: boundsOf(model),
     exemptions: exemptionTexts(model),
   };
+}
+
+/** A proof says nothing about a size without an initial state, and does not show that every size has one. */
+function mayLackInitialState({ initially, variables }: Model): boolean {
+  const hasItem = (set: Expr): boolean =>
+    set.kind === "checked"
+      ? hasItem(set.operand)
+      : set.kind === "domain" ||
+        (set.kind === "set" && set.items.length > 0) ||
+        (set.kind === "builtin" && set.name === "subsets");
+  const choices = variables.filter(({ role, initial }) => role === "field" && initial.mode === "choice");
+  return initially.length > 0 || !choices.every(({ initial }) => hasItem(initial.value));
 }
 
 /** Omits each lower bound that another one implies. */
