@@ -64,7 +64,7 @@ class Prover {
     return { claims: this.#results(), obligations: this.#attempts?.count ?? 0 };
   }
 
-  /** The requested claims, and all that their proofs have assumed so far. */
+  /** The requested claims, and all that their proofs have assumed so far. A failed proof needs nothing. */
   #needed(): readonly Claim[] {
     const names = new Set(this.#request.claims);
     const coversErrors = this.#claims.some(({ name, subject }) => names.has(name) && subject.kind === "errors");
@@ -72,7 +72,8 @@ class Prover {
       for (const { name, subject } of this.#claims)
         if (subject.kind === "definedness" && !("formula" in subject.of)) names.add(name);
     for (const name of names) {
-      for (const other of this.#progress.get(name)?.assumed ?? []) names.add(other);
+      const progress = this.#progress.get(name);
+      if (progress && !progress.failure) for (const other of progress.assumed) names.add(other);
       if (coversErrors && this.#claims.some((one) => one.name === definednessOf(name))) names.add(definednessOf(name));
     }
     return this.#claims.filter(({ name }) => names.has(name));

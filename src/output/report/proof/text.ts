@@ -78,7 +78,16 @@ function listText(names: readonly string[]): string {
 /** The claims that are not proved, grouped by the reason. */
 function openTexts({ job }: ProofResult, { claims }: ProofSummary): readonly string[] {
   const byReason = new Map<string, readonly string[]>();
-  for (const { name, reason } of claims) if (reason) byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
+  // One failed lemma can leave dozens of claims open. They share a line, after the failures.
+  const dependent = claims.filter(({ status }) => status === "depends");
+  const folded = dependent.length > maxExplained ? dependent : [];
+  for (const { name, reason } of claims.filter((claim) => !folded.includes(claim)))
+    if (reason) byReason.set(reason, [...(byReason.get(reason) ?? []), name]);
+  if (folded.length > 0)
+    byReason.set(
+      "their proofs assume the above",
+      folded.map(({ name }) => name),
+    );
   return [
     ...[...byReason].map(([reason, names]) => `${listText(names)}: ${reason}`),
     ...job.refused.map(({ name, unprovable }) => `${name}: induction cannot prove ${unprovable}`),
