@@ -15,7 +15,8 @@ const isPlain = (term: Term): boolean =>
 
 /** Z3 matches nested calls, and arithmetic only if it has no variables, as in `primaryOf(v)` with `v mod (3 * F + 1)`. */
 const isMatchable = (term: Term): boolean =>
-  isPlain(term) || isSize(term) || (term.operator === "call" && term.operands.every(isMatchable));
+  isPlain(term) ||
+  ((term.operator === "call" || (isSize(term) && term.operator !== "ite")) && term.operands.every(isMatchable));
 
 /** The calls in `term` whose arguments are variables, constants, or sets that a witness names. */
 export function candidatesIn(term: Term): readonly Term[] {
