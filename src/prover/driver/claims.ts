@@ -2,8 +2,8 @@
 import { closest, type Diagnostic, type Phase, type Span } from "../../base/source/index.ts";
 import { conditionsOf } from "../../checker/counterexample/index.ts";
 import { isListed } from "../../checker/driver/index.ts";
-import { allCodeIn, type Model, noModelError, type ProofConfiguration } from "../../language/ir/index.ts";
-import type { ClaimResult } from "../induction/index.ts";
+import { type Model, noModelError, type ProofConfiguration } from "../../language/ir/index.ts";
+import { type ClaimResult, provableClaimsOf } from "../induction/index.ts";
 
 export type Claim = Pick<ClaimResult, "name" | "kind" | "span">;
 
@@ -32,20 +32,6 @@ export interface Claims {
 /** Whether a claim exists only for the sake of others. */
 export const isAuxiliary = ({ kind }: Claim): boolean => kind.endsWith("lemma") || kind === "loop invariant";
 
-function provableIn({ properties, actions }: Model): readonly Claim[] {
-  const loopInvariants = allCodeIn(actions).flatMap((code) => (code.kind === "for" ? (code.invariants ?? []) : []));
-  return [
-    ...properties.flatMap(({ name, kind, isLemma, span }): readonly Claim[] => {
-      if (kind === "reachable") return [];
-      return [{ name, span, kind: isLemma ? (kind === "invariant" ? "lemma" : "step lemma") : kind }];
-    }),
-    ...new Map(
-      loopInvariants.map(({ name, span }): [string, Claim] => [name, { name, span, kind: "loop invariant" }]),
-    ).values(),
-    { name: noModelError, kind: "no model error" },
-  ];
-}
-
 const unprovableIn = ({ properties, behaviours }: Model): readonly Omission[] => [
   ...properties.flatMap(({ name, kind, span }) =>
     kind === "reachable" ? [{ name, span, unprovable: "a `reachable` property" }] : [],
@@ -66,7 +52,7 @@ export function claimsOf(
   { proves, checks }: { readonly proves?: ProofConfiguration["claims"]; readonly checks?: readonly string[] },
   only: readonly string[],
 ): Phase<Claims> {
-  const [provable, unprovable] = [provableIn(model), unprovableIn(model)];
+  const [provable, unprovable] = [provableClaimsOf(model), unprovableIn(model)];
   const names = [...provable, ...unprovable].map(({ name }) => name).filter((name) => !name.includes(" "));
   const unknown = only.filter((wanted) => !names.some((name) => isListed(name, [wanted])));
   if (unknown.length > 0) return { diagnostics: unknown.map((name) => unknownClaim(name, names, model)) };
@@ -103,7 +89,7 @@ function unknownClaim(name: string, names: readonly string[], model: Model): Dia
   return {
     rule: "unknown-property",
     message: `${model.name} has no property or lemma \`${name}\``,
-    expected: provableIn(model)
+    expected: provableClaimsOf(model)
       .map((claim) => claim.name)
       .join(", "),
     hint: near && `did you mean \`${near}\`?`,

@@ -31,37 +31,51 @@ export const propertyOf = ({ subject }: Claim): Property | undefined =>
 /** The name of the claim that a property always has a value. No user can write it. */
 export const definednessOf = (name: string): string => `the value of ${name}`;
 
-/** All claims in the order of the proof. `uses` has the `using` lists of a `proof` declaration. */
-export function claimsOf(model: Model, uses: ReadonlyMap<string, readonly string[]>): readonly Claim[] {
-  const properties = model.properties.flatMap((property): Claim[] => {
+type Uses = ReadonlyMap<string, readonly string[]>;
+
+/** What a proof of this model can claim, in the order of the file. `uses` has the lists of a `proof` declaration. */
+export function provableClaimsOf({ properties, actions }: Model, uses: Uses = new Map()): readonly Claim[] {
+  const ofProperties = properties.flatMap((property): Claim[] => {
     const { name, kind, isLemma, span } = property;
     if (kind === "reachable") return [];
     const shown = !isLemma ? kind : kind === "invariant" ? "lemma" : "step lemma";
-    return [
-      { name, kind: shown, span, subject: { kind: "property", property }, uses: uses.get(name) ?? property.uses },
-    ];
+    return [{ name, kind: shown, span, subject: { kind: "property", property }, uses: property.uses }];
   });
-  const invariants = allCodeIn(model.actions).flatMap((code) => (code.kind === "for" && code.invariants) || []);
-  const loops = invariants.map(({ name, span, uses: own }): Claim => {
-    return { name, kind: "loop invariant", span, subject: { kind: "loop" }, uses: uses.get(name) ?? own };
-  });
-  const ofErrors = { kind: "no model error", uses: uses.get(noModelError) } as const;
+  const ofLoops = allCodeIn(actions)
+    .flatMap((code) => (code.kind === "for" && code.invariants) || [])
+    .map(
+      ({ name, span, uses: own }): Claim => ({
+        name,
+        kind: "loop invariant",
+        span,
+        subject: { kind: "loop" },
+        uses: own,
+      }),
+    );
+  const named = new Map([...ofProperties, ...ofLoops].map((claim) => [claim.name, claim]));
+  // A property may have this name too, and then keeps it.
+  const name = named.has(noModelError) ? "no model error" : noModelError;
+  const ofErrors: Claim = { name, kind: "no model error", subject: { kind: "errors" } };
+  return [...named.values(), ofErrors].map((claim) => ({ ...claim, uses: uses.get(claim.name) ?? claim.uses }));
+}
+
+/** The provable claims and the parts of `noModelError`, in the order of the proof. */
+export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
+  const claims = provableClaimsOf(model, uses);
+  const about = (kind: Subject["kind"]) => claims.filter(({ subject }) => subject.kind === kind);
   const definedness = (name: string, of: Property | Expr): Claim => ({
-    kind: ofErrors.kind,
     name: definednessOf(name),
+    kind: "no model error",
     span: of.span,
     subject: { kind: "definedness", of },
   });
   const rank = ({ kind }: Claim) => (kind.endsWith("lemma") ? 0 : kind === "refinement" ? 2 : 1);
-  const isShadowed = properties.some(({ name }) => name === noModelError);
+  const properties = inDependencyOrder(about("property").sort((a, b) => rank(a) - rank(b)));
   return [
-    ...new Map(loops.map((loop) => [loop.name, loop])).values(),
-    ...inDependencyOrder(properties.sort((a, b) => rank(a) - rank(b))).flatMap((claim) => [
-      definedness(claim.name, propertyOf(claim)!),
-      claim,
-    ]),
+    ...about("loop"),
+    ...properties.flatMap((claim) => [definedness(claim.name, propertyOf(claim)!), claim]),
     ...model.constraints.map((constraint, at) => definedness(`constraint ${at + 1}`, constraint)),
-    ...(isShadowed ? [] : [{ ...ofErrors, name: noModelError, subject: { kind: "errors" } } as const]),
+    ...about("errors"),
   ];
 }
 

@@ -7,7 +7,7 @@ import { createMachine, type Machine } from "../../checker/interpreter/index.ts"
 import { type Action, cardinality, type Message, type Model } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { all, any, not, type Term } from "../logic/index.ts";
-import { type Claim, claimsOf, propertyOf } from "./claims.ts";
+import { type Claim, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { breakAtStart, breakInStep, initialStatesOf, isTrue, shrunk } from "./confirmation.ts";
 import { Instances, keyOf, type Values } from "./instances.ts";
 import { type Hypothesis, type Obligation, Obligations, type Place } from "./obligations.ts";
@@ -171,7 +171,7 @@ export class Counterexamples {
       const model = { ...lowered, networks };
       const obligations = unlessUnsupported(() => new Obligations(model));
       let machine: Machine | undefined;
-      const claims = new Map(claimsOf(model, new Map()).map((claim) => [claim.name, claim]));
+      const claims = new Map(orderedClaimsOf(model).map((claim) => [claim.name, claim]));
       return obligations ? { model, claims, obligations, machine: () => (machine ??= createMachine(model)) } : false;
     });
   }

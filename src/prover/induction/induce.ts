@@ -6,7 +6,7 @@ import { type Action, noModelError } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, type Proof, type Usable } from "./attempts.ts";
-import { type Claim, claimsOf, definednessOf, propertyOf } from "./claims.ts";
+import { type Claim, definednessOf, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
 import {
   type ClaimOutcome,
@@ -41,7 +41,7 @@ class Prover {
     this.#request = request;
     this.#environment = environment;
     this.#solver = new Solver(environment.solve, request);
-    this.#claims = claimsOf(request.model, request.uses);
+    this.#claims = orderedClaimsOf(request.model, request.uses);
   }
 
   async run(): Promise<Induction> {
