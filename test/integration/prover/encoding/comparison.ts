@@ -12,7 +12,7 @@ import {
   type State,
   type Step,
 } from "../../../../src/checker/interpreter/index.ts";
-import { type Action, allCodeIn, type Model } from "../../../../src/language/ir/index.ts";
+import { type Action, allCodeIn, type CodeHolder, type Model } from "../../../../src/language/ir/index.ts";
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 import { type Compound, compound, type Datum, keyOf, partOf } from "../../../unit/prover/data.ts";
 import { Evaluation } from "../../../unit/prover/evaluation.ts";
@@ -48,7 +48,6 @@ export class Comparison {
   readonly #instance: Instance;
   readonly #counts: Counts;
   readonly #dice: Dice;
-  readonly #readsEnabled: boolean;
   /** The comparisons that took too long, which are not repeated. */
   readonly #givenUp = new Set<string>();
   /** The choices that the current search has made, in the order in which they were first read. */
@@ -65,8 +64,6 @@ export class Comparison {
       evaluated: ({ type }, value) => instance.structure.add(instance.datumOf(value, type)),
       executed() {},
     });
-    const code = allCodeIn([model.actions, model.properties.map(({ formula }) => formula)]);
-    this.#readsEnabled = code.some(({ kind }) => kind === "enabled" || kind === "urgent");
     const { types, networks, model: encoded } = formulas.system.evaluator;
     for (const [at, variable] of encoded.variables.entries())
       instance.structure.define(`next#${at}`, (access) =>
@@ -161,12 +158,12 @@ export class Comparison {
 
   /** The choices of the step that leads to `encoded` must have been made. */
   #compareProperties(encoded: Encoded["state"], place: string, state: State, old?: State): void {
-    if (this.#isUndecided(state)) return;
     const isStart = !old && encoded !== this.#formulas.before;
     for (const [at, property] of this.#model.properties.entries()) {
       const { kind, name } = property;
       if (kind === "reachable" || (!old && kind !== "invariant" && !(isStart && kind === "refinement"))) continue;
       if (old && this.#dice.between(1, this.#model.properties.length) > propertiesPerStep) continue;
+      if ([state, old ?? state].some((one) => this.#isUndecided(property.formula, one))) continue;
       const found = this.#machine.property(property, state, old);
       const formulas = this.#formulas.property(at, encoded, !!old);
       if (!formulas) continue;
@@ -196,21 +193,20 @@ export class Comparison {
   }
 
   /** If an action fails in a state, the encoding leaves open whether it is enabled. */
-  #isUndecided(state: State): boolean {
-    return this.#readsEnabled && this.#machine.expand(state).failures.length > 0;
+  #isUndecided(code: CodeHolder, state: State): boolean {
+    const readsEnabled = allCodeIn(code).some(({ kind }) => kind === "enabled" || kind === "urgent");
+    return readsEnabled && this.#machine.expand(state).failures.length > 0;
   }
 
   /** Returns the steps of each action that has some. */
   #compareActions(state: State): readonly (readonly Step[])[] {
-    const isUndecided = this.#isUndecided(state);
     return this.#model.actions.flatMap((action, at) => {
       const { steps, failures } = this.#machine.expand(state, [action]);
       const [encoded, errors] = [
         this.#formulas.encoded(at, "ignore"),
         failures.filter((one) => isEncoded(one.failure)),
       ];
-      const isOpen = isUndecided && allCodeIn(action).some(({ kind }) => kind === "enabled" || kind === "urgent");
-      if (encoded && !isOpen) {
+      if (encoded && !this.#isUndecided(action, state)) {
         if (steps.length > 0) this.#compareStep(encoded, state, this.#dice.one(steps));
         if (failures.length === 0 && encoded.isExact) this.#compareConverse(encoded, state, action, steps);
         if (errors.length > 0) this.#compareError(at, state, this.#dice.one(errors));

@@ -47,6 +47,7 @@ invariant Included: {1, 1} ⊆ stock ∨ stock[0] > 0
 invariant Nested: ∃ g ∈ groups: { v for v in Value where True ∈ table[v] } = g ∨ Value ∖ g ∈ groups
 invariant Quorums: ∃ p, q ∈ Node: isQuorum(p.votes ∩ q.votes) ∨ isQuorum(few, numbers)
 invariant Listed: [i + j for i in log, j in 0..1 where i ≠ j] = [i + 1 for i in 1..len(log)]
+invariant Recent: len(log[len(log) - 2..Max + 1]) = 1
 invariant First: (choose i in log where i ∈ numbers) = 0
 invariant AnyLog: ∃ s ∈ Seq<Bool, Length>: len(s) = len(log) ∧ (∀ v ∈ Value: table[v] ≠ s)
 step invariant Kept: old(log) = log[..len(old(log))] ∧ old(table) = table ∧ old(stock) = stock

@@ -11,7 +11,7 @@ state marks: Map<0..Max, Bool> = { i: False for i in 0..Max }
 process Node as n[1..N] {
   shared flag: Bool = False
   durable clock: Map<Node, 0..Max> = { p: 0 for p in Node }
-  durable log: Seq<0..Max, Max> = []
+  durable log: Seq<0..Max, Max> = [1]
 
   procedure raise(by: Int) {
     if total + by > Max { total := 0; return }
