@@ -13,6 +13,7 @@ import {
   type Step,
 } from "../../../../src/checker/interpreter/index.ts";
 import { type Action, allCodeIn, type CodeHolder, type Model } from "../../../../src/language/ir/index.ts";
+import type { MapShape } from "../../../../src/prover/encoding/shapes.ts";
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 import { type Compound, compound, type Datum, keyOf, partOf } from "../../../unit/prover/data.ts";
 import { Evaluation } from "../../../unit/prover/evaluation.ts";
@@ -126,10 +127,18 @@ export class Comparison {
   #compareInitialError({ message }: Failure): void {
     const initial = this.#formulas.encoded("initial", "collect");
     if (!initial) return;
-    const { variables } = this.#formulas.system.evaluator.model;
-    const choices = variables.map(
-      (one) => ({ shape: this.#formulas.system.evaluator.types.ofVariable(one) }) as Choice,
-    );
+    const { structure } = this.#instance;
+    const { model, types } = this.#formulas.system.evaluator;
+    const choices = model.variables.map((one) => ({ name: one.name, shape: types.ofVariable(one) }));
+    // A map may have too many values to list. Those that give all keys one value stand for the others.
+    for (const { shape } of choices)
+      for (const value of shape.kind === "map" ? structure.valuesOf(shape.value) : [])
+        structure.add(
+          compound(
+            "map",
+            structure.valuesOf((shape as MapShape).key).map((key) => [key, value]),
+          ),
+        );
     const chosen = new Proxy([], { get: (_, at) => this.#chosen(choices[Number(at)]!) });
     this.#instance.current = { variables: chosen, messages: [], end: 1 };
     this.#expect("errors", `an initial state fails: ${message}`, undefined, () =>
@@ -164,7 +173,10 @@ export class Comparison {
       if (kind === "reachable" || (!old && kind !== "invariant" && !(isStart && kind === "refinement"))) continue;
       if (old && this.#dice.between(1, this.#model.properties.length) > propertiesPerStep) continue;
       if ([state, old ?? state].some((one) => this.#isUndecided(property.formula, one))) continue;
-      const found = this.#machine.property(property, state, old);
+      // The encoding of a step invariant is stronger, because it does not exempt stuttering steps.
+      const found = property.abstraction
+        ? this.#machine.property(property, state, old)
+        : this.#machine.evaluate(property.formula, state, old);
       const formulas = this.#formulas.property(at, encoded, !!old);
       if (!formulas) continue;
       if ("failure" in found) {
