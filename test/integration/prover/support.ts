@@ -11,9 +11,14 @@ import type { ProveOptions } from "../../../src/index.ts";
 import { conclusionOf, createPaint } from "../../../src/output/report/index.ts";
 import { checksOfProof, proofText, summaryOf } from "../../../src/output/report/proof/index.ts";
 import { type ProofJob, type ProverEnvironment, proveJob, selectProofs } from "../../../src/prover/index.ts";
+import { type InductionEnvironment, induce } from "../../../src/prover/induction/index.ts";
 
 type Options = Omit<ProveOptions, "z3" | "smt2"> &
-  Partial<Pick<ProverEnvironment, "solver" | "onQuery">> & { readonly induce?: Parameters<typeof proveJob>[3] };
+  Partial<Pick<ProverEnvironment, "solver" | "onQuery">> & {
+    readonly induce?: Parameters<typeof proveJob>[3];
+    /** Replaces the texts of the files with these paths. */
+    readonly texts?: Readonly<Record<string, string>>;
+  };
 
 let shared: Solver | undefined;
 
@@ -33,7 +38,8 @@ export const closeSolverAfterAll = (): void =>
 /** `model` is the path of a .spec file, or a model's text, whose `use` paths are relative to the working folder. */
 export function proofJob(model: string, { set = {}, only = [], action = [], ...choice }: Options = {}): ProofJob {
   const path = /^[^\n]*\.spec$/.test(model) ? model : "model.spec";
-  const library = createLibrary(path === model ? files : withTexts(files, new Map([[resolve(path), model]])));
+  const given = Object.entries({ ...choice.texts, ...(path !== model && { [path]: model }) });
+  const library = createLibrary(withTexts(files, new Map(given.map(([file, text]) => [resolve(file), text]))));
   const texts = settingTexts(set);
   const settings = parseSettings(texts.set, texts.fault).value!;
   const { value, diagnostics } = selectProofs(path, library, { ...choice, only, action, settings });
@@ -58,4 +64,17 @@ export async function proveModel(model: string, options: Options = {}) {
     exit: conclusionOf(checks).exit,
     text: proofText(result, summary, checks, { width: 80, paint: createPaint(false) }),
   };
+}
+
+/** Returns each claim's status after the induction alone. Without any search, a false claim is `unknown`. */
+export async function induceAlone(
+  { model, requested, available, uses, actions }: ProofJob,
+  environment: Partial<InductionEnvironment> = {},
+): Promise<Record<string, string>> {
+  const names = requested.map(({ name }) => name);
+  const { claims } = await induce(
+    { model, claims: names, available, uses, actions: actions?.map(({ id }) => id), seed: 0, effort: 1 },
+    { solve, instantiate: () => undefined, ...environment },
+  );
+  return Object.fromEntries(claims.map(({ name, status }) => [name, status]));
 }
