@@ -269,7 +269,8 @@ export class Comparison {
   /** A loop invariant that fails must break an obligation instead. */
   #compareError(at: number, state: State, { label, failure }: { label: Label; failure: Failure }): void {
     const encoded = this.#formulas.encoded(at, "collect");
-    if (!encoded) return;
+    // An instance runs a loop in one order. The general encoding refuses a loop whose order may matter.
+    if (!encoded || (failure.rule === "order" && this.#formulas.isInstance)) return;
     const { errors, obligations } = encoded.run;
     const fails = () =>
       errors.some((error) => this.#holds([error])) ||
