@@ -5,6 +5,7 @@
  * The order is: short attempts, a counterexample in small instances, longer attempts, and larger instances.
  */
 import type { Model } from "../../language/ir/index.ts";
+import { nodeCountOf } from "../logic/index.ts";
 import type { Claim } from "./claims.ts";
 import { Counterexamples, unlessUnsupported } from "./counterexamples.ts";
 import type { Values } from "./instances.ts";
@@ -42,6 +43,16 @@ function tiersOf({ claim, place }: Obligation, claims: readonly Claim[], { isEar
   return withNone.filter((tier, index) => tier.length !== withNone[index - 1]?.length);
 }
 
+/** Most claims do not depend on a guard with more nodes than this, and it can use up the solver's limit. */
+const maxGuardNodes = 1000;
+
+/** Undefined if the step has no such guard. */
+function withoutLargeGuards(obligation: Obligation): Obligation | undefined {
+  const large = obligation.transition?.run.assumed.filter((one) => nodeCountOf(one) > maxGuardNodes) ?? [];
+  const context = obligation.context.filter((one) => !large.includes(one));
+  return context.length < obligation.context.length ? { ...obligation, context } : undefined;
+}
+
 export class Attempts {
   readonly obligations: Obligations;
   /** How many obligations have been sent to the solver. */
@@ -63,6 +74,8 @@ export class Attempts {
   /** The short attempts alone. */
   async quickly(obligation: Obligation, usable: Usable): Promise<Proof | undefined> {
     const tiers = this.#tiers(obligation, usable.named, usable);
+    const lighter = withoutLargeGuards(obligation);
+    if (lighter) for (const tier of tiers) if (await this.#proves(lighter, tier, short("triggers"))) return tier;
     // A claim often does not follow from the earlier ones. Then the search for models would use its whole limit.
     const limit = obligation.place === "any state" ? { units: 100_000 } : {};
     for (const effort of [short("triggers"), { ...short("models"), ...limit }])
