@@ -110,7 +110,7 @@ export function settingsOf(text: string): readonly Setting[] {
   return check?.kind === "check" ? check.settings : [];
 }
 
-function programOf(path: string, edits: readonly Edit[] = []): Program {
+export function programOf(path: string, edits: readonly Edit[] = []): Program {
   const changed = edited(path, edits);
   const library: Library = {
     resolve: (use, from) => join(dirname(from), use),
