@@ -10,19 +10,24 @@ import {
   and,
   andThen,
   any,
+  apply,
   atMost,
+  axiom,
   Bool,
   between,
   call,
   exists,
   False,
+  type FunctionSymbol,
   Int,
+  implies,
   indicator,
   ite,
   literal,
   maximum,
   not,
   numberOf,
+  or,
   same,
   sum,
   type Term,
@@ -191,7 +196,12 @@ export function equal(a: Value, b: Value): Term {
       andThen(and(is, isCase(b, tag)), () => equal(value, payloadOf(b, tag))),
     );
   const { box } = expect(a.kind, b);
-  if (box && a.box?.among === box.among) return same(a.box.term, box.term);
+  if (box && a.box?.among === box.among) {
+    const [one, other] = [a.box.term, box.term];
+    return box.shape && one !== other
+      ? or(same(one, other), haveSameContents(one, other, box.shape))
+      : same(one, other);
+  }
   switch (a.kind) {
     case "set": {
       const other = expect("set", b);
@@ -214,6 +224,19 @@ export function equal(a: Value, b: Value): Term {
       return and(every(a, agreesAt), every(other, agreesAt));
     }
   }
+}
+
+/** The same as equality. If two boxes differ, its axiom shows the solver an item in which they do. */
+function haveSameContents(a: Term, b: Term, shape: CollectionShape | MapShape): Term {
+  const contentsOf = (box: Term) => ({ ...unbox(box, shape), box: undefined });
+  const axioms = (symbol: FunctionSymbol) => [
+    axiom(symbol.parameters, (one, other) => {
+      const agree = apply(symbol, [one, other]);
+      const body = and(same(agree, same(one, other)), implies(equal(contentsOf(one), contentsOf(other)), agree));
+      return { triggers: [[agree]], body, isLazy: true };
+    }),
+  ];
+  return call("sameContents", Bool, [a, b], { axioms });
 }
 
 /** Whether the value is within the ranges and lengths of the shape. `isOfShape` also limits sets and bags. */
@@ -382,7 +405,7 @@ const intoCase = (path: Path, { cases }: SumShape, tag: number): Path =>
 /** The collection that a box stands for. */
 export function unbox(box: Term, shape: CollectionShape | MapShape): Collection {
   const value = arbitrary(erased(shape), { name: box.sort.name, operands: [box] }) as Collection;
-  return { ...value, box: { among: box.sort.name, term: box } };
+  return { ...value, box: { among: box.sort.name, term: box, shape } };
 }
 
 /** The value of an uninterpreted predicate or counter for `key`. It is False or 0 if the key does not fit the shape. */

@@ -6,7 +6,7 @@
  */
 import { assert } from "../../base/support/index.ts";
 import { False, ite, type Sort, type Term, True } from "../logic/index.ts";
-import { joinShapes, mapValues, type Shape } from "./shapes.ts";
+import { type CollectionShape, joinShapes, type MapShape, mapValues, type Shape } from "./shapes.ts";
 
 export type Value = Term | Product | Sum | Collection | typeof nothing;
 export type Collection = SetValue | Sequence | MapValue | Bag;
@@ -28,7 +28,11 @@ export interface Sum {
 
 interface Boxed {
   /** A term that identifies the value among those of a box sort, or by its position among those of a listed shape. */
-  readonly box?: { readonly among: Sort["name"] | Shape; readonly term: Term };
+  readonly box?: {
+    readonly among: Sort["name"] | Shape;
+    readonly term: Term;
+    readonly shape?: CollectionShape | MapShape;
+  };
 }
 
 export interface SetValue extends Boxed {

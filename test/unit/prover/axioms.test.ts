@@ -79,7 +79,7 @@ it("has only axioms that are true of finite instances, and witnesses that exist"
     const axioms = axiomsIn([...formulas, ...formulas.map((formula) => withClauses(not(formula)))]);
     const names = new Set(axioms.map(({ symbol }) => printedName(symbol.name).replace(/.*\.any\d+$/, "projection")));
     expect([...names].sort().join(" ")).toBe(
-      "choice index isMajority member product projection quotient remainder set size sizeOfConstant sorted total weights",
+      "choice index isMajority member product projection quotient remainder sameContents set size sizeOfConstant sorted total weights",
     );
 
     const untested = new Set(axioms);

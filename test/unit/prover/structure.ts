@@ -182,6 +182,7 @@ export class Structure implements Interpretation {
       operate(...(operands as [number, number]));
     const fixed: Record<string, Meaning> = {
       seen: () => true,
+      sameContents: ([a, b]) => a === b,
       product: ofNumbers((a, b) => a * b + 0),
       remainder: ofNumbers(remainder),
       quotient: ofNumbers(quotient),
