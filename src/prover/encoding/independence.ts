@@ -53,18 +53,17 @@ export function selectorsOf({ binders, body, invariants }: Loop): Selectors | un
     }
   }
 
-  const readsOwnPart = (part: Code, parent: Code): boolean => {
-    if (part.kind === "sent") return ![...messages.keys()].some(({ network }) => network === part.message.network);
-    if (part.kind !== "read" || !variables.has(part.variable)) return true;
+  const isWritten = (part: Code) => part.kind === "read" && variables.has(part.variable);
+  const isOwnPart = (part: Code, parent: Code): boolean => {
     const key = parent.kind === "index" && parent.collection === part ? parent.index : undefined;
-    return selectorOf(part.owner, key) === variables.get(part.variable);
+    return part.kind === "read" && selectorOf(part.owner, key) === variables.get(part.variable);
   };
-  // A definition has its own names and its own `self`, so it must not read what the loop writes.
-  const isIndependent = code.every(
-    (parent) =>
-      childrenOf(parent).every((part) => readsOwnPart(part, parent)) &&
-      (parent.kind !== "apply" ||
-        !allCodeIn(parent.define.body).some((part) => part.kind === "read" && variables.has(part.variable))),
-  );
+  const isIndependent = code.every((one) => {
+    if (one.kind === "sent" && [...messages.keys()].some(({ network }) => network === one.message.network))
+      return false;
+    // A definition has its own names and its own `self`, so it must not read what the loop writes.
+    if (one.kind === "apply" && allCodeIn(one.define.body).some(isWritten)) return false;
+    return childrenOf(one).every((part) => !isWritten(part) || isOwnPart(part, one));
+  });
   return isIndependent ? { variables, messages } : undefined;
 }
