@@ -51,7 +51,14 @@ export class ImportedValues {
       const isApart = parameters.has(qualifiedName) && all.filter((one) => one.name === name).length > 1;
       const override = this.#overrides.get(node);
       const [home, written] = override ? [root, override] : [theory, node.value];
-      return { node, name: isApart ? qualifiedName : name, home, written, value: this.#valueOf(theory, node) };
+      return {
+        node,
+        name: isApart ? qualifiedName : name,
+        qualifiedName,
+        home,
+        written,
+        value: this.#valueOf(theory, node),
+      };
     });
     for (const { node, name, written, value } of entries) {
       const isArbitrary = written === node.value ? isLiteral(written) : !sizes.fixedSettings.has(written);
@@ -59,10 +66,12 @@ export class ImportedValues {
       sizes.values.set(name, value);
       sizes.standsFor.set(written, { parameter: name });
     }
-    for (const { node, name, home, written, value } of entries) {
+    for (const { node, name, qualifiedName, home, written, value } of entries) {
       const size = sizes.declare(written, value, this.#namesOf(home));
-      if (!sizes.parameters.has(name))
-        sizes.parameters.set(name, { span: node.span, shown: shownValue(value, written), size });
+      // A namesake follows the parameter, although a setting could separate them.
+      const shownName = sizes.parameters.has(name) && sizes.values.has(name) ? qualifiedName : name;
+      if (!sizes.parameters.has(shownName))
+        sizes.parameters.set(shownName, { span: node.span, shown: shownValue(value, written), size });
     }
   }
 
