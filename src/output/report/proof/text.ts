@@ -1,4 +1,5 @@
 /** Formats the result of a proof as text: the failures, and then a verdict that says exactly what is proved. */
+import { allCodeIn, type Model } from "../../../language/ir/index.ts";
 import type { ProofResult, Search } from "../../../prover/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { verdictMark } from "../checks/conclusion.ts";
@@ -43,7 +44,7 @@ export function proofText(
     ...(proved.length === 0
       ? []
       : [
-          ...section("proved", provedTexts(proved, summary.scope)),
+          ...section("proved", provedTexts(proved, summary.scope, job.model)),
           ...section("for", parameterTexts(summary.scope)),
           ...section("fixed", fixedTexts(summary.scope)),
           ...section("with", environmentTexts(summary.scope)),
@@ -95,7 +96,7 @@ function openTexts({ job }: ProofResult, { claims }: ProofSummary): readonly str
   ];
 }
 
-function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope): readonly string[] {
+function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope, model: Model): readonly string[] {
   const lemmas = proved.filter(({ kind }) => kind.endsWith("lemma"));
   const loops = proved.filter(({ kind }) => kind === "loop invariant");
   const hasNoError = proved.some(({ kind }) => kind === "no model error");
@@ -109,8 +110,10 @@ function provedTexts(proved: readonly ProofClaim[], { anyCapacity }: ProofScope)
     properties.length > 0
       ? `${names(properties).join(", ")}${counts && `, with ${counts}`}`
       : counts && `${counts}: ${listText(names([...lemmas, ...loops]))}`;
-  const noError = `no model error${anyCapacity ? ", apart from a full network" : ""}`;
-  return [...(claimed ? [claimed] : []), hasNoError ? noError : "in every run up to its first model error"];
+  const hasAssertion = allCodeIn(model.actions).some((code) => code.kind === "assert" && !code.checksLoopInvariant);
+  const failure = `model error${hasAssertion ? " or failed assertion" : ""}`;
+  const noError = `no ${failure} in a step or claim${anyCapacity ? ", apart from a full network" : ""}`;
+  return [...(claimed ? [claimed] : []), hasNoError ? noError : `in every run up to its first ${failure}`];
 }
 
 function parameterTexts({ arbitrary, assumptions, computed }: ProofScope): readonly string[] {
