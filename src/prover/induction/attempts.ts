@@ -87,7 +87,7 @@ export class Attempts {
   async thoroughly(
     open: readonly Obligation[],
     usable: Usable,
-    onProof: (obligation: Obligation, proof: Proof) => void,
+    onProof: (proof: Proof) => void,
   ): Promise<ClaimOutcome | undefined> {
     const { instances } = this.#counterexamples;
     const tried = new Map(open.map((one) => [one, [] as Values[]]));
@@ -116,7 +116,7 @@ export class Attempts {
     for (const obligation of open) {
       const proof = await this.#retry(obligation, usable, cheap.at(-1));
       if (proof) {
-        onProof(obligation, proof);
+        onProof(proof);
         continue;
       }
       const suggested = await this.#suggestedValues(obligation, usable);

@@ -5,7 +5,15 @@
  * the step, or of the step itself, only if that claim is earlier in the order. So no argument is circular.
  */
 import type { Span } from "../../base/source/index.ts";
-import { allCodeIn, type Expr, type Model, noModelError, type Property } from "../../language/ir/index.ts";
+import {
+  type Action,
+  allCodeIn,
+  type Expr,
+  type LoopInvariant,
+  type Model,
+  noModelError,
+  type Property,
+} from "../../language/ir/index.ts";
 import type { ClaimKind } from "./result.ts";
 
 export type Subject =
@@ -31,6 +39,9 @@ export const propertyOf = ({ subject }: Claim): Property | undefined =>
 /** The name of the claim that a property always has a value. No user can write it. */
 export const definednessOf = (name: string): string => `the value of ${name}`;
 
+export const loopInvariantsIn = (actions: readonly Action[]): readonly LoopInvariant[] =>
+  allCodeIn(actions).flatMap((code) => (code.kind === "for" && code.invariants) || []);
+
 type Uses = ReadonlyMap<string, readonly string[]>;
 
 /** What a proof of this model can claim, in the order of the file. `uses` has the lists of a `proof` declaration. */
@@ -41,17 +52,15 @@ export function provableClaimsOf({ properties, actions }: Model, uses: Uses = ne
     const shown = !isLemma ? kind : kind === "invariant" ? "lemma" : "step lemma";
     return [{ name, kind: shown, span, subject: { kind: "property", property }, uses: property.uses }];
   });
-  const ofLoops = allCodeIn(actions)
-    .flatMap((code) => (code.kind === "for" && code.invariants) || [])
-    .map(
-      ({ name, span, uses: own }): Claim => ({
-        name,
-        kind: "loop invariant",
-        span,
-        subject: { kind: "loop" },
-        uses: own,
-      }),
-    );
+  const ofLoops = loopInvariantsIn(actions).map(
+    ({ name, span, uses: own }): Claim => ({
+      name,
+      kind: "loop invariant",
+      span,
+      subject: { kind: "loop" },
+      uses: own,
+    }),
+  );
   const named = new Map([...ofProperties, ...ofLoops].map((claim) => [claim.name, claim]));
   // A property may have this name too, and then keeps it.
   const name = named.has(noModelError) ? "no model error" : noModelError;

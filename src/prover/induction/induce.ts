@@ -6,7 +6,7 @@ import { type Action, noModelError } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, type Proof, type Usable } from "./attempts.ts";
-import { type Claim, definednessOf, orderedClaimsOf, propertyOf } from "./claims.ts";
+import { type Claim, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
 import {
   type ClaimOutcome,
@@ -118,9 +118,8 @@ class Prover {
   /** With `failed`, it makes only the short attempts, without those claims. */
   async #prove(claim: Claim, failed?: ReadonlySet<string>): Promise<Progress> {
     const assumed = new Set<string>();
-    const record = ({ transition }: Obligation, proof: Proof) => {
+    const record = (proof: Proof) => {
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
-      for (const { invariant } of transition?.run.obligations ?? []) assumed.add(invariant.name);
     };
     try {
       const attempts = await this.#start();
@@ -128,13 +127,16 @@ class Prover {
       const quickly = async (obligation: Obligation) => {
         this.#report(claim, nameOfPlace(obligation.place));
         const proof = await attempts.quickly(obligation, usable);
-        if (proof) record(obligation, proof);
+        if (proof) record(proof);
         return proof;
       };
       if (this.#mayFollow(claim, usable)) {
         const [whole] = attempts.obligations.at(claim, "any state");
         if (!whole || (await quickly(whole))) return { assumed };
       }
+      // The encoding of a step relies on its loop invariants, also where that makes an obligation trivial.
+      const actions = this.#places().filter((place) => typeof place !== "string");
+      for (const { name } of loopInvariantsIn(actions)) assumed.add(name);
       const open: Obligation[] = [];
       for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
         if (await quickly(obligation)) continue;
