@@ -96,7 +96,7 @@ function definedness(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
       );
     case "choose": {
       const { steps } = evaluator.rows([expr.binder], expr.where, frame);
-      const isUnique = isOrderedChoice(expr) ? True : not(hasAtLeast(2, steps));
+      const isUnique = isOrderedChoice(expr, evaluator.types.model) ? True : not(hasAtLeast(2, steps));
       return and(areRowsDefined([expr.binder], expr.where, [], frame, evaluator), hasAtLeast(1, steps), isUnique);
     }
     case "fold":

@@ -290,7 +290,7 @@ export class Evaluator {
         const { steps, frameAt } = this.rows([expr.binder], expr.where, frame);
         const step = chosenFrom(
           steps,
-          isOrderedChoice(expr) ? (a, b) => precedes(a, b, this.types.indexOf) : undefined,
+          isOrderedChoice(expr, this.types.model) ? (a, b) => precedes(a, b, this.types.indexOf) : undefined,
         );
         return step.kind === "nothing" ? step : frameAt(step).locals.get(expr.binder.local.id)!;
       }
@@ -396,8 +396,8 @@ export class Evaluator {
 }
 
 /** Whether `choose` takes the first of several items. Otherwise there must be exactly one. */
-export const isOrderedChoice = ({ binder }: Node<"choose">): boolean =>
-  binder.domain.type.kind === "seq" || !hasInterchangeable(binder.local.type);
+export const isOrderedChoice = ({ binder }: Node<"choose">, { sizes }: Model): boolean =>
+  binder.domain.type.kind === "seq" || !hasInterchangeable(binder.local.type, (of) => !!sizes?.boundsOf(of));
 
 /** The index of each case that has the field, with the field's index in that case. */
 export function casesWithField({ operand: { type }, name }: Node<"caseField">): readonly (readonly [number, number])[] {

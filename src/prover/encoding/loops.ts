@@ -12,9 +12,9 @@ import {
   conjunctsOf,
   type Expr,
   eachStatement,
+  iterationsCommute,
   type LoopInvariant,
   outerLocalsSetBy,
-  proofOfLoop,
   type Stmt,
   type Variable,
 } from "../../language/ir/index.ts";
@@ -25,6 +25,7 @@ import {
   any,
   Bool,
   False,
+  isLiteral,
   ite,
   literal,
   maximum,
@@ -72,11 +73,20 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   if (selectors && keepsMessagesApart(selectors, evaluator))
     return allAtOnce(loop, rows, selectors, start, interpreter);
   const isUnrolled = isListed(rows.steps.item);
-  // The interpreter reports an error if the order of such iterations matters.
-  if (loop.unordered && run.errorMode !== "ignore" && !evaluator.types.isInstance)
-    if (!isUnrolled || proofOfLoop(loop, evaluator.model) !== "text")
-      refuse("a loop over unordered members whose iterations may depend on their order");
+  if (loop.unordered && run.errorMode !== "ignore" && !evaluator.types.isInstance && !commutes(loop, evaluator))
+    refuse("a loop over unordered members whose iterations may depend on their order");
   return isUnrolled ? unrolled(loop, rows, start, interpreter) : approximated(loop, rows, start, interpreter);
+}
+
+/**
+ * Whether the order of the iterations never matters; if it does, that is a model error. The analysis sees one size. So
+ * it must not meet a number that depends on a parameter, or have to decide whether a blocked iteration hides a failure.
+ */
+function commutes(loop: Loop, { model, types }: Evaluator): boolean {
+  const needsSizes = (code: Code) =>
+    ["require", "pick", "send", "leave"].includes(code.kind) ||
+    (code.kind === "literal" && !isLiteral(types.literal(code)));
+  return !allCodeIn(loop.body).some(needsSizes) && iterationsCommute(loop, model, ({ unordered }) => !unordered);
 }
 
 /** The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. */
@@ -153,7 +163,9 @@ function unrolled(loop: Loop, { steps, frameAt }: Rows, start: Flow, interpreter
     for (const invariant of path === False ? [] : (loop.invariants ?? [])) {
       const scope = withLocal(frame, invariant.next, next);
       oblige(invariant, scope, path, evaluator.term(invariant.formula, scope), interpreter);
-      run.assume(path, evaluator.term(invariant.formula, scope));
+      // A failed invariant ends the step. A proof of the model itself must not profit from that.
+      if (run.errorMode === "exclude" || evaluator.types.isInstance)
+        run.assume(path, evaluator.term(invariant.formula, scope));
     }
   };
   let flow = start;

@@ -68,7 +68,8 @@ export const byName = <T>(fields: readonly (readonly [string, T])[]): readonly (
   fields.toSorted(([a], [b]) => (a < b ? -1 : 1));
 
 export class Types {
-  readonly #model: Model;
+  /** The outermost model, whose `sizes` also cover its abstract models. */
+  readonly model: Model;
   readonly #declared = new Map<Type, Shape>();
   readonly #variables = new Map<Variable, Shape>();
   readonly #members = new Map<Members, ScalarShape>();
@@ -78,12 +79,12 @@ export class Types {
   readonly countsQuorums: boolean;
 
   constructor(model: Model, countsQuorums: boolean) {
-    this.#model = model;
+    this.model = model;
     this.countsQuorums = countsQuorums;
   }
 
   get isInstance(): boolean {
-    return !this.#model.sizes;
+    return !this.model.sizes;
   }
 
   size(size: Size): Term {
@@ -94,7 +95,7 @@ export class Types {
   }
 
   literal(expr: Extract<Expr, { kind: "literal" }>): Term {
-    return this.size(this.#model.sizes?.ofLiteral(expr) ?? expr.value);
+    return this.size(this.model.sizes?.ofLiteral(expr) ?? expr.value);
   }
 
   /** The shape of a variable, a message field, a `checked` node or a `domain` node. */
@@ -130,14 +131,14 @@ export class Types {
   }
 
   tagOf(kind: ProcessKind): number {
-    const tag = this.#model.processes.indexOf(kind);
+    const tag = this.model.processes.indexOf(kind);
     return tag < 0 ? refuse(`the process type ${kind.name} of another model`) : tag;
   }
 
   members(of: Members): ScalarShape {
     return cached(this.#members, of, () => {
       const first = firstIndexOf(of);
-      const declared = this.#model.sizes?.boundsOf(of) ?? { low: 1, high: of.members.length };
+      const declared = this.model.sizes?.boundsOf(of) ?? { low: 1, high: of.members.length };
       const high = plus(this.size(declared.high), minus(literal(first), this.size(declared.low)));
       const indices: ScalarShape = { ...this.integers(literal(first), high), isMember: true };
       if (numberOf(high) !== undefined) return indices;
@@ -164,7 +165,7 @@ export class Types {
 
   #translate(type: Type): Shape {
     const isListed = this.isInstance;
-    const bounds = this.#model.sizes?.boundsOf(type);
+    const bounds = this.model.sizes?.boundsOf(type);
     switch (type.kind) {
       case "never":
         return noValues;

@@ -164,7 +164,9 @@ function statement(context: Context, code: BlockContext, scope: Scope, node: Sta
       const { binders, inner } = bindAll(context, scope, node.binders);
       const where = node.where && condition(context, inner, node.where);
       const unordered = binders.some(
-        (binder) => binder.domain.type.kind !== "seq" && hasInterchangeable(binder.local.type),
+        (binder) =>
+          binder.domain.type.kind !== "seq" &&
+          hasInterchangeable(binder.local.type, (of) => !!context.sizes?.bounds.has(of)),
       );
       const body = block(context, code, repeated(inner, binders), node.body);
       return withInvariants(context, scope, node, { kind: "for", binders, where, body, unordered, span });

@@ -1,7 +1,7 @@
 /** Queries on types: cardinality, maximum size, symmetry and ordering. */
 import { unreachable } from "../../../base/support/index.ts";
 import { reachableFrom } from "./nodes.ts";
-import type { Type } from "./types.ts";
+import type { ProcessKind, SymmetricType, Type } from "./types.ts";
 
 /** The maximum duration of a timer of this type, in ticks. */
 export const maxTicks = (type: Type): number =>
@@ -58,26 +58,28 @@ function choose(n: number, k: number): number {
   return Math.max(0, result);
 }
 
-/** Whether values of the type can contain interchangeable members. */
-export function hasInterchangeable(type: Type): boolean {
+/** Whether values of the type can contain interchangeable members. With `mayGrow`, at any size of the model. */
+export function hasInterchangeable(type: Type, mayGrow?: (members: ProcessKind | SymmetricType) => boolean): boolean {
+  const isIn = (part: Type) => hasInterchangeable(part, mayGrow);
+  const areSeveral = (of: ProcessKind | SymmetricType) => !of.ordered && (of.members.length > 1 || !!mayGrow?.(of));
   switch (type.kind) {
     case "process":
-      return type.kinds.some((kind) => !kind.ordered && kind.members.length > 1);
+      return type.kinds.some(areSeveral);
     case "symmetric":
-      return !type.ordered && type.members.length > 1;
+      return areSeveral(type);
     case "record":
-      return type.fields.some((field) => hasInterchangeable(field.type));
+      return type.fields.some((field) => isIn(field.type));
     case "variant":
-      return type.cases.some(({ fields }) => fields.some((field) => hasInterchangeable(field.type)));
+      return type.cases.some(({ fields }) => fields.some((field) => isIn(field.type)));
     case "tuple":
-      return type.items.some(hasInterchangeable);
+      return type.items.some(isIn);
     case "option":
     case "set":
     case "seq":
     case "bag":
-      return hasInterchangeable(type.item);
+      return isIn(type.item);
     case "map":
-      return hasInterchangeable(type.key) || hasInterchangeable(type.value);
+      return isIn(type.key) || isIn(type.value);
     case "bool":
     case "int":
     case "never":

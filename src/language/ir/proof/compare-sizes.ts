@@ -51,7 +51,7 @@ function* nearby(name: string, values: Values): Generator<Values> {
 }
 
 /** Texts for people, and what may differ between sizes without an effect on safety. */
-const ignored: ReadonlySet<string> = new Set(["span", "id", "blocked", "members", "unordered", "fair"]);
+const ignored: ReadonlySet<string> = new Set(["span", "id", "blocked", "members", "fair"]);
 
 function areAlike(one: Model, other: Model): boolean {
   const compared = new Map<object, Set<object>>();
