@@ -23,6 +23,7 @@ import {
   same,
   type Term,
   True,
+  uniqueSuffix,
   whenever,
 } from "../logic/index.ts";
 import { calculate, compare, precedes } from "./arithmetic.ts";
@@ -173,7 +174,7 @@ export class Evaluator {
     const has = (pair: Value) =>
       andThen(steps.has(fieldOf(pair, 0)), () => inner(fieldOf(pair, 0)).steps.has(fieldOf(pair, 1)));
     // The inner steps have the same shape for every item, apart from bounds that depend on the item.
-    const sample = inner(arbitrary(steps.item, { name: "sample", operands: [] })).steps.item;
+    const sample = inner(arbitrary(steps.item, { name: `sample${uniqueSuffix()}`, operands: [] })).steps.item;
     return {
       steps: { kind: "set", item: tupleShape([steps.item, sample]), has },
       frameAt: (pair) => inner(fieldOf(pair, 0)).frameAt(fieldOf(pair, 1)),

@@ -4,7 +4,7 @@
  */
 import type { Span } from "../../base/source/index.ts";
 import type { LoopInvariant } from "../../language/ir/index.ts";
-import { all, and, implies, not, type Term, True } from "../logic/index.ts";
+import { all, and, implies, not, type Term, True, uniqueSuffix } from "../logic/index.ts";
 import { refuse } from "./limits.ts";
 import { arbitrary, someValue } from "./quantifiers.ts";
 import type { Shape } from "./shapes.ts";
@@ -58,7 +58,8 @@ export class Run {
     attempt(
       new Run(errorMode, true, (shape, _, site) => {
         if (shapes.has(site)) refuse("a repeated `pick` under `urgent`, `enabled` or `refines`");
-        return arbitrary(shape, { name: `sample.${shapes.set(site, shape).size}`, operands: [] }, true);
+        shapes.set(site, shape);
+        return arbitrary(shape, { name: `sample${uniqueSuffix()}`, operands: [] }, true);
       }),
     );
     const sites = [...shapes];
