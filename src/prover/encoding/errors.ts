@@ -2,7 +2,7 @@
  * Encodes the condition under which evaluating an expression is no model error. It may be too strong, but is never too
  * weak: it requires the body of a quantifier to be defined for all items, although the interpreter can stop early.
  */
-import { type Binder, type Expr, partsOf } from "../../language/ir/index.ts";
+import { type Binder, type Expr, isFixed, partsOf } from "../../language/ir/index.ts";
 import {
   all,
   and,
@@ -165,7 +165,9 @@ function isFunction(expr: Extract<Expr, { kind: "mapOf" }>, frame: Frame, evalua
   const keys = type.kind === "map" ? evaluator.types.declared(type.key) : undefined;
   if (keys && isBounded(keys))
     return and(isUnambiguous, every(domainOf(keys), expect("map", evaluator.value(expr, frame)).keys.has));
-  // The key type is inferred. It is that of the domain, if the domain is a whole type.
-  const isWhole = isBoundName(key, binders) && !where && binders[0]!.domain.kind === "domain";
+  // The key type is inferred. It is that of the domain, if that is a whole type or a constant range.
+  const { domain } = binders[0]!;
+  const isWhole =
+    isBoundName(key, binders) && !where && (domain.kind === "domain" || (domain.kind === "range" && isFixed(domain)));
   return isWhole ? True : refuse("a map whose keys have no declared type");
 }
