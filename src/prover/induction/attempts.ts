@@ -8,7 +8,7 @@ import type { Model } from "../../language/ir/index.ts";
 import { nodeCountOf } from "../logic/index.ts";
 import type { Claim } from "./claims.ts";
 import { Counterexamples, unlessUnsupported } from "./counterexamples.ts";
-import type { Values } from "./instances.ts";
+import { keyOf, type Values } from "./instances.ts";
 import { type Hypothesis, isAboutSteps, nameOfPlace, type Obligation, Obligations } from "./obligations.ts";
 import type { ClaimOutcome, InductionCounterexample, InductionEnvironment } from "./result.ts";
 import { type Effort, type Solver, standardScript } from "./solver.ts";
@@ -90,12 +90,12 @@ export class Attempts {
     onProof: (proof: Proof) => void,
   ): Promise<ClaimOutcome | undefined> {
     const { instances } = this.#counterexamples;
-    const tried = new Map(open.map((one) => [one, [] as Values[]]));
+    const tried = new Map(open.map((one) => [one, new Map<string, Values>()]));
     const search = async (obligation: Obligation, sizes: readonly Values[], claims: readonly Claim[]) => {
       const hypotheses = this.#tiers(obligation, claims, usable).at(-1)!;
       for (const values of sizes) {
         const found = await this.#counterexamples.find(obligation, hypotheses, values);
-        if (found === "none" && !tried.get(obligation)!.includes(values)) tried.get(obligation)!.push(values);
+        if (found === "none") tried.get(obligation)!.set(keyOf(values), values);
         if (typeof found !== "string") return this.#counterexamples.smallest(obligation, hypotheses, found);
       }
       return undefined;
@@ -123,7 +123,11 @@ export class Attempts {
       const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
       return (
         (await refute(obligation, [...instances.small().slice(cheap.length), ...suggested, ...instances.large()])) ??
-        this.#failure(obligation, usable, { status: "unknown", tried: tried.get(obligation)!, approximatedLoops })
+        this.#failure(obligation, usable, {
+          status: "unknown",
+          tried: [...tried.get(obligation)!.values()],
+          approximatedLoops,
+        })
       );
     }
     return undefined;
