@@ -70,12 +70,12 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
 
 /** A proof says nothing about a size without an initial state, and does not show that every size has one. */
 function mayLackInitialState({ initially, variables }: Model): boolean {
-  const hasItem = (set: Expr): boolean =>
-    set.kind === "checked"
-      ? hasItem(set.operand)
-      : set.kind === "domain" ||
-        (set.kind === "set" && set.items.length > 0) ||
-        (set.kind === "builtin" && set.name === "subsets");
+  const hasItem = (set: Expr): boolean => {
+    // Lowering wraps the set in a comprehension that checks each item.
+    if (set.kind === "setOf") return !set.where && set.binders.every(({ domain }) => hasItem(domain));
+    if (set.kind === "set") return set.items.length > 0;
+    return set.kind === "domain" || (set.kind === "builtin" && set.name === "subsets");
+  };
   const choices = variables.filter(({ role, initial }) => role === "field" && initial.mode === "choice");
   return initially.length > 0 || !choices.every(({ initial }) => hasItem(initial.value));
 }
