@@ -12,6 +12,7 @@
 export type { Evaluator } from "./expressions.ts";
 export { Unsupported, withWorkLimit } from "./limits.ts";
 export { valuesOf } from "./quantifiers.ts";
+export type { ErrorMode } from "./run.ts";
 export { type State, slotOf } from "./state.ts";
 export { System, type Transition } from "./system.ts";
 export { casesOf, firstIndexOf, Types } from "./types.ts";

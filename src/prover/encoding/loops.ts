@@ -73,7 +73,12 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   if (selectors && keepsMessagesApart(selectors, evaluator))
     return allAtOnce(loop, rows, selectors, start, interpreter);
   const isUnrolled = isListed(rows.steps.item);
-  if (loop.unordered && run.errorMode !== "ignore" && !evaluator.types.isInstance && !commutes(loop, evaluator))
+  if (
+    loop.unordered &&
+    (run.errorMode === "collect" || run.errorMode === "exclude") &&
+    !evaluator.types.isInstance &&
+    !commutes(loop, evaluator)
+  )
     refuse("a loop over unordered members whose iterations may depend on their order");
   return isUnrolled ? unrolled(loop, rows, start, interpreter) : approximated(loop, rows, start, interpreter);
 }
@@ -188,7 +193,7 @@ const valueAfter = ({ low, high }: { readonly low: Term; readonly high: Term }):
 
 /** Adds the obligation that `goal`, which is the invariant in `scope`, holds whenever control gets here. */
 function oblige(invariant: LoopInvariant, scope: Frame, path: Term, goal: Term, { run, evaluator }: Interpreter): void {
-  run.check(path, () => isDefined(invariant.formula, scope, evaluator));
+  run.asGhost(true, () => run.check(path, () => isDefined(invariant.formula, scope, evaluator)));
   run.obligations.push({ invariant, assumed: [...run.assumed, path], goal });
 }
 

@@ -12,9 +12,10 @@ import type { Value } from "./values.ts";
 
 /**
  * What a run does with model errors. With `ignore`, an expression that fails has some value. With `collect`, the run
- * lists the ways to fail. With `exclude`, it assumes that none occurs.
+ * lists the ways to fail. With `exclude`, it assumes that none occurs. `ghosts` collects the errors of ghost updates and
+ * loop invariants, and ignores the others.
  */
-export type ErrorMode = "ignore" | "collect" | "exclude";
+export type ErrorMode = "ignore" | "collect" | "exclude" | "ghosts";
 
 export interface LoopObligation {
   readonly invariant: LoopInvariant;
@@ -33,13 +34,13 @@ export class Run {
   readonly obligations: LoopObligation[] = [];
   /** The loops without an invariant that may do anything to their variables. */
   readonly approximatedLoops = new Set<Span>();
-  readonly errorMode: ErrorMode;
   /** Set if the result is used under a negation or a quantifier, where a superset of the steps would be wrong. */
   readonly mustBeExact: boolean;
   readonly #choose: Chooser;
+  #errorMode: ErrorMode;
 
   constructor(errorMode: ErrorMode, mustBeExact: boolean, choose: Chooser) {
-    this.errorMode = errorMode;
+    this.#errorMode = errorMode;
     this.mustBeExact = mustBeExact;
     this.#choose = choose;
   }
@@ -69,6 +70,19 @@ export class Run {
       return attempt(new Run(errorMode, true, (_shape, _name, site) => chosen.get(site)!));
     };
     return from(new Map());
+  }
+
+  get errorMode(): ErrorMode {
+    return this.#errorMode;
+  }
+
+  /** Runs code that exists only for a proof, if `isGhost`. */
+  asGhost<T>(isGhost: boolean, execute: () => T): T {
+    const outer = this.#errorMode;
+    if (isGhost && outer === "ghosts") this.#errorMode = "collect";
+    const result = execute();
+    this.#errorMode = outer;
+    return result;
   }
 
   /** A run for one iteration of a loop, with the assumptions that are given. */

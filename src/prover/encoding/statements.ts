@@ -42,8 +42,10 @@ export class Executor implements Interpreter {
 
   block(statements: readonly Stmt[], start: Flow): Flow {
     let flow = start;
-    for (const statement of statements)
-      if (flow.path !== False) flow = within(statement.span, () => this.#statement(statement, flow));
+    for (const statement of statements) {
+      const execute = () => within(statement.span, () => this.#statement(statement, flow));
+      if (flow.path !== False) flow = this.run.asGhost(!!statement.isGhost, execute);
+    }
     return flow;
   }
 

@@ -182,9 +182,12 @@ export class System {
       };
       const choicesOf = (self?: Value) => evaluator.collection(expr, { ...frame, self });
       const own = evaluator.types.declared(variable.type);
-      run.check(True, () => forAll((_, self) => isDefined(expr, { ...frame, self }, evaluator)));
-      if (mode === "value") run.check(True, () => isOfShape(value, shape));
-      else if (!given) run.check(True, () => forAll((_, self) => every(choicesOf(self), (one) => isOfShape(one, own))));
+      run.asGhost(variable.storage === "ghost", () => {
+        run.check(True, () => forAll((_, self) => isDefined(expr, { ...frame, self }, evaluator)));
+        if (mode === "value") run.check(True, () => isOfShape(value, shape));
+        else if (!given)
+          run.check(True, () => forAll((_, self) => every(choicesOf(self), (one) => isOfShape(one, own))));
+      });
       if (mode === "choice")
         run.assume(
           True,

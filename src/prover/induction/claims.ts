@@ -19,9 +19,9 @@ import type { ClaimKind } from "./result.ts";
 export type Subject =
   | { readonly kind: "property"; readonly property: Property }
   | { readonly kind: "loop" }
-  /** No step and no initial state has a model error. */
-  | { readonly kind: "errors" }
-  /** A part of `noModelError`: a property or a constraint always has a value. */
+  /** No step and no initial state has a model error: in any code, or in the ghosts' alone. */
+  | { readonly kind: "errors"; readonly mode: "collect" | "ghosts" }
+  /** A property or a constraint always has a value. */
   | { readonly kind: "definedness"; readonly of: Property | Expr };
 
 export interface Claim {
@@ -29,6 +29,8 @@ export interface Claim {
   readonly kind: ClaimKind;
   readonly span?: Span;
   readonly subject: Subject;
+  /** For a claim that no user names: the claim as whose failure its own is reported. */
+  readonly partOf?: string;
   /** The claims that its proof assumes. If absent, the prover tries none, and then all. */
   readonly uses?: readonly string[] | undefined;
 }
@@ -64,27 +66,45 @@ export function provableClaimsOf({ properties, actions }: Model, uses: Uses = ne
   const named = new Map([...ofProperties, ...ofLoops].map((claim) => [claim.name, claim]));
   // A property may have this name too, and then keeps it.
   const name = named.has(noModelError) ? "no model error" : noModelError;
-  const ofErrors: Claim = { name, kind: "no model error", subject: { kind: "errors" } };
+  const ofErrors: Claim = { name, kind: "no model error", subject: { kind: "errors", mode: "collect" } };
   return [...named.values(), ofErrors].map((claim) => ({ ...claim, uses: uses.get(claim.name) ?? claim.uses }));
 }
 
-/** The provable claims and the parts of `noModelError`, in the order of the proof. */
+/**
+ * A model error ends a run. One in a lemma or a ghost update would hide the later steps of the model that the proof is
+ * about. So these never have one, whether or not `noModelError` is claimed.
+ */
+export const ghostErrors = "the errors of ghosts";
+
+/** The provable claims and their parts, in the order of the proof. */
 export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
   const claims = provableClaimsOf(model, uses);
   const about = (kind: Subject["kind"]) => claims.filter(({ subject }) => subject.kind === kind);
+  const errors = about("errors")[0]!;
   const definedness = (name: string, of: Property | Expr): Claim => ({
     name: definednessOf(name),
     kind: "no model error",
     span: of.span,
     subject: { kind: "definedness", of },
+    partOf: "isLemma" in of && of.isLemma ? name : errors.name,
   });
+  const hasGhosts =
+    allCodeIn(model.actions).some((code) => "isGhost" in code) ||
+    (model.properties.some(({ isLemma }) => isLemma) && model.variables.some(({ storage }) => storage === "ghost"));
+  const ofGhosts: Claim = {
+    ...errors,
+    name: ghostErrors,
+    subject: { kind: "errors", mode: "ghosts" },
+    partOf: errors.name,
+  };
   const rank = ({ kind }: Claim) => (kind.endsWith("lemma") ? 0 : kind === "refinement" ? 2 : 1);
   const properties = inDependencyOrder(about("property").sort((a, b) => rank(a) - rank(b)));
   return [
     ...about("loop"),
     ...properties.flatMap((claim) => [definedness(claim.name, propertyOf(claim)!), claim]),
     ...model.constraints.map((constraint, at) => definedness(`constraint ${at + 1}`, constraint)),
-    ...about("errors"),
+    ...(hasGhosts ? [ofGhosts] : []),
+    errors,
   ];
 }
 

@@ -2,11 +2,11 @@
  * Proves claims by induction over the steps of a model, for all values of its arbitrary parameters. A claim is proved
  * only if its own obligations hold, and every claim that they assume is proved too.
  */
-import { type Action, noModelError } from "../../language/ir/index.ts";
+import type { Action } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, type Proof, type Usable } from "./attempts.ts";
-import { type Claim, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
+import { type Claim, definednessOf, ghostErrors, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
 import {
   type ClaimOutcome,
@@ -96,28 +96,28 @@ class Prover {
   }
 
   #results(): readonly ClaimResult[] {
-    const unproved = this.#unproved();
-    const needed = this.#needed();
-    return needed.flatMap(({ name, kind, span, subject }): ClaimResult[] => {
-      if (subject.kind === "definedness") return [];
-      const parts = needed.filter(
-        (one) => one.name === name || (subject.kind === "errors" && one.subject.kind === "definedness"),
-      );
-      const own = parts.map((part) => this.#progress.get(part.name)!).reverse();
-      const on = [...new Set(own.flatMap(({ assumed }) => [...assumed]))].filter(
-        (one) => one !== name && unproved.has(one),
-      );
-      const status = this.#request.actions ? "partial" : "proved";
-      const outcome =
-        own.find(({ failure }) => failure)?.failure ??
-        (on.length > 0 ? { status: "depends" as const, on } : { status });
-      return [{ name, kind, span, ...outcome } as ClaimResult];
+    const [needed, unproved] = [this.#needed(), this.#unproved()];
+    const shownName = (name: string) => this.#claims.find((one) => one.name === name)!.partOf ?? name;
+    return this.#claims.flatMap((claim): ClaimResult[] => {
+      const { name, kind, span } = claim;
+      const parts = needed.filter((one) => shownName(one.name) === name).reverse();
+      // A part may be needed although the whole is not. The whole is then not proved, and only a failure is reported.
+      if (!parts.includes(claim) && !parts.some((part) => unproved.has(part.name))) return [];
+      const own = parts.map((part) => this.#progress.get(part.name)!);
+      const failure = own.find((one) => one.failure)?.failure;
+      if (failure) return [{ name, kind, span, ...failure }];
+      if (!parts.some((part) => unproved.has(part.name)))
+        return [{ name, kind, span, status: this.#request.actions ? "partial" : "proved" }];
+      const assumed = own.flatMap((one) => [...one.assumed]).filter((one) => unproved.has(one));
+      return [
+        { name, kind, span, status: "depends", on: [...new Set(assumed.map(shownName))].filter((one) => one !== name) },
+      ];
     });
   }
 
   /** With `failed`, it makes only the short attempts, without those claims. */
   async #prove(claim: Claim, failed?: ReadonlySet<string>): Promise<Progress> {
-    const assumed = new Set<string>();
+    const assumed = new Set(propertyOf(claim)?.isLemma ? [definednessOf(claim.name)] : []);
     const record = (proof: Proof) => {
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
     };
@@ -134,9 +134,10 @@ class Prover {
         const [whole] = attempts.obligations.at(claim, "any state");
         if (!whole || (await quickly(whole))) return { assumed };
       }
-      // The encoding of a step relies on its loop invariants, also where that makes an obligation trivial.
+      // The encoding of a step relies on its loop invariants and ghosts, also where that makes an obligation trivial.
       const actions = this.#places().filter((place) => typeof place !== "string");
       for (const { name } of loopInvariantsIn(actions)) assumed.add(name);
+      assumed.add(ghostErrors);
       const open: Obligation[] = [];
       for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
         if (await quickly(obligation)) continue;
@@ -187,14 +188,9 @@ class Prover {
     return { named, all, isEarlier: (other) => claims.indexOf(other) < claims.indexOf(claim) };
   }
 
-  #report({ name, subject }: Claim, step: string): void {
-    const shown = this.#needed().filter((one) => one.subject.kind !== "definedness");
+  #report({ name, partOf = name }: Claim, step: string): void {
+    const shown = this.#needed().filter((one) => !one.partOf);
     const done = shown.filter((one) => this.#progress.has(one.name)).length;
-    this.#environment.onProgress?.({
-      claim: subject.kind === "definedness" ? noModelError : name,
-      step,
-      done,
-      total: shown.length,
-    });
+    this.#environment.onProgress?.({ claim: partOf, step, done, total: shown.length });
   }
 }

@@ -1,7 +1,15 @@
 /** Turns a claim into the formulas whose validity proves it: one for the initial states, and one for each action. */
 import { cached } from "../../base/support/index.ts";
 import type { Action, Model, Property } from "../../language/ir/index.ts";
-import { type State, System, type Transition, Types, Unsupported, withWorkLimit } from "../encoding/index.ts";
+import {
+  type ErrorMode,
+  type State,
+  System,
+  type Transition,
+  Types,
+  Unsupported,
+  withWorkLimit,
+} from "../encoding/index.ts";
 import { any, not, symbolsIn, type Term, True } from "../logic/index.ts";
 import { type Claim, propertyOf } from "./claims.ts";
 
@@ -41,7 +49,7 @@ export class Obligations {
   /** The state before each step. */
   readonly before: State;
   readonly #given: readonly Term[];
-  readonly #transitions = { ignore: new Map<Place, Transition>(), collect: new Map<Place, Transition>() };
+  readonly #transitions = new Map<ErrorMode, Map<Place, Transition>>();
   readonly #formulas = new Map<State, Map<Property, Term | Unsupported>>();
 
   constructor(model: Model, countsQuorums = false) {
@@ -79,7 +87,7 @@ export class Obligations {
     const isStep = typeof place !== "string";
     if (!isStep && isAboutSteps(claim)) return [];
     const isAboutErrors = claim.kind === "no model error";
-    const transition = this.#transition(place, subject.kind === "errors" ? "collect" : "ignore");
+    const transition = this.#transition(place, subject.kind === "errors" ? subject.mode : "ignore");
     const context = [...system.assumptions(), ...(place === "the initial state" ? [] : this.#given)];
     const needsMaxima = isAboutErrors || system.evaluator.types.isInstance;
     if (place !== "the initial state" && needsMaxima) context.push(...system.withinMaxima(before));
@@ -107,10 +115,13 @@ export class Obligations {
     return goal === earlier ? [] : [obligation([earlier, ...transition.run.assumed], goal)];
   }
 
-  #transition(place: Place, errors: "ignore" | "collect"): Transition | undefined {
+  #transition(place: Place, errors: ErrorMode): Transition | undefined {
     if (place === "any state") return undefined;
-    return cached(this.#transitions[errors], place, () =>
-      place === "the initial state" ? this.system.initial(errors) : this.system.step(place, this.before, errors),
+    return cached(
+      cached(this.#transitions, errors, () => new Map()),
+      place,
+      () =>
+        place === "the initial state" ? this.system.initial(errors) : this.system.step(place, this.before, errors),
     );
   }
 
