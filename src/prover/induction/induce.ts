@@ -97,21 +97,25 @@ class Prover {
 
   #results(): readonly ClaimResult[] {
     const [needed, unproved] = [this.#needed(), this.#unproved()];
-    const shownName = (name: string) => this.#claims.find((one) => one.name === name)!.partOf ?? name;
+    const progressOf = ({ name }: Claim) => this.#progress.get(name)!;
     return this.#claims.flatMap((claim): ClaimResult[] => {
-      const { name, kind, span } = claim;
-      const parts = needed.filter((one) => shownName(one.name) === name).reverse();
-      // A part may be needed although the whole is not. The whole is then not proved, and only a failure is reported.
-      if (!parts.includes(claim) && !parts.some((part) => unproved.has(part.name))) return [];
-      const own = parts.map((part) => this.#progress.get(part.name)!);
-      const failure = own.find((one) => one.failure)?.failure;
+      const { name, kind, span, subject, partOf } = claim;
+      const isPart = (one: Claim) =>
+        one.partOf === name || (subject.kind === "errors" && needed.includes(claim) && !!one.partOf);
+      const parts = needed.filter((one) => one === claim || isPart(one)).reverse();
+      const failure = parts.map(progressOf).find((one) => one.failure)?.failure;
+      // A part may be needed although the whole is not. The whole is then listed only if that part has failed.
+      if (partOf || (!failure && !needed.includes(claim))) return [];
       if (failure) return [{ name, kind, span, ...failure }];
       if (!parts.some((part) => unproved.has(part.name)))
         return [{ name, kind, span, status: this.#request.actions ? "partial" : "proved" }];
-      const assumed = own.flatMap((one) => [...one.assumed]).filter((one) => unproved.has(one));
-      return [
-        { name, kind, span, status: "depends", on: [...new Set(assumed.map(shownName))].filter((one) => one !== name) },
-      ];
+      const causes = new Set(parts);
+      for (const one of causes)
+        if (one === claim || (one.partOf && !progressOf(one).failure))
+          for (const other of needed)
+            if (progressOf(one).assumed.has(other.name) && unproved.has(other.name)) causes.add(other);
+      const on = [...causes].flatMap((one) => (!one.partOf ? one.name : progressOf(one).failure ? one.partOf : []));
+      return [{ name, kind, span, status: "depends", on: [...new Set(on)].filter((one) => one !== name) }];
     });
   }
 

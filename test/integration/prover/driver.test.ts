@@ -204,7 +204,7 @@ describe("the text", () => {
         open   Small: not inductive for Node.add
                Grows: its proof assumes Small
                NotOne: unknown for Node.add
-        proved no model error
+        proved no model error in a step or claim
         for    any N, Step
                where N ≥ 1
         with   no faults
