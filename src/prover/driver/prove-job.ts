@@ -4,6 +4,7 @@
  */
 import { assert } from "../../base/support/index.ts";
 import { type CheckerEnvironment, limitOf, Supervisor } from "../../checker/driver/index.ts";
+import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
 import { Cancelled } from "../../checker/search/index.ts";
 import {
   type ClaimResult,
@@ -167,7 +168,12 @@ function sizesToSearch({ model }: ProofJob, failures: readonly { readonly values
 }
 
 function consistent(violation: Violation, claims: readonly ClaimResult[]): Violation {
-  const { name } = violation.claim;
+  const {
+    finding,
+    claim: { name },
+  } = violation;
+  // A search also evaluates the lemmas that are not claimed, and has limits that a proof lacks.
+  if (finding.kind === "error" && (finding.property || isEvaluatorLimit(finding.failure))) return violation;
   const isProved = claims.some((claim) => claim.name === name && claim.status === "proved");
   assert(!isProved, `${name} was proved, but a search has violated it`);
   return violation;
