@@ -87,8 +87,8 @@ describe("parameters", () => {
   });
 
   it.each([
-    ["param MaxTerm = 2", "MaxTerm", "0..MaxTerm"],
-    ["param MaxTerm = Terms.MaxTerm", "MaxTerm", "0..MaxTerm"],
+    ["param MaxTerm = 2", "MaxTerm, Terms.MaxTerm = MaxTerm", "0..MaxTerm"],
+    ["param MaxTerm = Terms.MaxTerm", "MaxTerm, Terms.MaxTerm = MaxTerm", "0..MaxTerm"],
     ["param MaxTerm = 3", "MaxTerm, Terms.MaxTerm", "0..Terms.MaxTerm"],
     ["param MaxTerm = 2 check other { Terms.MaxTerm = 3 }", "MaxTerm, Terms.MaxTerm", "0..Terms.MaxTerm"],
     ["param MaxTerm = 2 check fixed { Terms.MaxTerm = 3 }", "MaxTerm, Terms.MaxTerm = 3", "0..3"],
