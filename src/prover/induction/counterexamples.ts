@@ -64,7 +64,7 @@ export class Counterexamples {
     return firstCostly < 0 ? small : small.slice(0, Math.max(1, firstCostly));
   }
 
-  /** A confirmed counterexample in this instance. `skipped` means that the instance is too large, or does not compile. */
+  /** A confirmed counterexample in this instance. `skipped`: it is too large or does not compile, or the interpreter disagrees. */
   async find(
     open: Obligation,
     hypotheses: readonly Hypothesis[],
@@ -79,7 +79,7 @@ export class Counterexamples {
     const machine = instance.machine();
     if (typeof place === "string") {
       const finding = breakAtStart(machine, claim);
-      return finding ? { values, finding, isInitial: true, assumed: [], omitted: [] } : "none";
+      return finding ? { values, finding, isInitial: true, assumed: [], omitted: [] } : "skipped";
     }
     const reader = unlessUnsupported(
       () => new StateReader(instance.obligations.before, instance.obligations.system.evaluator),
@@ -88,7 +88,7 @@ export class Counterexamples {
     if (!answers) return "skipped";
     const assumed = found.hypotheses.flatMap((one) => (one.when === "before" ? [one.claim] : []));
     const confirm = (parts: StateParts) => breakInStep(machine, claim, place, assumed, parts);
-    if (!confirm(reader.read(answers))) return "none";
+    if (!confirm(reader.read(answers))) return "skipped";
     const parts = shrunk(machine, reader.read(answers), initialStatesOf(machine).states[0], (one) => !!confirm(one));
     const state = machine.stateWith(parts.values, parts.envelopes);
     const omitted = [...instance.claims.values()].filter(
