@@ -6,11 +6,13 @@ import { bundledProofs } from "./support.ts";
 
 closeSolverAfterAll();
 
+const triggersOnly = ["auto_config=false", "smt.mbqi=false"];
+
 /** Resource limits make the answers repeat. Z3 is sensitive to its seed, so it gets several. */
 const attempts: readonly (readonly [program: string, ...options: string[]])[] = [
   ["cvc5", "--lang=smt2", "--rlimit=200000"],
   ...[0, 1, 2].flatMap((seed) =>
-    [[], ["auto_config=false", "smt.mbqi=false", "smt.case_split=3"]].map(
+    [[], [...triggersOnly, "smt.case_split=3"], [...triggersOnly, "smt.qi.eager_threshold=100"]].map(
       (options) => ["z3", "-in", `rlimit=${5_000_000 * 3 ** seed}`, `smt.random_seed=${seed}`, ...options] as const,
     ),
   ),
@@ -20,7 +22,6 @@ const attempts: readonly (readonly [program: string, ...options: string[]])[] = 
 const tooHard = new Set([
   "models/proofs/pbft.spec: NewViewsKeepCommits, Replica.startView",
   "models/proofs/pbft.spec: NewViewsKeepCommits, Replica.on NewView",
-  "models/proofs/raft.spec: CommitIndexIsCommitted, Server.on AppendEntries",
 ]);
 
 /** The first solver that decides the script, and its answer. */
