@@ -2,7 +2,7 @@
  * Encodes the condition under which evaluating an expression is no model error. It may be too strong, but is never too
  * weak: it requires the body of a quantifier to be defined for all items, although the interpreter can stop early.
  */
-import { type Binder, type Expr, isFixed, partsOf } from "../../language/ir/index.ts";
+import { type Binder, type Expr, partsOf } from "../../language/ir/index.ts";
 import {
   all,
   and,
@@ -165,9 +165,11 @@ function isFunction(expr: Extract<Expr, { kind: "mapOf" }>, frame: Frame, evalua
   const keys = type.kind === "map" ? evaluator.types.declared(type.key) : undefined;
   if (keys && isBounded(keys))
     return and(isUnambiguous, every(domainOf(keys), expect("map", evaluator.value(expr, frame)).keys.has));
-  // The key type is inferred. It is that of the domain, if that is a whole type or a constant range.
+  // The key type is inferred. If it is that of the bound name, it is exact for a type or for a range between numbers.
   const { domain } = binders[0]!;
-  const isWhole =
-    isBoundName(key, binders) && !where && (domain.kind === "domain" || (domain.kind === "range" && isFixed(domain)));
-  return isWhole ? True : refuse("a map whose keys have no declared type");
+  const isOwnType = isBoundName(key, binders) && !where && type.kind === "map" && type.key === key.type;
+  if (isOwnType && domain.kind === "domain") return True;
+  if (isOwnType && domain.kind === "range" && domain.low.kind === "literal" && domain.high.kind === "literal")
+    return atMost(evaluator.term(domain.low, frame), evaluator.term(domain.high, frame));
+  return refuse("a map whose keys have no declared type");
 }
