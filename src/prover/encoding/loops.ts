@@ -12,7 +12,6 @@ import {
   conjunctsOf,
   type Expr,
   eachStatement,
-  iterationsCommute,
   type LoopInvariant,
   outerLocalsSetBy,
   type Stmt,
@@ -25,7 +24,6 @@ import {
   any,
   Bool,
   False,
-  isLiteral,
   ite,
   literal,
   maximum,
@@ -73,25 +71,10 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   if (selectors && keepsMessagesApart(selectors, evaluator))
     return allAtOnce(loop, rows, selectors, start, interpreter);
   const isUnrolled = isListed(rows.steps.item);
-  if (
-    loop.unordered &&
-    (run.errorMode === "collect" || run.errorMode === "exclude") &&
-    !evaluator.types.isInstance &&
-    !commutes(loop, evaluator)
-  )
+  // It is a model error if their order matters. The analysis of that sees only the ranges of one size.
+  if (loop.unordered && (run.errorMode === "collect" || run.errorMode === "exclude") && !evaluator.types.isInstance)
     refuse("a loop over unordered members whose iterations may depend on their order");
   return isUnrolled ? unrolled(loop, rows, start, interpreter) : approximated(loop, rows, start, interpreter);
-}
-
-/**
- * Whether the order of the iterations never matters; if it does, that is a model error. The analysis sees one size. So
- * it must not meet a number that depends on a parameter, or have to decide whether a blocked iteration hides a failure.
- */
-function commutes(loop: Loop, { model, types }: Evaluator): boolean {
-  const needsSizes = (code: Code) =>
-    ["require", "pick", "send", "leave"].includes(code.kind) ||
-    (code.kind === "literal" && !isLiteral(types.literal(code)));
-  return !allCodeIn(loop.body).some(needsSizes) && iterationsCommute(loop, model, ({ unordered }) => !unordered);
 }
 
 /** The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. */
