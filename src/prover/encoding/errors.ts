@@ -116,6 +116,11 @@ function precondition(expr: Expr, frame: Frame, evaluator: Evaluator): Term {
       return isOfShape(value(expr.operand), types.declared(expr.type));
     case "index":
       return hasPath(value(expr.collection), [value(expr.index)]);
+    case "enabled": {
+      // It is false if the action fails, which its encoding cannot express. That failure is a model error anyway.
+      const self = expr.process && value(expr.process);
+      return not(any(expr.actions().map((action) => evaluator.actions.canFail(action, frame.state, self))));
+    }
     case "valueOf":
       return isCase(value(expr.option), 1);
     case "caseField":

@@ -86,6 +86,9 @@ export interface Rows {
   frameAt(step: Value): Frame;
 }
 
+/** Whether some instance of an action, for `self` or else for any process, is enabled or has a model error. */
+type ActionTests = Readonly<Record<"isEnabled" | "canFail", (action: Action, state: State, self?: Value) => Term>>;
+
 export const withoutChecks = (expr: Expr): Expr => (expr.kind === "checked" ? withoutChecks(expr.operand) : expr);
 
 /** Whether `expr` is the only name that `binders` bind. */
@@ -98,14 +101,14 @@ export class Evaluator {
   readonly model: Model;
   readonly types: Types;
   readonly networks: Networks;
-  readonly #isEnabled: (action: Action, state: State, self?: Value) => Term;
+  readonly actions: ActionTests;
 
   /** `types` belongs to the outermost model, so that an abstract model shares its sorts. */
-  constructor(model: Model, types: Types, isEnabled: (action: Action, state: State, self?: Value) => Term) {
+  constructor(model: Model, types: Types, actions: ActionTests) {
     this.model = model;
     this.types = types;
     this.networks = new Networks(model, types);
-    this.#isEnabled = isEnabled;
+    this.actions = actions;
   }
 
   value(expr: Expr, frame: Frame): Value {
@@ -328,10 +331,12 @@ export class Evaluator {
         return expr.inFlight ? isHeld : or(isHeld, this.networks.canForge(frame.state, pattern));
       }
       case "urgent":
-        return someOf(this.model.actions, (action) => (action.urgent ? this.#isEnabled(action, frame.state) : False));
+        return someOf(this.model.actions, (action) =>
+          action.urgent ? this.actions.isEnabled(action, frame.state) : False,
+        );
       case "enabled":
         return someOf(expr.actions(), (action) =>
-          this.#isEnabled(action, frame.state, expr.process && value(expr.process)),
+          this.actions.isEnabled(action, frame.state, expr.process && value(expr.process)),
         );
       case "fold":
         return refuse("`fold`");

@@ -38,7 +38,10 @@ export class System {
   /** `types` is given for the abstract model of a refinement. */
   constructor(model: Model, types: Types = new Types(model, false)) {
     this.#model = model;
-    this.evaluator = new Evaluator(model, types, (action, state, self) => this.#isEnabled(action, state, self));
+    this.evaluator = new Evaluator(model, types, {
+      isEnabled: (action, state, self) => this.#isEnabled(action, state, self),
+      canFail: (action, state, self) => this.#canFail(action, state, self),
+    });
     if (model.attacker) refuse("an attacker", model.faults.find(({ kind }) => kind === "attacker")?.span);
     const hidden = model.variables.find(({ role }) => role === "incarnation" || role === "monitor");
     if (hidden) refuse(hidden.role === "monitor" ? "`linearizable`" : "`dropsReplies`", hidden.span);
@@ -275,6 +278,13 @@ export class System {
       state = networks[kind === "loss" ? "remove" : "duplicate"](state, message, envelope, is);
     }
     return { ...frame, state };
+  }
+
+  #canFail(action: Action, state: State, actor: Value | undefined): Term {
+    return Run.forSomeChoices("collect", (run) => {
+      this.#take(action, state, run, actor);
+      return any(run.errors);
+    });
   }
 
   /** A step that a bound cuts counts as enabled. A step that fails is a model error of the same state. */

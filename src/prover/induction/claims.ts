@@ -86,7 +86,7 @@ export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
     kind: "no model error",
     span: of.span,
     subject: { kind: "definedness", of },
-    partOf: "isLemma" in of && of.isLemma ? name : errors.name,
+    partOf: "formula" in of ? name : errors.name,
   });
   const hasGhosts =
     allCodeIn(model.actions).some((code) => "isGhost" in code) ||

@@ -67,14 +67,10 @@ class Prover {
   /** The requested claims, and all that their proofs have assumed so far. A failed proof needs nothing. */
   #needed(): readonly Claim[] {
     const names = new Set(this.#request.claims);
-    const coversErrors = this.#claims.some(({ name, subject }) => names.has(name) && subject.kind === "errors");
-    if (coversErrors)
-      for (const { name, subject } of this.#claims)
-        if (subject.kind === "definedness" && !("formula" in subject.of)) names.add(name);
+    for (const { name, partOf } of this.#claims) if (partOf && names.has(partOf)) names.add(name);
     for (const name of names) {
       const progress = this.#progress.get(name);
       if (progress && !progress.failure) for (const other of progress.assumed) names.add(other);
-      if (coversErrors && this.#claims.some((one) => one.name === definednessOf(name))) names.add(definednessOf(name));
     }
     return this.#claims.filter(({ name }) => names.has(name));
   }
@@ -121,7 +117,7 @@ class Prover {
 
   /** With `failed`, it makes only the short attempts, without those claims. */
   async #prove(claim: Claim, failed?: ReadonlySet<string>): Promise<Progress> {
-    const assumed = new Set(propertyOf(claim)?.isLemma ? [definednessOf(claim.name)] : []);
+    const assumed = new Set(propertyOf(claim) ? [definednessOf(claim.name)] : []);
     const record = (proof: Proof) => {
       for (const hypothesis of proof) assumed.add(hypothesis.claim.name);
     };
