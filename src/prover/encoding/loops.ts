@@ -176,7 +176,7 @@ const valueAfter = ({ low, high }: { readonly low: Term; readonly high: Term }):
 
 /** Adds the obligation that `goal`, which is the invariant in `scope`, holds whenever control gets here. */
 function oblige(invariant: LoopInvariant, scope: Frame, path: Term, goal: Term, { run, evaluator }: Interpreter): void {
-  run.asGhost(true, () => run.check(path, () => isDefined(invariant.formula, scope, evaluator)));
+  run.critically(true, () => run.check(path, () => isDefined(invariant.formula, scope, evaluator)));
   run.obligations.push({ invariant, assumed: [...run.assumed, path], goal });
 }
 

@@ -12,10 +12,10 @@ import type { Value } from "./values.ts";
 
 /**
  * What a run does with model errors. With `ignore`, an expression that fails has some value. With `collect`, the run
- * lists the ways to fail. With `exclude`, it assumes that none occurs. `ghosts` collects the errors of ghost updates and
- * loop invariants, and ignores the others.
+ * lists the ways to fail. With `exclude`, it assumes that none occurs. `critical` collects only the failures that every proof
+ * must exclude, and ignores the others.
  */
-export type ErrorMode = "ignore" | "collect" | "exclude" | "ghosts";
+export type ErrorMode = "ignore" | "collect" | "exclude" | "critical";
 
 export interface LoopObligation {
   readonly invariant: LoopInvariant;
@@ -76,10 +76,13 @@ export class Run {
     return this.#errorMode;
   }
 
-  /** Runs code that exists only for a proof, if `isGhost`. */
-  asGhost<T>(isGhost: boolean, execute: () => T): T {
+  /**
+   * Runs `execute`, whose failures every proof must exclude if `isCritical`. One in a ghost update or a loop invariant
+   * would hide the later steps of the model that the proof is about.
+   */
+  critically<T>(isCritical: boolean, execute: () => T): T {
     const outer = this.#errorMode;
-    if (isGhost && outer === "ghosts") this.#errorMode = "collect";
+    if (isCritical && outer === "critical") this.#errorMode = "collect";
     const result = execute();
     this.#errorMode = outer;
     return result;

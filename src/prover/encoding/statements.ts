@@ -10,7 +10,7 @@ import { within } from "./limits.ts";
 import { executeLoop, type Flow, type Interpreter } from "./loops.ts";
 import { equal, fits, itemsOf, someValue } from "./quantifiers.ts";
 import type { Run } from "./run.ts";
-import type { Shape } from "./shapes.ts";
+import { hasMap, type Shape } from "./shapes.ts";
 import { type Frame, mergeFrames, slotOf, withLocal, withSlot } from "./state.ts";
 import { byName } from "./types.ts";
 import { type Collection, expect, nothing, product, type Value } from "./values.ts";
@@ -44,7 +44,7 @@ export class Executor implements Interpreter {
     let flow = start;
     for (const statement of statements) {
       const execute = () => within(statement.span, () => this.#statement(statement, flow));
-      if (flow.path !== False) flow = this.run.asGhost(!!statement.isGhost, execute);
+      if (flow.path !== False) flow = this.run.critically(!!statement.isGhost, execute);
     }
     return flow;
   }
@@ -87,7 +87,8 @@ export class Executor implements Interpreter {
 
   /** It is a model error to store a value that does not fit. */
   store(value: Value, shape: Shape, path: Term): void {
-    this.run.enforce(path, fits(value, shape));
+    // Except that the interpreter stores a map with further keys, which no symbolic state has.
+    this.run.critically(hasMap(shape), () => this.run.enforce(path, fits(value, shape)));
     this.run.check(path, () => isWithinMaxima(value, shape));
   }
 

@@ -19,8 +19,8 @@ import type { ClaimKind } from "./result.ts";
 export type Subject =
   | { readonly kind: "property"; readonly property: Property }
   | { readonly kind: "loop" }
-  /** No step and no initial state has a model error: in any code, or in the ghosts' alone. */
-  | { readonly kind: "errors"; readonly mode: "collect" | "ghosts" }
+  /** No step and no initial state has a model error: of any kind, or a critical one. */
+  | { readonly kind: "errors"; readonly mode: "collect" | "critical" }
   /** A property or a constraint always has a value. */
   | { readonly kind: "definedness"; readonly of: Property | Expr };
 
@@ -70,11 +70,8 @@ export function provableClaimsOf({ properties, actions }: Model, uses: Uses = ne
   return [...named.values(), ofErrors].map((claim) => ({ ...claim, uses: uses.get(claim.name) ?? claim.uses }));
 }
 
-/**
- * A model error ends a run. One in a lemma or a ghost update would hide the later steps of the model that the proof is
- * about. So these never have one, whether or not `noModelError` is claimed.
- */
-export const ghostErrors = "the errors of ghosts";
+/** The name of the claim that no step fails in a way that would make a proof wrong (see `Run.critically`). */
+export const criticalErrors = "critical errors";
 
 /** The provable claims and their parts, in the order of the proof. */
 export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
@@ -88,13 +85,10 @@ export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
     subject: { kind: "definedness", of },
     partOf: "formula" in of ? name : errors.name,
   });
-  const hasGhosts =
-    allCodeIn(model.actions).some((code) => "isGhost" in code) ||
-    (model.properties.some(({ isLemma }) => isLemma) && model.variables.some(({ storage }) => storage === "ghost"));
-  const ofGhosts: Claim = {
+  const critical: Claim = {
     ...errors,
-    name: ghostErrors,
-    subject: { kind: "errors", mode: "ghosts" },
+    name: criticalErrors,
+    subject: { kind: "errors", mode: "critical" },
     partOf: errors.name,
   };
   const rank = ({ kind }: Claim) => (kind.endsWith("lemma") ? 0 : kind === "refinement" ? 2 : 1);
@@ -103,7 +97,7 @@ export function orderedClaimsOf(model: Model, uses?: Uses): readonly Claim[] {
     ...about("loop"),
     ...properties.flatMap((claim) => [definedness(claim.name, propertyOf(claim)!), claim]),
     ...model.constraints.map((constraint, at) => definedness(`constraint ${at + 1}`, constraint)),
-    ...(hasGhosts ? [ofGhosts] : []),
+    critical,
     errors,
   ];
 }

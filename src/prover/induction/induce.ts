@@ -6,7 +6,7 @@ import type { Action } from "../../language/ir/index.ts";
 import { Unsupported } from "../encoding/index.ts";
 import { withTerms } from "../logic/index.ts";
 import { Attempts, type Proof, type Usable } from "./attempts.ts";
-import { type Claim, definednessOf, ghostErrors, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
+import { type Claim, criticalErrors, definednessOf, loopInvariantsIn, orderedClaimsOf, propertyOf } from "./claims.ts";
 import { isAboutSteps, nameOfPlace, type Obligation } from "./obligations.ts";
 import {
   type ClaimOutcome,
@@ -134,10 +134,10 @@ class Prover {
         const [whole] = attempts.obligations.at(claim, "any state");
         if (!whole || (await quickly(whole))) return { assumed };
       }
-      // The encoding of a step relies on its loop invariants and ghosts, also where that makes an obligation trivial.
+      // The encoding of a step relies on its loop invariants and critical checks, also where that makes an obligation trivial.
       const actions = this.#places().filter((place) => typeof place !== "string");
       for (const { name } of loopInvariantsIn(actions)) assumed.add(name);
-      assumed.add(ghostErrors);
+      assumed.add(criticalErrors);
       const open: Obligation[] = [];
       for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
         if (await quickly(obligation)) continue;

@@ -3,7 +3,7 @@
  * iterations are independent, that a loop invariant holds, or that a ghost never fails.
  */
 import { expect, it } from "vitest";
-import { closeSolverAfterAll, proveModel } from "./support.ts";
+import { closeSolverAfterAll, induceAlone, proofJob, proveModel } from "./support.ts";
 
 closeSolverAfterAll();
 
@@ -133,4 +133,40 @@ invariant OneToken: copies(Token) ≤ 1`,
     { effort: 1 },
   );
   expect([found.statuses.OneToken, found.exit], found.text).toEqual(["proved", 0]);
+});
+
+it.each([
+  ["the keys of the map that it is compared with", "x := { i: 0 for i in 1..N } = { i: 0 for i in 1..3 }"],
+  ["a range that may be empty", "x := len({ i: 0 for i in 2..N }) > 0"],
+  ["a range with a computed end", "x := len({ i: 0 for i in 1..(if N > 8 then 2 else 3) }) > 0"],
+])("does not assume that a map covers %s", async (_, body) => {
+  const found = await prove(`param N = 3\nstate x: Bool = False\naction a { ${body} }\ninvariant Trivial: True`);
+  expect([3, 75]).toContain(found.exit);
+});
+
+it.each([
+  [
+    "an action that fails is enabled",
+    `state q: Seq<0..1, 2> = [0]
+action a { let z = q[if N > 8 then 2 else 1]; x := True }
+invariant Claim: enabled(a)`,
+  ],
+  [
+    "an invariant without a value holds",
+    `state q: Seq<Set<1..2>, 2> = [{1}]
+state bad: Bool = False
+action a when N > 8 ∧ ¬bad { bad := True; q := [{7}][1..0] }
+action b when bad { x := True }
+invariant Undefined: bad → 7 ∈ q[1]
+invariant Claim: ¬x`,
+  ],
+  [
+    "a map with further keys ends the run",
+    `state b: Map<1..2, Bool> = { i: False for i in 1..2 }
+action go { b := { i: True for i in 1..N }; x := N > 8 }
+invariant Claim: ¬x`,
+  ],
+])("does not assume that %s", async (_, model) => {
+  const job = proofJob(`model M\nparam N = 2\nstate x: Bool = False\n${model}`, { only: ["Claim"] });
+  expect(["unknown", "depends"]).toContain((await induceAlone(job)).Claim);
 });
