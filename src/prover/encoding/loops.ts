@@ -68,7 +68,7 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   run.check(start.path, () => areRowsDefined(loop.binders, loop.where, [], start.frame, evaluator));
   const rows = evaluator.rows(loop.binders, loop.where, start.frame);
   const selectors = returnsFrom(loop) ? undefined : selectorsOf(loop);
-  if (selectors && keepsMessagesApart(selectors, evaluator))
+  if (selectors && keepsMessagesApart(loop, selectors, evaluator))
     return allAtOnce(loop, rows, selectors, start, interpreter);
   const isUnrolled = isListed(rows.steps.item);
   // It is a model error if their order matters. The analysis of that sees only the ranges of one size.
@@ -77,12 +77,17 @@ export function executeLoop(loop: Loop, start: Flow, interpreter: Interpreter): 
   return isUnrolled ? unrolled(loop, rows, start, interpreter) : approximated(loop, rows, start, interpreter);
 }
 
-/** The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. */
-const keepsMessagesApart = ({ messages }: Selectors, { model }: Evaluator): boolean =>
-  [...messages].every(([{ network }, [part]]) => {
+/**
+ * The iterations must not share a FIFO channel, nor the choice of the messages that a full network drops. Nor may their
+ * order decide whether a `require` blocks the step or a full network cuts it.
+ */
+function keepsMessagesApart({ body }: Loop, { messages }: Selectors, { model }: Evaluator): boolean {
+  const canBlock = allCodeIn(body).some(({ kind }) => kind === "require");
+  return [...messages].every(([{ network }, [part]]) => {
     const { discipline, overflow } = model.networks[network]!;
-    return overflow !== "drop" && (discipline !== "fifo" || part === "to");
+    return overflow !== "drop" && !(canBlock && overflow === "bound") && (discipline !== "fifo" || part === "to");
   });
+}
 
 function allAtOnce(
   loop: Loop,
