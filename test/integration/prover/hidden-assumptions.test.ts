@@ -77,6 +77,27 @@ invariant Sized: len(s) ≥ 0`);
   expect([found.statuses.noModelError, found.exit]).toEqual(["unsupported", 3]);
 });
 
+it.each([
+  [
+    "a blocked and a cut iteration",
+    `message Note from S to P
+network unordered capacity 1 overflow bound
+process S as s { action a { for p in P { require p.ready; send Note to p } } }
+process P as p[1..N] { shared ready: Bool in {True, False} on Note { } }`,
+  ],
+  [
+    "summands that are negative at another size",
+    `define Low = if N > 8 then -1 else 0
+process P as p[1..2] { shared ready: Bool = False }
+state d: Map<1..2, Low..1> = { [1]: 1, [2]: Low }
+state x: 0..4 = 0
+action a { x := 0; for p in P, i in 1..2 { x += d[i] } }`,
+  ],
+])("does not overlook the order of %s", async (_, model) => {
+  const found = await prove(`param N = 1\n${model}\ninvariant Trivial: True`);
+  expect([found.statuses.noModelError, found.exit]).toEqual(["unsupported", 3]);
+});
+
 it("still claims no model error if a property has the name of that claim", async () => {
   const found = await prove(`param N = 2
 state x: 0..4 = 0
@@ -109,12 +130,13 @@ param Max = 2
 type Term = 0..Max
 model M
 param Max = 2
+param Ids = 1..Max
 state t: Term in Term
 initially t < 4
 invariant Small: t ≤ Max`);
   expect([found.scope.assumptions, found.scope.computed]).toEqual([
     ["Max ≥ 0", "an initial state exists"],
-    ["Terms.Max = Max"],
+    ["Ids = 1..Max", "Terms.Max = Max"],
   ]);
 });
 

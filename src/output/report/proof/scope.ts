@@ -1,5 +1,5 @@
 /** Describes the systems and runs that a proof covers, in plain words. */
-import { spanText } from "../../../base/source/index.ts";
+import { spanText, wordsOfText } from "../../../base/source/index.ts";
 import { oneLine } from "../../../checker/counterexample/index.ts";
 import {
   allCodeIn,
@@ -45,17 +45,24 @@ export function scopeOf({ model, disabledFaults }: ProofJob): ProofScope {
     ...symmetricTypesIn([model.variables, model.messages, model.actions, model.properties]),
   ];
   const fixedTypes = memberTypes.filter((type) => parametersIn(sizes.boundsOf(type)?.high ?? 0).length === 0);
+  const arbitrary = parameters.filter(({ kind }) => kind === "arbitrary").map(({ name }) => name);
+  // A structured value is shown as it is written, as in `param Ids = 1..N`.
+  const varies = (shown: string) =>
+    parameters.some(({ name, kind }) => kind !== "fixed" && wordsOfText(shown).includes(name));
   return {
-    arbitrary: parameters.filter(({ kind }) => kind === "arbitrary").map(({ name }) => name),
+    arbitrary,
     assumptions: [
       ...strongest(sizes.assumptions.map(({ condition }) => condition)).map(showSize),
-      ...(parameters.some(({ kind }) => kind === "arbitrary") && mayLackInitialState(model)
-        ? ["an initial state exists"]
-        : []),
+      ...(arbitrary.length > 0 && mayLackInitialState(model) ? ["an initial state exists"] : []),
     ],
-    computed: parameters.flatMap((one) => (one.kind === "computed" ? `${one.name} = ${showSize(one.formula)}` : [])),
+    computed: parameters.flatMap((one) => {
+      if (one.kind === "computed") return `${one.name} = ${showSize(one.formula)}`;
+      return one.kind === "fixed" && varies(one.shown) ? `${one.name} = ${one.shown}` : [];
+    }),
     fixed: parameters.flatMap((one) =>
-      one.kind === "fixed" ? { name: one.name, value: one.shown, ...(one.reason && { reason: one.reason }) } : [],
+      one.kind === "fixed" && !varies(one.shown)
+        ? { name: one.name, value: one.shown, ...(one.reason && { reason: one.reason }) }
+        : [],
     ),
     fixedTypes: [...new Map(fixedTypes.map(({ name, members }) => [name, { name, members: members.length }])).values()],
     faults: [
