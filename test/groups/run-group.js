@@ -22,7 +22,7 @@ if (describeGroups([name])[0].hash !== hash) fail(`An input of the group ${name}
 
 // Many of these tests wait for processes and timers, so one more worker than cores keeps the cores busy.
 const workers = String(availableParallelism() + 1);
-// With `CI`, Vitest rejects `it.only`.
+// With `CI`, Vitest rejects a test that is marked as the only one to run.
 const options = { cwd: sandbox, stdio: "inherit", env: { VITEST_MAX_WORKERS: workers, ...process.env, CI: "true" } };
 const succeeds = (...words) => spawnSync("npm", ["--silent", "run", ...words], options).status === 0;
 const passes = succeeds("build") && succeeds("test:full", "--", ...tests);
