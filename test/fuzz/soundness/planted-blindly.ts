@@ -345,8 +345,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/language/ir/properties/refinement.ts",
-        "entry ? evaluateConstant(entry.value, this.#names) : own;",
-        "own ?? (entry && evaluateConstant(entry.value, this.#names));",
+        "entry ? evaluateUnpinned(entry.value, this.#names) : own;",
+        "own ?? (entry && evaluateUnpinned(entry.value, this.#names));",
       ],
     ],
   },

@@ -88,8 +88,8 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/language/ir/environment/ticks.ts",
-        'comparison("<=", plus(readOf(used, undefined, span), countOf(chosen, span), span), literalOf(total, span), span)',
-        'comparison("<=", readOf(used, undefined, span), literalOf(total, span), span)',
+        "plus(readOf(used, undefined, span), countOf(chosen, span), span),",
+        "readOf(used, undefined, span),",
       ],
     ],
   },
