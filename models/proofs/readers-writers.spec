@@ -2,7 +2,7 @@ use "../from-tla/readers-writers.spec"
 
 /// A proof that a writer has the lock alone, for any number of actors.
 ///
-/// The lock admits nobody while there is a writer, and admits a writer only if there is no reader. That is inductive as
+/// The lock admits no actor while there is a writer, and a writer only if there is no reader. That is inductive as
 /// it stands, whatever the queue holds.
 model ReadersWritersProof from ReadersWriters
 

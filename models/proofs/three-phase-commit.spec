@@ -31,7 +31,7 @@ lemma OnlyTheFirstAsks: ∀ s ∈ Site: sent(Transaction from s) ∨ sent(Prepar
 
 // ----------------------------------------------------------------------------------------------- the first coordinator
 
-/// Until s1 decides or fails, nobody else announces a decision, and its phase shows what it has sent.
+/// Until s1 decides or fails, no other site announces a decision, and its phase shows what it has sent.
 lemma FirstKnows using ReportsAreTrue, EarlierHaveFailed, OnlyTheFirstAsks:
   isOpen(s1)
     → (∧ ¬commitSent ∧ ¬abortSent
@@ -43,7 +43,7 @@ lemma RepliesAreTrue using EarlierHaveFailed, FirstKnows:
     ∧ isOpen(s1) ∧ sent(Ack from s) → s.phase = Prepared
 lemma FirstCounts using EarlierHaveFailed, FirstKnows, AlignedIsTrue:
   ∀ s ∈ s1.answers: isOpen(s1) → (if s1.phase = Prepared then sent(Ack from s) else sent(Vote { yes: True } from s))
-/// Prepare means that all sites voted yes. From then on, a site aborts only if it is told to.
+/// Prepare means that all sites voted yes. From then on, a site aborts only when it receives that decision.
 lemma PrepareIsUnanimous using EarlierHaveFailed, RepliesAreTrue, FirstCounts, BackupsStayPut:
   ∀ s ∈ Site: sent(Prepare) → s.phase ≠ Initial ∧ ¬sent(Align { phase: Initial }) ∧ (s.phase = Aborted → abortSent)
 lemma CommitNeedsPrepare using BackupsStayPut:

@@ -9,7 +9,7 @@ model TwoPhaseProof from TwoPhase
   cites "Gray & Lamport, TODS 2006", "§3"
   cites "分布式架构理论", "§5.1"
 
-/// A resource manager that has sent Ready aborts only if it is told to.
+/// A resource manager that has sent Ready aborts only after an Abort was sent.
 lemma ReadyIsBinding: ∀ r ∈ ResourceManager: sent(Ready from r) → r.vote ≠ Working ∧ (r.vote = Aborted → sent(Abort))
 lemma PreparedAreReady: ∀ r ∈ coordinator.prepared: sent(Ready from r)
 
