@@ -3,4 +3,4 @@
 export type { Claim } from "./claims.ts";
 export { type ProofRequest, type ProofResult, type ProverEnvironment, proveJob } from "./prove-job.ts";
 export type { Search, Violation } from "./searches.ts";
-export { actionName, type ProofJob, selectProofs } from "./selection.ts";
+export { type ProofJob, selectProofs } from "./selection.ts";

@@ -24,6 +24,7 @@ import {
   settingName,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import { actionName } from "../induction/index.ts";
 import { type Claims, claimsOf, isAuxiliary } from "./claims.ts";
 
 /** Values of arbitrary parameters. The others keep those of the default size. */
@@ -66,9 +67,6 @@ interface ProofSelection {
 }
 
 type Declared = { readonly proof: ProofConfiguration } | { readonly check: Configuration };
-
-/** `timeout` for an action of the model, and `Server.on Vote` for one of a process. */
-export const actionName = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
 
 export function selectProofs(path: string, library: Library, options: SelectionOptions): Phase<ProofSelection> {
   const { value: program, diagnostics: linkErrors } = link(path, library);

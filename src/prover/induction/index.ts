@@ -2,4 +2,5 @@
 
 export { provableClaimsOf } from "./claims.ts";
 export { induce } from "./induce.ts";
+export { actionName } from "./obligations.ts";
 export * from "./result.ts";

@@ -31,8 +31,8 @@ export interface Obligation {
   readonly transition: Transition | undefined;
 }
 
-export const nameOfPlace = (place: Place): string =>
-  typeof place === "string" ? place : `${place.process ? `${place.process.name}.` : ""}${place.name}`;
+export const actionName = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
+export const nameOfPlace = (place: Place): string => (typeof place === "string" ? place : actionName(place));
 
 /** Whether the claim is about steps, so that it says nothing of a single state. */
 export function isAboutSteps({ subject }: Claim): boolean {
