@@ -23,9 +23,11 @@ import {
   proofsOf,
   settingName,
 } from "../../language/ir/index.ts";
+import { parse } from "../../language/syntax/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { actionName } from "../induction/index.ts";
 import { type Claims, claimsOf, isAuxiliary } from "./claims.ts";
+import type { Lemmas } from "./lemma-search.ts";
 
 /** Values of arbitrary parameters. The others keep those of the default size. */
 export type Values = ReadonlyMap<string, number>;
@@ -44,6 +46,10 @@ export interface ProofJob extends Claims {
   /** The faults that the model declares, but that a budget of 0 removes. */
   readonly disabledFaults: readonly string[];
   readonly warnings: readonly Diagnostic[];
+  /** The model's declarations, with those that it inherits. */
+  readonly unit: Unit;
+  /** The same proof of a variant of the model that has these lemmas too. */
+  withLemmas(lemmas: Lemmas): Phase<ProofJob>;
   /** Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`. */
   instantiate(values: Values, largeSets: boolean): Model | undefined;
   /** The options with which `check` explores the model that `instantiate` returns. */
@@ -81,7 +87,7 @@ export function selectProofs(path: string, library: Library, options: SelectionO
       continue;
     }
     const chosen = declarationsOf(unit, options);
-    const phases = (chosen.value ?? []).map((declared) => jobOf(path, program, unit, declared, options));
+    const phases = (chosen.value ?? []).map((declared) => jobOf(path, library, program, unit, declared, options));
     jobs.push(...phases.flatMap(({ value }) => value ?? []));
     for (const diagnostic of uniqueDiagnostics([chosen, ...phases].flatMap((phase) => phase.diagnostics))) {
       if (isMissingName(diagnostic, options)) skipped.push({ model: unit.name.text, diagnostic });
@@ -113,6 +119,7 @@ function declarationsOf(unit: Unit, { config, all }: SelectionOptions): Phase<re
 
 function jobOf(
   path: string,
+  library: Library,
   program: Program,
   unit: Unit,
   declared: Declared,
@@ -161,6 +168,22 @@ function jobOf(
       node.kind === "fault" && !model.faults.some(({ kind }) => kind === node.fault.text) ? [node.fault.text] : [],
     ),
     warnings: [...model.deprecations, ...(program.variants.get(model.name)?.warnings ?? [])],
+    unit,
+    withLemmas({ declarations, uses }) {
+      const proves = [...claims.requested.filter((one) => !isAuxiliary(one)).map(({ name }) => name), ...uses.keys()];
+      const lines = [...new Set(proves)].map(
+        (name) => `proves ${name}${uses.get(name)?.length ? ` using ${uses.get(name)!.join(", ")}` : ""}`,
+      );
+      const text = `use "base"\nmodel ${model.name}Proof from ${model.name}\n${declarations}\nproof default { }\n${lines.join("\n")}\n`;
+      const parsed = parse({ path: "variant.spec", text });
+      if (parsed.diagnostics.length > 0) return { diagnostics: parsed.diagnostics };
+      const overlay: Library = {
+        resolve: (use, from) => (from === "variant.spec" ? path : library.resolve(use, from)),
+        load: (wanted) => (wanted === "variant.spec" ? { file: parsed.value, failed: false } : library.load(wanted)),
+      };
+      const selected = selectProofs("variant.spec", overlay, { only: [], action: [], settings: options.settings });
+      return { value: selected.value?.jobs[0], diagnostics: selected.diagnostics };
+    },
     instantiate: (values, largeSets) => lower(program, unit, sized(values), { largeSets, looksAt }).value,
     checkOptions(values, instance) {
       const standard = defaultConfiguration(configurations(unit));
