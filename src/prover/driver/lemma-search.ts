@@ -3,15 +3,9 @@
  * which the prover parses and proves like a handwritten variant.
  */
 import type { ClaimResult, InductionEnvironment } from "../induction/index.ts";
-import type { ProofJob, Values } from "./selection.ts";
+import type { Lemmas, ProofJob, Values } from "./job.ts";
 
-/** Additions to a model that only serve its proof. */
-export interface Lemmas {
-  /** The text of `lemma` declarations, and of `process` blocks with the ghosts, `after`s and defines that they need. */
-  readonly declarations: string;
-  /** The `using` lists for claims of the model itself, by name. Each replaces the claim's own list. */
-  readonly uses: ReadonlyMap<string, readonly string[]>;
-}
+export type { Lemmas };
 
 /** Lemmas that make the claims inductive at some sizes, but that are not proved for all. They may be false. */
 export interface Guess {

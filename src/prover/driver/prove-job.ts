@@ -15,6 +15,7 @@ import {
   SolverError,
 } from "../induction/index.ts";
 import { isAuxiliary } from "./claims.ts";
+import type { ProofJob, Values } from "./job.ts";
 import {
   quickSearch,
   type Search,
@@ -24,7 +25,6 @@ import {
   type Violation,
   violationAtStart,
 } from "./searches.ts";
-import type { ProofJob, Values } from "./selection.ts";
 
 export interface ProofRequest {
   readonly seed?: number;

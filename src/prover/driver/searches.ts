@@ -14,7 +14,7 @@ import {
 import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
 import type { Model, Network, Property } from "../../language/ir/index.ts";
 import type { Claim } from "./claims.ts";
-import type { ProofJob, Values } from "./selection.ts";
+import type { ProofJob, Values } from "./job.ts";
 
 /** A finding with a trace from an initial state. */
 export interface Violation {

@@ -23,38 +23,11 @@ import {
   proofsOf,
   settingName,
 } from "../../language/ir/index.ts";
-import { parse } from "../../language/syntax/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { actionName } from "../induction/index.ts";
-import { type Claims, claimsOf, isAuxiliary } from "./claims.ts";
-import type { Lemmas } from "./lemma-search.ts";
-
-/** Values of arbitrary parameters. The others keep those of the default size. */
-export type Values = ReadonlyMap<string, number>;
-
-/** One proof of one model. */
-export interface ProofJob extends Claims {
-  readonly path: string;
-  /** The display name: `Raft`, `Raft (crashes)`. */
-  readonly name: string;
-  /** The `proof` or `check` declaration. */
-  readonly configuration: Pick<Configuration, "name" | "span">;
-  /** Lowered for a proof, at the default size. */
-  readonly model: Model;
-  /** Set if only the steps of these actions are tried. */
-  readonly actions?: readonly Action[];
-  /** The faults that the model declares, but that a budget of 0 removes. */
-  readonly disabledFaults: readonly string[];
-  readonly warnings: readonly Diagnostic[];
-  /** The model's declarations, with those that it inherits. */
-  readonly unit: Unit;
-  /** The same proof of a variant of the model that has these lemmas too. */
-  withLemmas(lemmas: Lemmas): Phase<ProofJob>;
-  /** Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`. */
-  instantiate(values: Values, largeSets: boolean): Model | undefined;
-  /** The options with which `check` explores the model that `instantiate` returns. */
-  checkOptions(values: Values, instance: Model): { readonly config?: string; readonly settings: readonly string[] };
-}
+import { claimsOf, isAuxiliary } from "./claims.ts";
+import type { ProofJob, Values } from "./job.ts";
+import { type VariantFile, withLemmas } from "./variant.ts";
 
 export interface SelectionOptions {
   readonly model?: string;
@@ -124,6 +97,7 @@ function jobOf(
   unit: Unit,
   declared: Declared,
   options: SelectionOptions,
+  proves = "proof" in declared ? declared.proof.claims : undefined,
 ): Phase<ProofJob> {
   const [proof, check] = "proof" in declared ? [declared.proof] : [undefined, declared.check];
   const configuration = proof ?? check;
@@ -133,11 +107,7 @@ function jobOf(
     lowerForProof(program, unit, override(configuration.settings, given), { isFixed, looksAt });
   const { value: whole, diagnostics } = lowered(options.settings);
   if (!whole) return { diagnostics: blame(diagnostics, options.settings, (some) => lowered(some).value !== undefined) };
-  const { value: claims, diagnostics: unknown } = claimsOf(
-    whole,
-    { proves: proof?.claims, checks: check?.checks },
-    options.only,
-  );
+  const { value: claims, diagnostics: unknown } = claimsOf(whole, { proves, checks: check?.checks }, options.only);
   if (!claims) return { diagnostics: unknown };
   // A history needs no monitor unless a claim, or something that a claim may assume, reads it.
   const read = new Set([
@@ -169,21 +139,18 @@ function jobOf(
     ),
     warnings: [...model.deprecations, ...(program.variants.get(model.name)?.warnings ?? [])],
     unit,
-    withLemmas({ declarations, uses }) {
-      const proves = [...claims.requested.filter((one) => !isAuxiliary(one)).map(({ name }) => name), ...uses.keys()];
-      const lines = [...new Set(proves)].map(
-        (name) => `proves ${name}${uses.get(name)?.length ? ` using ${uses.get(name)!.join(", ")}` : ""}`,
-      );
-      const text = `use "base"\nmodel ${model.name}Proof from ${model.name}\n${declarations}\nproof default { }\n${lines.join("\n")}\n`;
-      const parsed = parse({ path: "variant.spec", text });
-      if (parsed.diagnostics.length > 0) return { diagnostics: parsed.diagnostics };
-      const overlay: Library = {
-        resolve: (use, from) => (from === "variant.spec" ? path : library.resolve(use, from)),
-        load: (wanted) => (wanted === "variant.spec" ? { file: parsed.value, failed: false } : library.load(wanted)),
-      };
-      const selected = selectProofs("variant.spec", overlay, { only: [], action: [], settings: options.settings });
-      return { value: selected.value?.jobs[0], diagnostics: selected.diagnostics };
-    },
+    settings,
+    withLemmas: (lemmas) =>
+      withLemmas(
+        value,
+        {
+          library,
+          program,
+          likeJob: (file, only) => jobOfVariant(file, declared, { ...options, only }, file.proof.claims),
+          asWritten: (file) => jobOfVariant(file, { proof: file.proof }, { only: [], action: [], settings: [] }),
+        },
+        lemmas,
+      ),
     instantiate: (values, largeSets) => lower(program, unit, sized(values), { largeSets, looksAt }).value,
     checkOptions(values, instance) {
       const standard = defaultConfiguration(configurations(unit));
@@ -201,6 +168,13 @@ function jobOf(
   };
   return { value, diagnostics: [] };
 }
+
+const jobOfVariant = (
+  { library, program }: VariantFile,
+  declared: Declared,
+  options: SelectionOptions,
+  proves?: ProofConfiguration["claims"],
+): Phase<ProofJob> => jobOf(program.path, library, program, program.units[0]!, declared, options, proves);
 
 const settingText = (setting: Setting): string => `${settingName(setting)}=${spanText(setting.value.span)}`;
 

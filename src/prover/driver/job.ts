@@ -1,0 +1,56 @@
+/** Defines a job: one proof of one model, which can be extended with lemmas. */
+import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import type { Action, Configuration, Model } from "../../language/ir/index.ts";
+import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import type { Claims } from "./claims.ts";
+
+/** Values of arbitrary parameters. The others keep those of the default size. */
+export type Values = ReadonlyMap<string, number>;
+
+/** One proof of one model. */
+export interface ProofJob extends Claims {
+  readonly path: string;
+  /** The display name: `Raft`, `Raft (crashes)`. */
+  readonly name: string;
+  /** The `proof` or `check` declaration. */
+  readonly configuration: Pick<Configuration, "name" | "span">;
+  /** Lowered for a proof, at the default size. */
+  readonly model: Model;
+  /** Set if only the steps of these actions are tried. */
+  readonly actions?: readonly Action[];
+  /** The faults that the model declares, but that a budget of 0 removes. */
+  readonly disabledFaults: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+  /** The model's declarations, with those that it inherits. */
+  readonly unit: Unit;
+  /** The settings of the declaration and of the user. */
+  readonly settings: readonly Setting[];
+  /** Set if `withLemmas` returned this job. */
+  readonly variant?: Variant;
+  /** The same proof of a variant that also has and claims these lemmas. Refuses whatever could narrow the proof. */
+  withLemmas(lemmas: Lemmas): Phase<ProofJob>;
+  /** Lowers the model at one size. Undefined if that does not compile. Only the interpreter supports `largeSets`. */
+  instantiate(values: Values, largeSets: boolean): Model | undefined;
+  /** The options with which `check` explores the model that `instantiate` returns. */
+  checkOptions(values: Values, instance: Model): { readonly config?: string; readonly settings: readonly string[] };
+}
+
+/** Additions to a model that only serve its proof. */
+export interface Lemmas {
+  /** The text of `lemma` declarations, and of `process` blocks with the ghosts, `after`s and defines that they need. */
+  readonly declarations: string;
+  /** The `using` lists for claims of the model itself, by name. Each replaces the claim's own list. */
+  readonly uses: ReadonlyMap<string, readonly string[]>;
+}
+
+/** What a job has that `withLemmas` returned. */
+export interface Variant {
+  /** The whole file. */
+  readonly text: string;
+  /** The new declarations, formatted. */
+  readonly declarations: string;
+  /** The names of the new lemmas. */
+  readonly lemmas: readonly string[];
+  /** The file to save beside the model. It claims only what is `proved`, and needs no options for the same scope. */
+  textToSave(proved: readonly string[]): Phase<string>;
+}

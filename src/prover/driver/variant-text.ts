@@ -1,0 +1,89 @@
+/** Writes the file of a variant that adds lemmas to a model, with a `proof` and a `check` that repeat a job's settings. */
+import { spanText } from "../../base/source/index.ts";
+import { override } from "../../checker/driver/index.ts";
+import { configurations, defaultConfiguration, importedParameters, settingName } from "../../language/ir/index.ts";
+import type { Setting } from "../../language/syntax/tree.ts";
+import { type Claim, isAuxiliary } from "./claims.ts";
+import type { ProofJob } from "./job.ts";
+
+export interface VariantParts {
+  readonly name: string;
+  readonly declarations: string;
+  /** The claims of the base that the proof lists. */
+  readonly claims: readonly Claim[];
+  /** The names of the new lemmas. */
+  readonly lemmas: readonly string[];
+  readonly uses: ReadonlyMap<string, readonly string[]>;
+  /** Whether to replace the declared values of arbitrary parameters with the job's. A `proof` could only fix them. */
+  readonly replacesDefaults?: boolean;
+}
+
+export const useOf = (path: string): string => `./${path.split(/[\\/]/).at(-1)}`;
+
+/** The text is not formatted. It ends with the `proof` and the `check`. */
+export function variantText(job: ProofJob, parts: VariantParts): string {
+  const { name, declarations, claims, lemmas, uses } = parts;
+  const plain = claims.filter((claim) => !isAuxiliary(claim) && !uses.has(claim.name)).map((claim) => claim.name);
+  const clauses = [
+    ...claims.flatMap((claim) =>
+      uses.has(claim.name) ? `${claim.name} using ${uses.get(claim.name)!.join(", ")}` : [],
+    ),
+    ...(plain.length > 0 ? [plain.join(", ")] : []),
+  ];
+  const checked = [...claims.filter((claim) => isCheckable(claim, job)).map((claim) => claim.name), ...lemmas];
+  // A proof without `proves` would claim everything.
+  if (clauses.length === 0 && checked.length > 0) clauses.push(checked.join(", "));
+  const fixed = job.settings.filter((setting) => !isArbitrary(setting, job));
+  return [
+    `use ${JSON.stringify(useOf(job.path))}`,
+    "",
+    `/// A proof of ${job.model.name}, with lemmas that \`lockstep prove\` found.`,
+    `model ${name} from ${job.model.name}`,
+    "",
+    ...(parts.replacesDefaults ? replacedDefaults(job) : []),
+    declarations,
+    "",
+    `proof default { ${fixed.map((setting) => settingText(setting)).join(", ")} }`,
+    ...clauses.map((clause) => `  proves ${clause}`),
+    "",
+    `check default { ${checkSettings(job).join(", ")} } ${checked.length > 0 ? `checks ${checked.join(", ")}` : ""} expect holds`,
+    "",
+  ].join("\n");
+}
+
+/** `checks` cannot name the other kinds, and would also check the fairness of a refinement, which is not proved. */
+const isCheckable = ({ name, kind }: Claim, { notRequested }: ProofJob): boolean =>
+  kind !== "loop invariant" &&
+  kind !== "no model error" &&
+  !notRequested.some((one) => one.name === `the fairness of ${name}`);
+
+const settingText = (setting: Setting, value = spanText(setting.value.span)): string =>
+  `${settingName(setting)} = ${value}`;
+
+function isArbitrary(setting: Setting, { model, unit }: ProofJob): boolean {
+  const written = settingName(setting);
+  const name = importedParameters(unit).find(({ qualifiedName }) => qualifiedName === written)?.name ?? written;
+  return model.sizes!.parameters.some((one) => one.name === name && one.kind === "arbitrary");
+}
+
+/** The sizes of the base's default check, with the job's settings. A fault without a limit may occur once. */
+function checkSettings(job: ProofJob): readonly string[] {
+  const { unit, settings, configuration, model } = job;
+  const checks = configurations(unit);
+  const isCheck = checks.some(({ span }) => span === configuration.span);
+  const sizes = isCheck ? [] : defaultConfiguration(checks).settings.filter((setting) => isArbitrary(setting, job));
+  return override(sizes, settings).map((setting) => {
+    const [kind, limit] = settingName(setting).split(".");
+    const fault = model.faults.find((one) => one.kind === kind);
+    const isLifted = fault && (limit === "total" || limit === "atOnce") && fault[limit] === undefined;
+    return settingText(setting, isLifted ? "1" : undefined);
+  });
+}
+
+const replacedDefaults = (job: ProofJob): readonly string[] =>
+  job.unit.declarations.flatMap((node) => {
+    if (node.kind !== "param") return [];
+    const setting = job.settings.find((one) => settingName(one) === node.name.text && isArbitrary(one, job));
+    const type = node.type ? `: ${spanText(node.type.span)}` : "";
+    return setting ? `replace param ${node.name.text}${type} = ${spanText(setting.value.span)}` : [];
+  });
