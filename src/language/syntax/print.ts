@@ -14,6 +14,8 @@ import type { File, Unit } from "./tree/index.ts";
 interface PrintOptions {
   /** Converts every operator that has both spellings. By default, each operator keeps its spelling. */
   readonly spelling?: "ascii" | "unicode";
+  /** The number of columns, for text that is shown but not saved. */
+  readonly width?: number;
 }
 
 const lineWidth = 120;
@@ -43,7 +45,7 @@ class FilePrinter extends VariantPrinter {
 const maxRounds = 8;
 
 function printOnce(file: File, options: PrintOptions): string {
-  return `${render(new FilePrinter(options.spelling, new Comments(file)).file(file), lineWidth)}\n`;
+  return `${render(new FilePrinter(options.spelling, new Comments(file)).file(file), options.width ?? lineWidth)}\n`;
 }
 
 /**

@@ -1,11 +1,11 @@
 /**
  * Runs one proof. A quick search of the default size comes first, because it finds most false lemmas and shows that there is
- * an initial state. Then comes the induction. If that fails, longer searches look for a real violation.
+ * an initial state. Then comes the induction. If that fails, a search for lemmas follows, and then longer searches for a
+ * real violation.
  */
 import { assert } from "../../base/support/index.ts";
-import { type CheckerEnvironment, limitOf, Supervisor } from "../../checker/driver/index.ts";
+import { limitOf, Supervisor } from "../../checker/driver/index.ts";
 import { isEvaluatorLimit } from "../../checker/interpreter/index.ts";
-import { Cancelled } from "../../checker/search/index.ts";
 import {
   type ClaimResult,
   type Induction,
@@ -15,8 +15,10 @@ import {
   SolverError,
 } from "../induction/index.ts";
 import { isAuxiliary } from "./claims.ts";
+import { type FoundLemmas, findAndProve, stoppedSearch } from "./found-lemmas.ts";
 import type { ProofJob, Values } from "./job.ts";
 import {
+  deepSearch,
   quickSearch,
   type Search,
   type SearchBudget,
@@ -25,25 +27,23 @@ import {
   type Violation,
   violationAtStart,
 } from "./searches.ts";
+import { inductionEnvironment, type ProverEnvironment, pause, searchEnvironment } from "./supervision.ts";
 
 export interface ProofRequest {
   readonly seed?: number;
   readonly effort?: number;
   /** The time limit, in seconds. */
   readonly maxTime?: number;
-}
-
-export interface ProverEnvironment extends CheckerEnvironment, Pick<InductionEnvironment, "onQuery"> {
-  readonly solver: Pick<InductionEnvironment, "solve"> & {
-    /** Stops the current `solve`. */
-    cancel(): void;
-  };
+  /** `false` turns off the search for lemmas. */
+  readonly search?: boolean;
 }
 
 export interface ProofResult {
   readonly job: ProofJob;
   /** Absent if the induction did not run to its end. */
   readonly induction?: Induction;
+  /** Set if a search for lemmas has started, and no violation is known. */
+  readonly lemmaSearch?: FoundLemmas;
   readonly violation?: Violation;
   readonly searches: readonly Search[];
   /** The limit that ended the induction, or the searches after it. */
@@ -55,8 +55,9 @@ export interface ProofResult {
 
 /** The most sizes of counterexamples to induction that are searched. */
 const maxSizes = 3;
-const pollMilliseconds = 50;
 const defaultSize: Values = new Map();
+
+type Query = Parameters<NonNullable<InductionEnvironment["onQuery"]>>[0];
 
 /** Tests replace `induceClaims`. */
 export async function proveJob(
@@ -65,18 +66,32 @@ export async function proveJob(
   environment: ProverEnvironment,
   induceClaims = induce,
 ): Promise<ProofResult> {
-  const { seed = 0, maxTime = Number.POSITIVE_INFINITY } = request;
+  const { seed = 0, effort = 1, maxTime = Number.POSITIVE_INFINITY } = request;
   const watch = new Supervisor(environment, request);
   const names = new Set([...job.requested, ...job.provable.filter(isAuxiliary)].map(({ name }) => name));
   const searches: Search[] = [];
+  const findLemmas = request.search === false || job.actions ? undefined : environment.findLemmas;
   let induction: Induction | undefined;
-  const result = (more: Partial<ProofResult> = {}): ProofResult => ({
-    job,
-    induction,
-    searches,
-    seconds: watch.seconds,
-    ...more,
-  });
+  let lemmaSearch: FoundLemmas | undefined;
+  // If a second induction may replace the first, the queries wait until it is known which one is reported.
+  const queries = new Map<Induction | undefined, Query[]>();
+  const prove = async (proved: ProofJob): Promise<Induction> => {
+    const own: Query[] = [];
+    const onQuery = findLemmas && environment.onQuery ? (query: Query) => void own.push(query) : environment.onQuery;
+    queries.set(undefined, own);
+    watch.enter("proving");
+    const done = await induceClaims(
+      inductionRequest(proved, request),
+      inductionEnvironment(proved, { ...environment, onQuery }, watch),
+    );
+    queries.set(done, own);
+    return done;
+  };
+  const result = (more: Partial<ProofResult> = {}): ProofResult => {
+    const whole = { job, induction, lemmaSearch, searches, seconds: watch.seconds, ...more };
+    for (const query of queries.get(whole.induction)?.splice(0) ?? []) environment.onQuery!(query);
+    return whole;
+  };
   const search = async (values: Values, budget: SearchBudget): Promise<Search | undefined> => {
     await pause(watch);
     watch.enter("searching");
@@ -96,20 +111,26 @@ export async function proveJob(
     // Without an initial state, every claim would be true.
     if (first?.emptiness) return result({ obstacle: `the model has no initial state: ${first.emptiness}` });
     if (!first?.states) return result({ obstacle: "the search of the default size found no initial state" });
-    watch.enter("proving");
-    induction = await induceClaims(inductionRequest(job, request), supervised(job, environment, watch));
-    const failures = induction.claims.flatMap((claim) =>
-      claim.status === "not inductive" ? claim.counterexample : [],
-    );
-    const [violation] = failures.flatMap(
+    const plain = await prove(job);
+    induction = plain;
+    const [violation] = failuresOf(plain).flatMap(
       (one) => (one.isInitial && violationAtStart(one.finding, one.values, job)) || [],
     );
-    if (violation) return result({ violation: consistent(violation, induction.claims) });
+    if (violation) return result({ violation: consistent(violation, plain.claims) });
+    if (findLemmas && plain.claims.some(mayLackLemma)) {
+      lemmaSearch = stoppedSearch;
+      watch.enter("finding lemmas");
+      watch.show("");
+      const find = () => findLemmas({ job, claims: plain.claims, seed, effort }, searchEnvironment(environment, watch));
+      ({ induction = plain, ...lemmaSearch } = await findAndProve(job, plain, find, prove));
+    }
     if (job.actions || induction.claims.every(({ status }) => status === "proved")) return result();
-    for (const { name } of induction.claims) names.add(name);
-    for (const values of sizesToSearch(job, failures)) {
-      const found = await search(values, thoroughSearch);
-      if (found?.violation) return result({ violation: consistent(found.violation, induction.claims) });
+    for (const { name } of [...plain.claims, ...induction.claims]) names.add(name);
+    for (const [values, budget] of plannedSearches(job, induction, lemmaSearch)) {
+      const found = (await search(values, budget))?.violation;
+      // Lemmas are of no use for a model that has a bug.
+      if (found)
+        return result({ violation: consistent(found, induction.claims), induction: plain, lemmaSearch: undefined });
     }
     return result();
   } catch (error) {
@@ -122,10 +143,11 @@ export async function proveJob(
   }
 }
 
-/** Yields to the event loop, and throws at the time limit or after an interrupt. */
-async function pause(watch: Supervisor): Promise<void> {
-  if (await watch.pause()) throw new Cancelled(watch.limit!);
-}
+const failuresOf = ({ claims }: Induction) =>
+  claims.flatMap((claim) => (claim.status === "not inductive" ? claim.counterexample : []));
+
+const mayLackLemma = (claim: ClaimResult): boolean =>
+  claim.status === "unknown" || (claim.status === "not inductive" && !claim.counterexample.isInitial);
 
 function inductionRequest(job: ProofJob, { seed = 0, effort = 1 }: ProofRequest): InductionRequest {
   const { model, requested, available, uses, actions } = job;
@@ -133,38 +155,27 @@ function inductionRequest(job: ProofJob, { seed = 0, effort = 1 }: ProofRequest)
   return { model, claims, available, uses, actions: actions?.map(({ id }) => id), seed, effort };
 }
 
-/** An environment that shows progress, and stops the solver at the time limit or after an interrupt. */
-const supervised = (
-  job: ProofJob,
-  { solver, computer, onQuery }: ProverEnvironment,
-  watch: Supervisor,
-): InductionEnvironment => ({
-  async solve(script) {
-    await pause(watch);
-    const answer = solver.solve(script);
-    try {
-      for (;;) {
-        const output = await (computer ? Promise.race([answer, computer.sleep(pollMilliseconds)]) : answer);
-        if (typeof output === "string") return output;
-        await pause(watch);
-      }
-    } catch (error) {
-      solver.cancel();
-      throw error;
-    }
-  },
-  instantiate: (values) => job.instantiate(values, true),
-  onProgress: ({ claim, step, done, total }) => watch.show(`${done} of ${total} claims; ${claim}, ${step}`),
-  onQuery,
-});
-
-/** The sizes of the counterexamples to induction, and then the default size. */
-function sizesToSearch({ model }: ProofJob, failures: readonly { readonly values: Values }[]): readonly Values[] {
+/** The sizes that the search for lemmas suspects, those of the counterexamples to induction, and the default size. */
+function plannedSearches(
+  { model }: ProofJob,
+  induction: Induction,
+  lemmaSearch: FoundLemmas | undefined,
+): readonly (readonly [Values, SearchBudget])[] {
   const arbitrary = model.sizes!.parameters.filter((parameter) => parameter.kind === "arbitrary");
   const keyOf = (values: Values) => arbitrary.map(({ name, value }) => values.get(name) ?? value).join();
-  const sizes = new Map(failures.map(({ values }) => [keyOf(values), values]));
-  sizes.delete(keyOf(defaultSize));
-  return [...[...sizes.values()].slice(0, maxSizes), defaultSize];
+  const distinct = (sizes: readonly Values[]) => [...new Map(sizes.map((one) => [keyOf(one), one])).values()];
+  // A run with another value of a fixed parameter would be outside the scope of the proof.
+  const suspects = (lemmaSearch?.suspects ?? [])
+    .slice(0, maxSizes)
+    .map((values) => new Map([...values].filter(([name]) => arbitrary.some((one) => one.name === name))));
+  const failing = distinct(failuresOf(induction).map(({ values }) => values))
+    .filter((values) => keyOf(values) !== keyOf(defaultSize))
+    .slice(0, maxSizes);
+  const sampled = lemmaSearch?.end === "violation" ? suspects.slice(0, 1) : [];
+  return [
+    ...sampled.map((values) => [values, deepSearch] as const),
+    ...distinct([...suspects, ...failing, defaultSize]).map((values) => [values, thoroughSearch] as const),
+  ];
 }
 
 function consistent(violation: Violation, claims: readonly ClaimResult[]): Violation {

@@ -54,6 +54,8 @@ export interface SearchBudget {
 
 export const quickSearch: SearchBudget = { states: 50_000, walks: 0, seconds: 10, enlarges: false };
 export const thoroughSearch: SearchBudget = { states: 1_000_000, walks: 5000, seconds: 8, enlarges: true };
+/** For a size at which a sampled run has violated a claim. Most of its time goes to walks. */
+export const deepSearch: SearchBudget = { states: 300_000, walks: 500_000, seconds: 30, enlarges: true };
 
 const maxMemory = 2 ** 28;
 /** How many times slower the interpreter is than the compiled engine. */

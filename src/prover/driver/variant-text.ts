@@ -2,6 +2,7 @@
 import { spanText } from "../../base/source/index.ts";
 import { override } from "../../checker/driver/index.ts";
 import { configurations, defaultConfiguration, importedParameters, settingName } from "../../language/ir/index.ts";
+import { parse, print } from "../../language/syntax/index.ts";
 import type { Setting } from "../../language/syntax/tree.ts";
 import { type Claim, isAuxiliary } from "./claims.ts";
 import type { ProofJob } from "./job.ts";
@@ -19,6 +20,12 @@ export interface VariantParts {
 }
 
 export const useOf = (path: string): string => `./${path.split(/[\\/]/).at(-1)}`;
+
+/** Formats a variant's declarations, by default as `fmt` does. Text with a syntax error stays as it is. */
+export function formatDeclarations(declarations: string, width?: number): string {
+  const { value, diagnostics } = parse({ path: "", text: `model B from A\n${declarations}\n` });
+  return (value && diagnostics.length === 0 ? print(value, { width }).replace(/^.*\n/, "") : declarations).trim();
+}
 
 /** The text is not formatted. It ends with the `proof` and the `check`. */
 export function variantText(job: ProofJob, parts: VariantParts): string {

@@ -12,7 +12,7 @@ import { type File, parse, print } from "../../language/syntax/index.ts";
 import { refusal, refusalOfAdditions, scopeDifference } from "./additions.ts";
 import { type Claim, isAuxiliary } from "./claims.ts";
 import type { Lemmas, ProofJob } from "./job.ts";
-import { useOf, type VariantParts, variantText } from "./variant-text.ts";
+import { formatDeclarations, useOf, type VariantParts, variantText } from "./variant-text.ts";
 
 /** A linked file with one variant. */
 export interface VariantFile {
@@ -41,7 +41,7 @@ export function withLemmas(job: ProofJob, origin: Origin, given: Lemmas): Phase<
   if (!alone.value) return { diagnostics: alone.diagnostics };
   const problem = refusalOfAdditions(alone.value, job.unit);
   if (problem) return { diagnostics: [problem] };
-  const declarations = print(alone.value).replace(/^.*\n/, "").trim();
+  const declarations = formatDeclarations(given.declarations);
   const lemmas = alone.value.units[0]!.declarations.flatMap((node) => (node.kind === "property" ? node.name.text : []));
   const known = [...namesOf(job.provable), ...lemmas];
   const unknown = [...given.uses].flat(2).find((one) => !known.includes(one));

@@ -14,7 +14,9 @@ import { type ProofJob, type ProverEnvironment, proveJob, selectProofs } from ".
 import { type InductionEnvironment, induce } from "../../../src/prover/induction/index.ts";
 
 type Options = Omit<ProveOptions, "z3" | "smt2"> &
-  Partial<Pick<ProverEnvironment, "solver" | "onQuery">> & {
+  Pick<ProverEnvironment, "onQuery" | "findLemmas"> & {
+    /** Replaces parts of the packaged solver. */
+    readonly solver?: Partial<ProverEnvironment["solver"]>;
     readonly induce?: Parameters<typeof proveJob>[3];
     /** Replaces the texts of the files with these paths. */
     readonly texts?: Readonly<Record<string, string>>;
@@ -26,6 +28,11 @@ let shared: Solver | undefined;
 export function solve(script: string): Promise<string> {
   shared ??= openSolver();
   return shared.solve(script);
+}
+
+function openSession() {
+  shared ??= openSolver();
+  return shared.openSession();
 }
 
 /** Call it once in each test file that proves something. */
@@ -50,10 +57,14 @@ export function proofJob(model: string, { set = {}, only = [], action = [], ...c
   throw new Error([...errors, ...lacking].map(({ message }) => message).join("\n"));
 }
 
-/** Proves the last model of the file. Returns the summary, each claim's status by name, the exit code and the text. */
+/**
+ * Proves the last model of the file, and searches for lemmas only with `findLemmas`. Returns the summary, each claim's
+ * status by name, the exit code and the text.
+ */
 export async function proveModel(model: string, options: Options = {}) {
-  const { solver = { solve, cancel: () => shared?.cancel() }, onQuery, signal } = options;
-  const environment = { ...libraryEnvironment(signal), solver, onQuery };
+  const { onQuery, findLemmas, signal } = options;
+  const solver = { solve, openSession, cancel: () => shared?.cancel(), ...options.solver };
+  const environment = { ...libraryEnvironment(signal), solver, onQuery, findLemmas };
   const result = await proveJob(proofJob(model, options), options, environment, options.induce);
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);
