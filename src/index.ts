@@ -82,5 +82,5 @@ export type { AsyncService, ServiceContext, ServiceDisk } from "./explore/async-
 export type { ExploreOutcome, SavedFailure } from "./explore/index.ts";
 export type { OperationCase, OperationResult, OperationsOutcome } from "./explore/operations/index.ts";
 export type { CheckItem } from "./output/report/index.ts";
-export type { ProofClaim, ProofScope } from "./output/report/proof/index.ts";
+export type { ProofClaim, ProofLemmaSearch, ProofScope } from "./output/report/proof/index.ts";
 export type { LogEvent, Mapping, ModelEvent } from "./traces/logs/index.ts";

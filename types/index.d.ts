@@ -666,8 +666,10 @@ export interface ProveOptions extends ModelOptions {
   readonly only?: readonly string[];
   /** Tries only the steps of these actions, so that no claim is proved. */
   readonly action?: readonly string[];
-  /** Multiplies the solver's resource limit for each query (default: 1). */
+  /** Multiplies the solver's resource limit for each query, and the budget for finding lemmas (default: 1). */
   readonly effort?: number;
+  /** Whether to search for lemmas if the induction fails (default: true). The result has them in `lemmaSearch`. */
+  readonly search?: boolean;
   /** Time limit in seconds (default: no limit). If it is reached, the verdict is `not proved`. */
   readonly maxTime?: number;
   /** The random seed for the solver and the searches (default: 0). */
@@ -1724,6 +1726,33 @@ export interface ProofClaim {
     readonly [parameter: string]: number;
   };
 }
+/** What a search for lemmas has found. */
+export interface ProofLemmaSearch {
+  /**
+   * `exhausted`: no lemma within its limits helps. `budget`: it did all the work that `effort` allows. `violation`: a
+   * sampled run violates a claim. `stopped`: a limit, an interrupt or a failure of the solver ended it.
+   */
+  readonly end: "found" | "exhausted" | "budget" | "violation" | "unsupported" | "stopped";
+  /** Why it has not completed the proof. */
+  readonly reason?: string;
+  /** The number of sampled states. */
+  readonly states: number;
+  /** The names of the lemmas that it found and that are proved. They are in `claims` too. */
+  readonly lemmas: readonly string[];
+  /** The text of those lemmas, with the ghosts that they need. */
+  readonly declarations: string;
+  /** If they complete the proof: the text of a variant with that proof, to be saved in the model's folder. */
+  readonly variant?: string;
+  /** Lemmas that are inductive only for `sizes`. They may be false: the proof of `claim` for all sizes fails at `step`. */
+  readonly guess?: {
+    readonly declarations: string;
+    readonly sizes: readonly {
+      readonly [parameter: string]: number;
+    }[];
+    readonly claim: string;
+    readonly step: string;
+  };
+}
 /** What a proof covers. */
 export interface ProofScope {
   /** The parameters that may have any value. */
@@ -1888,6 +1917,8 @@ interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** Set if the claims were not inductive, and a search for lemmas ran. */
+  readonly lemmaSearch?: ProofLemmaSearch;
   /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
   readonly limit?: string;
   /** The number of obligations, including those that the cache answered. */

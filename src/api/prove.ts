@@ -24,8 +24,10 @@ export interface ProveOptions extends ModelOptions {
   readonly only?: readonly string[];
   /** Tries only the steps of these actions, so that no claim is proved. */
   readonly action?: readonly string[];
-  /** Multiplies the solver's resource limit for each query (default: 1). */
+  /** Multiplies the solver's resource limit for each query, and the budget for finding lemmas (default: 1). */
   readonly effort?: number;
+  /** Whether to search for lemmas if the induction fails (default: true). The result has them in `lemmaSearch`. */
+  readonly search?: boolean;
   /** Time limit in seconds (default: no limit). If it is reached, the verdict is `not proved`. */
   readonly maxTime?: number;
   /** The random seed for the solver and the searches (default: 0). */
@@ -63,7 +65,7 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
   const { signal, ...request } = readOptions("prove", options, caller);
   signal?.throwIfAborted();
   const job = await proofJobOf(model, request, caller);
-  const [{ proveJob }, { queryWriter, solverFor }] = await Promise.all([
+  const [{ proveJob }, { findLemmas, queryWriter, solverFor }] = await Promise.all([
     import("../prover/index.ts"),
     import("./internal/proofs.ts"),
   ]);
@@ -75,7 +77,8 @@ export async function prove(model: string | URL | ModelText, options: ProveOptio
       throw diagnosticsError(caller, [{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` }]);
   };
   const onQuery = request.smt2 === undefined ? undefined : queryWriter(request.smt2, save)(job);
-  const result = await proveJob(job, request, { ...libraryEnvironment(signal), solver, onQuery }).finally(solver.close);
+  const environment = { ...libraryEnvironment(signal), solver, onQuery, findLemmas };
+  const result = await proveJob(job, request, environment).finally(solver.close);
   signal?.throwIfAborted();
   const summary = summaryOf(result);
   const checks = checksOfProof(result, summary);

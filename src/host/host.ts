@@ -58,8 +58,15 @@ export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   connectToQueue?(url: string): Promise<JobQueue>;
   /** The names in a folder, sorted. If it cannot be read, there are none, and `onFailure` receives the reason. */
   list(path: string, onFailure?: (reason: string) => void): readonly string[];
-  /** Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links. */
-  write(path: string, text: string, options?: { readonly isOutput: boolean }): { readonly failure?: string };
+  /**
+   * Writes a file, creating its parent folders. Returns the reason if that fails. An output spares other hard links, and a
+   * new file replaces nothing.
+   */
+  write(
+    path: string,
+    text: string,
+    options?: { readonly isOutput?: boolean; readonly isNew?: boolean },
+  ): { readonly failure?: string };
 }
 
 const reasons: Readonly<Record<string, string>> = {
@@ -137,9 +144,10 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
     try {
       makeFolder(dirname(path));
       if (options?.isOutput) detachHardLink(path);
-      writeFileSync(path, text);
+      writeFileSync(path, text, { flag: options?.isNew ? "wx" : "w" });
       return {};
     } catch (error) {
+      if (options?.isNew && (error as NodeJS.ErrnoException).code === "EEXIST") return { failure: "it already exists" };
       return { failure: reason(error).replace("read", "written") };
     }
   },

@@ -1,10 +1,12 @@
-/** What the command and the function `prove` share: opening the solver, and saving the queries. */
+/** What the command and the function `prove` share: opening the solver, the search for lemmas, and saving the queries. */
 import { join } from "node:path";
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { openSolver, type Solver } from "../../host/solver/solver.ts";
 import { MissingSolverError } from "../../host/solver/solver-process.ts";
 import { cacheFolders } from "../../host/startup/code-cache.ts";
-import type { ProofJob, ProverEnvironment } from "../../prover/index.ts";
+import type { LemmaSearch, ProofJob, ProverEnvironment } from "../../prover/index.ts";
+
+export const findLemmas: LemmaSearch | undefined = undefined;
 
 export function solverFor(
   z3: string | undefined,

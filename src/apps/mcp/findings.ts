@@ -41,6 +41,8 @@ const adviceFor = {
     "Guard the failing expression (see `places`), or widen its type. Use `bound` to limit values that grow without bound.",
 };
 
+const adviceOnVariant = " To keep the lemmas that were found, write `variant` to a new .spec file beside the model.";
+
 const adviceOnProof = {
   proved: "Nothing to fix. The proof covers only what `within` states; include that when you report it.",
   violated:
@@ -98,12 +100,12 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       return { results: [result], warnings: warnings.map(jsonDiagnostic), ...failureFields };
     }
     case "proof": {
-      const { model, config, verdict, scope, claims } = event.summary;
+      const { model, config, verdict, scope, claims, lemmaSearch } = event.summary;
       const proved = claims.filter(({ status }) => status === "proved").map(({ name }) => name);
       return {
         verdict: verdict === "not proved" ? "inconclusive" : undefined,
-        results: [{ name: model, config, verdict, proved, within: scope }],
-        next: adviceOnProof[verdict],
+        results: [{ name: model, config, verdict, proved, within: scope, variant: lemmaSearch?.variant }],
+        next: `${adviceOnProof[verdict]}${lemmaSearch?.variant ? adviceOnVariant : ""}`,
       };
     }
     case "code": {

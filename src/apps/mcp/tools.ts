@@ -86,8 +86,8 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   prove: agentTool(
     {
       description:
-        "Proves a model's invariants for all sizes, by induction. Call `check` first. Returns what is proved, or a step that breaks the induction and needs a `lemma` (`explain` docs/models/prove.md).",
-      input: toolInput("prove", ["config", "only", "action", "effort"], { ...model, set }).refine(
+        "Proves a model's invariants for all sizes, by induction. Call `check` first. Searches for the lemmas itself. Returns what is proved, or a step that breaks the induction and needs a `lemma` (`explain` docs/models/prove.md).",
+      input: toolInput("prove", ["config", "only", "action", "effort", "search"], { ...model, set }).refine(
         ({ path, text }) => (path ?? text) !== undefined,
         "pass `path` or `text`",
       ),

@@ -36,6 +36,7 @@ export const optionNamer =
 export const flagsFor = (command: CommandName, values: Readonly<Record<string, unknown>>): readonly string[][] =>
   Object.entries(optionsOf(command)).flatMap(([name, option]) => {
     const [flag, value] = [longFlagOf(option), values[name]];
+    if (flag === `--no-${name}`) return value === false ? [[flag]] : [];
     if (flag === undefined || value === undefined || value === false) return [];
     const items = isOptionsObject(value) ? Object.entries(value).map((entry) => entry.join("=")) : [value].flat();
     return items.map((item) => (item === true ? [flag] : [flag, String(item)]));

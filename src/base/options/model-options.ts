@@ -204,11 +204,25 @@ export const prove = {
       flag: "--effort <n>",
       type: types.count,
       library: types.count,
-      help: "multiply the solver's resource limit for each query (default: 1)",
+      help: "multiply the solver's limit for each query, and the budget for finding lemmas (default: 1)",
       again: true,
     },
   }),
   maxTime: { ...shared.maxTime, type: types.positiveSeconds },
+  ...group("Search", {
+    search: {
+      flag: "--no-search",
+      library: types.boolean,
+      help: "do not search for lemmas if the induction fails",
+      mcpHelp: "search for lemmas if the induction fails (default: true)",
+      again: true,
+    },
+    save: {
+      flag: "--save",
+      help: "save a proof with the lemmas that were found as NAME-proof.spec, beside the model",
+      conflicts: ["search"],
+    },
+  }),
   ...group("Solver", {
     seed: { ...check.seed, help: "random seed for the solver and the searches (default: 0)" },
     z3: {

@@ -85,10 +85,10 @@ describe("with the induction", () => {
 
   it("proves each model of a folder, and writes queries that another solver confirms", async () => {
     const texts = { "m/a.spec": proved, "m/b.spec": tickets.replace("Tickets", "Weak"), "m/c.spec": "theory Empty" };
-    const { exit, text, files } = await run(texts, "prove", "m", "--smt2", "out");
+    const { exit, text, files } = await run(texts, "prove", "m", "--smt2", "out", "--no-search");
     expect(exit).toBe(3);
     expect(text).toMatch(/✓ Tickets is proved for all sizes.*Distinct is not inductive.*1 of 2 proofs succeeded/s);
-    expect(text).toContain("check prove m/b.spec --only Distinct --action Client.draw");
+    expect(text).toContain("check prove m/b.spec --only Distinct --action Client.draw --no-search");
     const input = files.get("out/Tickets.default.Distinct.Client.draw.smt2");
     expect(execFileSync("cvc5", ["--lang=smt2"], { input, encoding: "utf8" })).toBe("unsat\n");
   });
@@ -148,7 +148,7 @@ describe("with the induction", () => {
     const { client, ask } = await connect(project({}));
     onTestFinished(() => client.close());
     expect(await ask("prove", { text: proved, maxTime: 200 })).toMatchObject({ verdict: "holds" });
-    expect(await ask("prove", { text: tickets, maxTime: 200 })).toMatchObject({
+    expect(await ask("prove", { text: tickets, maxTime: 200, search: false })).toMatchObject({
       verdict: "inconclusive",
       next: expect.stringContaining("`lemma`"),
     });

@@ -1,5 +1,5 @@
 /** `prove PATH…`: proves the selected claims of each model for all sizes, and prints each result. */
-import { queryWriter, solverFor } from "../../../api/internal/proofs.ts";
+import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import { parseSettings, type SkippedModel, Supervisor } from "../../../checker/driver/index.ts";
@@ -31,6 +31,7 @@ import { againLine } from "../invocation/flags.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
+import { saveProof } from "./prove-save.ts";
 
 interface ProveRequest extends ProofRequest, ReportRequest {
   readonly paths: readonly string[];
@@ -43,6 +44,7 @@ interface ProveRequest extends ProofRequest, ReportRequest {
   readonly all?: boolean;
   readonly z3?: string;
   readonly smt2?: string;
+  readonly save?: boolean;
   readonly quiet?: boolean;
 }
 
@@ -169,6 +171,7 @@ async function proveEach(
 ): Promise<void> {
   const { host, paint, width } = context;
   const unwritten: Diagnostic[] = [];
+  const unsaved: Diagnostic[] = [];
   const onQueryOf =
     request.smt2 === undefined
       ? undefined
@@ -184,7 +187,8 @@ async function proveEach(
       continue;
     }
     context.printDiagnostics(job.warnings, "warning");
-    const environment = { ...withProgressLine(host, job.name, hidesProgress), solver, onQuery: onQueryOf?.(job) };
+    const shown = withProgressLine(host, job.name, hidesProgress);
+    const environment = { ...shown, solver, findLemmas, onQuery: onQueryOf?.(job) };
     const result = await proveJob(job, request, environment);
     isInterrupted = result.limit === "interrupted";
     const summary = summaryOf(result);
@@ -204,12 +208,17 @@ async function proveEach(
       checkCommand: (violation: Violation) =>
         againLine(host.command, "check", [job.path], { ...named, ...checkOptionsOf(violation, job) }),
     };
-    if (request.json) results.json.push({ file: job.path, ...summary, ...tracesOf(result) });
-    else if (!request.quiet || summary.verdict !== "proved")
-      context.print(proofText(result, summary, checks, { width, paint, ...commands }));
+    const saving = request.save ? saveProof(result, summary.verdict === "proved", host) : undefined;
+    if (saving?.error) unsaved.push(saving.error);
+    if (request.json) results.json.push({ file: job.path, ...summary, saved: saving?.path, ...tracesOf(result) });
+    else {
+      if (!request.quiet || summary.verdict !== "proved")
+        context.print(proofText(result, summary, checks, { width, paint, saves: request.save, ...commands }));
+      if (saving?.note) context.printLine(saving.note);
+    }
   }
-  context.printDiagnostics(unwritten);
-  results.errors.push(...unwritten);
+  context.printDiagnostics([...unwritten, ...unsaved]);
+  results.errors.push(...unwritten, ...unsaved);
 }
 
 function checkOptionsOf({ claim, values, machine, only, walks }: Violation, job: ProofJob) {
@@ -234,7 +243,7 @@ function tracesOf({ job, violation, induction }: ProofResult) {
     const { config, settings } = job.checkOptions(values, model);
     const origin = {
       source: job.path.replaceAll("\\", "/"),
-      model: model.name,
+      model: job.model.name,
       configuration: config ?? "default",
       parameters: Object.fromEntries(model.parameters.map(({ name, shown }) => [name, shown])),
       set: settings,

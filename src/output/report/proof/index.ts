@@ -2,5 +2,5 @@
 
 export { checksOfProof } from "./checks.ts";
 export type { ProofScope } from "./scope.ts";
-export { type ProofClaim, type ProofSummary, summaryOf } from "./summary.ts";
+export { type ProofClaim, type ProofLemmaSearch, type ProofSummary, summaryOf } from "./summary.ts";
 export { type ProofTextOptions, proofText } from "./text.ts";

@@ -31,6 +31,32 @@ export interface ProofClaim {
   readonly values?: { readonly [parameter: string]: number };
 }
 
+/** What a search for lemmas has found. */
+export interface ProofLemmaSearch {
+  /**
+   * `exhausted`: no lemma within its limits helps. `budget`: it did all the work that `effort` allows. `violation`: a
+   * sampled run violates a claim. `stopped`: a limit, an interrupt or a failure of the solver ended it.
+   */
+  readonly end: "found" | "exhausted" | "budget" | "violation" | "unsupported" | "stopped";
+  /** Why it has not completed the proof. */
+  readonly reason?: string;
+  /** The number of sampled states. */
+  readonly states: number;
+  /** The names of the lemmas that it found and that are proved. They are in `claims` too. */
+  readonly lemmas: readonly string[];
+  /** The text of those lemmas, with the ghosts that they need. */
+  readonly declarations: string;
+  /** If they complete the proof: the text of a variant with that proof, to be saved in the model's folder. */
+  readonly variant?: string;
+  /** Lemmas that are inductive only for `sizes`. They may be false: the proof of `claim` for all sizes fails at `step`. */
+  readonly guess?: {
+    readonly declarations: string;
+    readonly sizes: readonly { readonly [parameter: string]: number }[];
+    readonly claim: string;
+    readonly step: string;
+  };
+}
+
 export interface ProofSummary {
   readonly model: string;
   /** The name of the `proof` or `check` declaration. */
@@ -42,6 +68,8 @@ export interface ProofSummary {
   /** What `check` would decide, but this proof does not claim. */
   readonly notRequested: readonly string[];
   readonly scope: ProofScope;
+  /** Set if the claims were not inductive, and a search for lemmas ran. */
+  readonly lemmaSearch?: ProofLemmaSearch;
   /** The limit that ended the proof early: `time`, `memory` or `interrupted`. */
   readonly limit?: string;
   /** The number of obligations, including those that the cache answered. */
@@ -74,9 +102,32 @@ export function summaryOf(result: ProofResult): ProofSummary {
     claims,
     notRequested: job.notRequested.map(({ name }) => name).filter((name) => !claims.some((one) => one.name === name)),
     scope: scopeOf(job),
+    ...(result.lemmaSearch && { lemmaSearch: lemmaSearchOf(result) }),
     ...(limit && { limit }),
     obligations: induction?.obligations ?? 0,
     seconds: Math.round(seconds * 1000) / 1000,
+  };
+}
+
+function lemmaSearchOf({ lemmaSearch, induction, limit }: ProofResult): ProofLemmaSearch {
+  const { end, obstacle = "this model", failure, suspects, states, variant, file, guess } = lemmaSearch!;
+  const ending = {
+    found: failure ? undefined : "the lemmas that it found do not prove every claim",
+    exhausted: "no lemma within its limits excludes the state before a failing step",
+    budget: "it has used up its budget",
+    violation: `a sampled run for ${sizeText(suspects[0] ?? new Map())} violates a claim or has a model error, but no trace was found`,
+    unsupported: `it does not support ${obstacle}`,
+    stopped: failure ? undefined : limit && limitTexts[limit],
+  }[end];
+  const isOpen = induction!.claims.some(({ status }) => status !== "proved");
+  return {
+    end,
+    ...(isOpen && { reason: [ending ?? [], failure ?? []].flat().join("; ") }),
+    states,
+    lemmas: variant?.lemmas ?? [],
+    declarations: variant?.declarations ?? "",
+    ...(file?.value !== undefined && { variant: file.value }),
+    ...(isOpen && guess && { guess: { ...guess, sizes: guess.sizes.map((size) => Object.fromEntries(size)) } }),
   };
 }
 

@@ -8,11 +8,12 @@ import { duration, plural } from "../text/numbers.ts";
 import { labelled } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import { limitTexts } from "../verdict/verdict-line.ts";
-import { type FailureOptions, failureText } from "./failures.ts";
+import { failureText } from "./failures.ts";
+import { type LemmaTextOptions, lemmaHints, lemmaSections } from "./lemmas.ts";
 import type { ProofScope } from "./scope.ts";
 import { nothingToProve, type ProofClaim, type ProofSummary, sizeText } from "./summary.ts";
 
-export type ProofTextOptions = FailureOptions;
+export type ProofTextOptions = LemmaTextOptions;
 
 /** Further failures are only listed. */
 const maxExplained = 3;
@@ -33,14 +34,17 @@ export function proofText(
   const section = (label: string, texts: readonly string[]) =>
     texts.flatMap((text, at) => labelled(at === 0 ? label : "", text, width, paint.faint));
   const proved = summary.claims.filter(({ status }) => status === "proved");
+  const { reason } = summary.lemmaSearch ?? {};
   const notes = [
     ...(proved.length > 0 ? summary.scope.exemptions : []).map((text) => ({ text, style: "warning" as const })),
     ...noteTexts(result, summary).map((text) => ({ text, style: "faint" as const })),
   ];
   return [
     ...failures,
+    ...lemmaSections(summary, options),
     ...headline(result, summary, verdictMark(checks, paint), options),
     ...section("open", violation ? [] : openTexts(result, summary)),
+    ...section("lemmas", reason === undefined ? [] : [`the search ended without a proof: ${reason}`]),
     ...(proved.length === 0
       ? []
       : [
@@ -51,6 +55,7 @@ export function proofText(
           ...section("within", summary.scope.bounds),
         ]),
     ...footnoteLines(notes, paint, width),
+    ...section("hint", lemmaHints(summary, options)),
     ...(job.isEmpty ? section("hint", ["to claim only that it has no model error, select `noModelError`"]) : []),
   ].join("\n");
 }
