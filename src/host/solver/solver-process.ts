@@ -1,7 +1,7 @@
 /** The two ways to run Z3, each in processes that can be killed: the `z3-solver` package, and a native program. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createRequire } from "node:module";
-import { SolverError } from "../../prover/index.ts";
+import { SolverError, type SolverSession } from "../../prover/index.ts";
 import { parentWatchdog } from "../exit-with-parent.ts";
 
 export interface SolverProcess {
@@ -9,6 +9,8 @@ export interface SolverProcess {
   readonly version: string;
   /** Runs one script at a time, in a fresh context. Rejects with a `SolverError` if the process ends without an answer. */
   run(script: string): Promise<string>;
+  /** Its scripts take turns with those of `run`. `kill` ends it too. */
+  openSession(): SolverSession;
   kill(): void;
 }
 
@@ -16,6 +18,8 @@ export interface SolverProcess {
 export class MissingSolverError extends Error {}
 
 const maxMegabytes = 800;
+
+export const stopped = (): SolverError => new SolverError("the solver was stopped");
 
 /** In a process group of its own, Z3 does not receive the terminal's Ctrl-C, to which it would answer `unknown`. */
 const isolated = { detached: process.platform !== "win32", windowsHide: true };
@@ -35,25 +39,33 @@ function watchFailure(child: ChildProcess): (how: string | number | null) => Sol
 
 /**
  * The program of the child process. The package's own wrapper would start a thread for each script, and pass the script on
- * the stack. `set-option` changes global parameters, which outlive a context.
+ * the stack. `set-option` changes global parameters, which outlive a context. A request with a `session` keeps its
+ * context, until one without a script deletes it.
  */
 const server = (module: string): string => `
   new (require("node:worker_threads").Worker)(${JSON.stringify(parentWatchdog(process.pid, "process.pid"))}, { eval: true }).unref();
   const fail = (error) => { console.error(String(error?.message ?? error)); process.exit(1); };
   const loaded = require(${JSON.stringify(module)})();
   process.on("disconnect", () => process.exit());
-  process.on("message", (script) => loaded.then((z3) => {
-    z3._Z3_global_param_reset_all();
-    z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", "${maxMegabytes}"]);
-    const config = z3._Z3_mk_config(), context = z3._Z3_mk_context(config);
-    z3._Z3_del_config(config);
-    z3._set_noop_error_handler(context);
+  const sessions = new Map();
+  process.on("message", ({ script, session }) => loaded.then((z3) => {
+    let context = sessions.get(session);
+    if (script === undefined) return context && sessions.delete(session) && z3._Z3_del_context(context);
+    if (!context) {
+      z3._Z3_global_param_reset_all();
+      z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", "${maxMegabytes}"]);
+      const config = z3._Z3_mk_config();
+      context = z3._Z3_mk_context(config);
+      z3._Z3_del_config(config);
+      z3._set_noop_error_handler(context);
+    }
     const bytes = Buffer.from(script + "\\0"), address = z3._malloc(bytes.length);
     z3.HEAPU8.set(bytes, address);
     const output = z3.ccall("Z3_eval_smtlib2_string", "string", ["number", "number"], [context, address]);
     const code = z3._Z3_get_error_code(context);
     z3._free(address);
-    z3._Z3_del_context(context);
+    if (session) sessions.set(session, context);
+    else z3._Z3_del_context(context);
     process.send(code === 0 || output.includes("(error") ? output : output + '(error "Z3 error code ' + code + '")\\n');
   }).catch(fail));`;
 
@@ -73,7 +85,7 @@ export function packagedSolver(): SolverProcess {
   const kill = () => {
     child?.kill("SIGKILL");
     child = undefined;
-    waiting?.reject(new SolverError("the solver was stopped"));
+    waiting?.reject(stopped());
   };
   const start = () => {
     const started = spawn(process.execPath, ["--input-type=commonjs", "-e", server(module)], {
@@ -93,19 +105,32 @@ export function packagedSolver(): SolverProcess {
       .on("error", (error) => end(error.message))
       .on("close", (code, signal) => end(signal ?? code));
   };
+  const send = (script: string, session?: number) =>
+    new Promise<string>((resolve, reject) => {
+      waiting = { resolve, reject };
+      child ??= start();
+      child.send({ script, session });
+    });
+  let sessions = 0;
   return {
     version: `z3-solver ${version}`,
-    run: (script) =>
-      new Promise((resolve, reject) => {
-        waiting = { resolve, reject };
-        child ??= start();
-        child.send(script);
-      }),
+    run: (script) => send(script),
+    openSession() {
+      const session = ++sessions;
+      child ??= start();
+      const owner = child;
+      return {
+        run: (script) => (child === owner ? send(script, session) : Promise.reject(stopped())),
+        close: () => void (child === owner && owner.send({ session })),
+      };
+    },
     kill,
   };
 }
 
-/** A native Z3, with one process for each script. */
+const endOfAnswer = "end-of-answer";
+
+/** A native Z3, with one process for each script or session. */
 export function nativeSolver(program: string): SolverProcess {
   let printed: string;
   try {
@@ -116,27 +141,54 @@ export function nativeSolver(program: string): SolverProcess {
   }
   const version = /^Z3 version (\S+)/.exec(printed)?.[1];
   if (version === undefined) throw new MissingSolverError(`${program} is not Z3`);
-  let child: ChildProcess | undefined;
+  const children = new Set<ChildProcess>();
+  const start = () => {
+    const child = spawn(program, ["-smt2", "-in", `-memory:${maxMegabytes}`], isolated);
+    children.add(child);
+    const failure = watchFailure(child);
+    let output = "";
+    child.stdout.setEncoding("utf8").on("data", (text) => {
+      output += text;
+    });
+    // If the process ends early, `close` reports that.
+    child.stdin.on("error", () => {});
+    const ended = new Promise<string>((resolve, reject) => {
+      child.on("error", (error) => reject(failure(error.message)));
+      child.on("close", (code, signal) => {
+        children.delete(child);
+        // Z3 exits with 1 if it has reported an error in the script.
+        if (code === 0 || (code === 1 && output.includes("(error"))) resolve(output);
+        else reject(failure(signal ?? code));
+      });
+    });
+    /** Runs a script, and leaves the process running. */
+    const ask = (script: string) =>
+      new Promise<string>((resolve) => {
+        output = "";
+        child.stdout.on("data", function check() {
+          if (!output.trimEnd().endsWith(endOfAnswer)) return;
+          child.stdout.off("data", check);
+          resolve(output.slice(0, output.lastIndexOf(endOfAnswer)));
+        });
+        child.stdin.write(`${script}\n(echo "${endOfAnswer}")\n`);
+      });
+    return { child, ended, ask };
+  };
   return {
     version: `z3 ${version}`,
-    run: (script) =>
-      new Promise((resolve, reject) => {
-        const started = spawn(program, ["-smt2", "-in", `-memory:${maxMegabytes}`], isolated);
-        child = started;
-        const failure = watchFailure(started);
-        let output = "";
-        started.stdout.setEncoding("utf8").on("data", (text) => {
-          output += text;
-        });
-        started.on("error", (error) => reject(failure(error.message)));
-        started.on("close", (code, signal) => {
-          // Z3 exits with 1 if it has reported an error in the script.
-          if (code === 0 || (code === 1 && output.includes("(error"))) resolve(output);
-          else reject(failure(signal ?? code));
-        });
-        // If the process ends early, `close` reports that.
-        started.stdin.on("error", () => {}).end(script);
-      }),
-    kill: () => void child?.kill("SIGKILL"),
+    run(script) {
+      const { child, ended } = start();
+      child.stdin.end(script);
+      return ended;
+    },
+    openSession() {
+      const { child, ended, ask } = start();
+      const failed = ended.then(() => Promise.reject(stopped()));
+      failed.catch(() => {});
+      return { run: (script) => Promise.race([ask(script), failed]), close: () => void child.kill("SIGKILL") };
+    },
+    kill() {
+      for (const child of children) child.kill("SIGKILL");
+    },
   };
 }

@@ -1,7 +1,7 @@
 /** The solver of `prove`: a Z3 process behind a cache of its answers. */
-import { SolverError } from "../../prover/index.ts";
+import type { SolverSession } from "../../prover/index.ts";
 import { AnswerCache } from "./answer-cache.ts";
-import { nativeSolver, packagedSolver } from "./solver-process.ts";
+import { nativeSolver, packagedSolver, stopped } from "./solver-process.ts";
 
 export interface SolverOptions {
   /** A native Z3 to use instead of the `z3-solver` package. */
@@ -14,6 +14,8 @@ export interface Solver {
   readonly version: string;
   /** Runs an SMT-LIB script in a fresh context, and returns all output. Rejects with a `SolverError` after a crash or `close`. */
   solve(script: string): Promise<string>;
+  /** The caller must wait for each answer, of a session or of `solve`, before it sends the next script. */
+  openSession(): SolverSession;
   /** Kills the process, which rejects the current `solve`. The next one starts a new process. */
   cancel(): void;
   /** Kills the solver and saves the cache. Until then, the solver keeps this process alive. */
@@ -30,12 +32,16 @@ export function openSolver({ z3, cacheFolders = [] }: SolverOptions = {}): Solve
     version: solver.version,
     solve(script) {
       const output = previous.then(() => {
-        if (isClosed) throw new SolverError("the solver was stopped");
+        if (isClosed) throw stopped();
         return cache.answer(script, () => solver.run(script));
       });
       // After an error, the solver's memory may be damaged or full, so the next script gets a new process.
       previous = output.then((text) => text.includes("(error") && solver.kill(), solver.kill);
       return output;
+    },
+    openSession() {
+      if (isClosed) throw stopped();
+      return solver.openSession();
     },
     cancel: solver.kill,
     close() {

@@ -13,7 +13,7 @@ export type { Evaluator } from "./expressions.ts";
 export { Unsupported, withWorkLimit } from "./limits.ts";
 export { valuesOf } from "./quantifiers.ts";
 export type { ErrorMode } from "./run.ts";
-export { type State, slotOf } from "./state.ts";
+export { frameOf, type State, slotOf, withLocal } from "./state.ts";
 export { System, type Transition } from "./system.ts";
 export { casesOf, firstIndexOf, Types } from "./types.ts";
 export { expect, fieldOf, isCase, payloadOf, type Value } from "./values.ts";

@@ -352,20 +352,21 @@ const soleMemberOf = (shape: Shape): Term | undefined =>
  * `fits` for the rest. With `isBoxed`, its collections are boxes, so that it can be an argument of other functions.
  */
 export function arbitrary(shape: Shape, path: Path, isBoxed = false): Value {
-  const scalar = (part: string, sort = Int, operands = path.operands) => call(`${path.name}.${part}`, sort, operands);
+  const scalar = (part: string, sort: Term["sort"], high?: number) =>
+    call(`${path.name}.${part}`, sort, path.operands, { range: high === undefined ? high : { low: 0, high } });
   if (isBoxed && "isListed" in shape && !shape.isListed) return unbox(scalar("box", boxSortOf(shape)), shape);
   switch (shape.kind) {
     case "never":
       return nothing;
     case "scalar":
-      return soleMemberOf(shape) ?? call(path.name, shape.sort, path.operands);
+      return soleMemberOf(shape) ?? call(path.name, shape.sort, path.operands, { range: shape.listed });
     case "product":
       return product(mapValues(shape.fields, (field, name) => arbitrary(field, into(path, name), isBoxed)));
     case "sum": {
       // `#0` keeps these functions apart from those of a case that has the same name.
       const [, ...later] = shape.cases.keys();
       const isLater = (tag: number) =>
-        later.length === 1 ? scalar("is#0", Bool) : same(scalar("tag#0"), literal(tag));
+        later.length === 1 ? scalar("is#0", Bool) : same(scalar("tag#0", Int, later.at(-1)), literal(tag));
       const arms = mapValues(shape.cases, (one, tag) => ({
         is: later.includes(tag) ? isLater(tag) : not(any(later.map(isLater))),
         value: arbitrary(one.shape, intoCase(path, shape, tag), isBoxed),
@@ -383,7 +384,7 @@ export function arbitrary(shape: Shape, path: Path, isBoxed = false): Value {
       return {
         kind: "seq",
         item: shape.item,
-        length: scalar("len"),
+        length: scalar("len", Int, shape.isListed ? max : undefined),
         max: shape.isListed || (max ?? Number.POSITIVE_INFINITY) <= maxListed ? max : undefined,
         at: (position) => arbitrary(shape.item, { name: `${path.name}.at`, operands: [...path.operands, position] }),
       };

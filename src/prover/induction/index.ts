@@ -1,6 +1,8 @@
 /** Proves claims by induction, and explains a failure with a counterexample that the interpreter has confirmed. */
 
-export { provableClaimsOf } from "./claims.ts";
+export { type Claim, orderedClaimsOf, propertyOf, provableClaimsOf } from "./claims.ts";
+export { initialStatesOf } from "./confirmation.ts";
 export { induce } from "./induce.ts";
-export { actionName } from "./obligations.ts";
+export { Instances, keyOf } from "./instances.ts";
+export { actionName, Obligations } from "./obligations.ts";
 export * from "./result.ts";

@@ -10,16 +10,16 @@ export const keyOf = (values: Values): string => [...values.values()].join();
 
 export class Instances {
   readonly defaults: Values;
-  readonly #sizes: Sizes;
   /** The parameters that the number of processes depends on. */
-  readonly #counts: readonly string[];
+  readonly counts: readonly string[];
+  readonly #sizes: Sizes;
 
   constructor({ sizes, processes }: Model) {
     this.#sizes = sizes!;
     this.defaults = new Map(
       sizes!.parameters.flatMap((one) => (one.kind === "arbitrary" ? [[one.name, one.value]] : [])),
     );
-    this.#counts = [...new Set(processes.flatMap((kind) => parametersIn(sizes!.boundsOf(kind)?.high ?? 0)))];
+    this.counts = [...new Set(processes.flatMap((kind) => parametersIn(sizes!.boundsOf(kind)?.high ?? 0)))];
   }
 
   /** The instances that most counterexamples fit in, smallest first. */
@@ -31,7 +31,7 @@ export class Instances {
   large(): readonly Values[] {
     const grown = Array.from({ length: maxProcesses - 2 }, (_, at) => this.#near(at + 3, 1));
     const withMore = [4, 5, 7].map((count) => this.#near(count, 2));
-    const others = [...this.defaults].filter(([name]) => !this.#counts.includes(name));
+    const others = [...this.defaults].filter(([name]) => !this.counts.includes(name));
     const eachGrown = [1, 3].flatMap((more) =>
       others.map(([name, value]) => this.#moved(this.#near(2, 2), name, value + more)),
     );
@@ -52,14 +52,18 @@ export class Instances {
     return this.#sizes.assumptions.every(({ condition }) => evaluateSize(condition, values) === true);
   }
 
-  /** The allowed values that are closest to `count` for the numbers of processes, and to `other` for the rest. */
-  #near(count: number, other: number): Values {
+  /** The allowed values that are closest to these targets. */
+  closest(targetOf: (parameter: string) => number): Values {
     let values = this.defaults;
     const names = [...this.defaults.keys()];
     // An assumption such as `N > 3 * F` can hold back one parameter until another has moved.
-    for (const name of [...names, ...names])
-      values = this.#moved(values, name, this.#counts.includes(name) ? count : other);
+    for (const name of [...names, ...names]) values = this.#moved(values, name, targetOf(name));
     return values;
+  }
+
+  /** The allowed values that are closest to `count` for the numbers of processes, and to `other` for the rest. */
+  #near(count: number, other: number): Values {
+    return this.closest((name) => (this.counts.includes(name) ? count : other));
   }
 
   #moved(values: Values, name: string, target: number): Values {

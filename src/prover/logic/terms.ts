@@ -30,6 +30,8 @@ export interface Axiom {
 export interface SymbolFacts {
   /** A `parameter` is the same in all states. A `message` symbol says whether a message is in the network. */
   readonly role?: "parameter" | "message";
+  /** The values that an integer has in a well-typed state, if they are listed. No proof assumes this. */
+  readonly range?: { readonly low: number; readonly high: number } | undefined;
   /** All that the solver knows about the symbol. Each must be true of the symbol's intended meaning. */
   readonly axioms?: (symbol: FunctionSymbol) => readonly Axiom[];
 }
@@ -141,10 +143,10 @@ export const nodeCountOf = (term: Term): number =>
 export const isSize = (term: Term): boolean =>
   term.free.length === 0 && (term.symbol ? term.symbol.role === "parameter" : term.operands.every(isSize));
 
-/** Applies the function with this name, these sorts of arguments and this sort. Its first use provides its `facts`. */
+/** Applies the function with this name, these sorts and this `range`. Its first use provides its other `facts`. */
 export function call(name: string, sort: Sort, operands: readonly Term[] = [], facts?: SymbolFacts): Term {
   const parameters = operands.map((operand) => operand.sort);
-  const key = `${name}(${parameters.map((one) => one.name)})${sort.name}`;
+  const key = `${name}(${parameters.map((one) => one.name)})${sort.name} ${facts?.range?.low} ${facts?.range?.high}`;
   let symbol = symbols.get(key);
   if (!symbol) {
     symbol = { id: ++lastId, name, parameters, sort, ...facts };
