@@ -36,7 +36,8 @@ export function openSolver({ z3, cacheFolders = [] }: SolverOptions = {}): Solve
         return cache.answer(script, () => solver.run(script));
       });
       // After an error, the solver's memory may be damaged or full, so the next script gets a new process.
-      previous = output.then((text) => text.includes("(error") && solver.kill(), solver.kill);
+      // A request for the model or the core of an undecided query is harmless, and must not end the sessions.
+      previous = output.then((text) => /\(error (?!.*is not available)/.test(text) && solver.kill(), solver.kill);
       return output;
     },
     openSession() {

@@ -1,0 +1,182 @@
+/** Decides whether a claim or a clause is inductive in one instance. Unlike a query for all sizes, this always ends. */
+import { cached } from "../../base/support/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import type { SolverSession, Values } from "../../prover/index.ts";
+import { type Claim, orderedClaimsOf } from "../../prover/induction/index.ts";
+import type { Budget } from "../budget/index.ts";
+import { type Cells, type Clause, type Environment, type Ground, type Relation, Table } from "../clauses/index.ts";
+import { Circuit, off, on, type Wire } from "./circuit.ts";
+import { Sat } from "./sat.ts";
+import { type Move, Transitions } from "./transitions.ts";
+
+/** A clause, or the name of one of the model's claims. */
+export type Statement = Clause | string;
+
+/** A step that breaks a statement, from a state that satisfies the hypotheses. */
+export interface Counterexample {
+  readonly place: Move["place"];
+  readonly before: Cells;
+  readonly after: Cells;
+  /** Growing sets of relations: those that decide whether the step breaks the statement, then those that they depend on. */
+  readonly slices: readonly (readonly Relation[])[];
+  /** The claims that are false in the state, among those that `spare` named. */
+  readonly violated: readonly string[];
+}
+
+type Side = "before" | "after";
+
+export class Scope {
+  readonly values: Values;
+  readonly table: Table;
+  readonly #relations: readonly Relation[];
+  readonly #circuit: Circuit;
+  readonly #transitions: Transitions;
+  readonly #sat: Sat;
+  readonly #claims: readonly Claim[];
+  /** The relation of each cell. */
+  readonly #owners: Relation[] = [];
+  readonly #wires = { before: new Map<Ground, Wire>(), after: new Map<Ground, Wire>() };
+  readonly #holds = new Map<Statement, Wire>();
+  readonly #breaks = new Map<Statement, Wire>();
+  readonly #failures = new Map<string, ReadonlyMap<Move, Wire>>();
+
+  constructor(
+    values: Values,
+    instance: Model,
+    relations: readonly Relation[],
+    solver: { readonly session: SolverSession; readonly seed: number; readonly budget: Budget },
+  ) {
+    this.values = values;
+    this.table = new Table(instance, relations);
+    this.#relations = relations;
+    this.#circuit = new Circuit(solver.budget);
+    this.#transitions = new Transitions(instance, this.#circuit, solver.budget);
+    this.#sat = new Sat(this.#circuit, solver.session, solver.seed, solver.budget);
+    this.#claims = orderedClaimsOf(instance);
+    for (const relation of this.table.offsets.keys())
+      for (let left = this.table.cellCountOf(relation); left > 0; left--) this.#owners.push(relation);
+  }
+
+  /** The hypotheses under which every step preserves the statement, or undefined if not even all of them suffice. */
+  async support(statement: Statement, hypotheses: readonly Statement[]): Promise<readonly Statement[] | undefined> {
+    const answer = await this.#sat.check(this.#query(statement, hypotheses), false);
+    return "core" in answer ? this.#among(hypotheses, answer.core, statement) : undefined;
+  }
+
+  /** Like `support`, but with a counterexample instead of undefined. */
+  async check(
+    statement: Statement,
+    hypotheses: readonly Statement[],
+    spare: readonly string[],
+  ): Promise<readonly Statement[] | Counterexample> {
+    const cells = (side: Side) => [...this.table.offsets.keys()].flatMap((relation) => this.#transitions[side](relation));
+    const answer = await this.#sat.check(this.#query(statement, hypotheses), true);
+    if ("core" in answer) return this.#among(hypotheses, answer.core, statement);
+    const [before, after] = [cells("before"), cells("after")];
+    const spareWires = spare.map((name) => this.#wireOf(name));
+    const isOn = this.#circuit.evaluator(answer.inputs);
+    const read = (wires: readonly Wire[]): Cells => {
+      const bits = new Int32Array((wires.length + 31) >> 5);
+      for (const [at, wire] of wires.entries()) if (isOn(wire)) bits[at >> 5]! |= 1 << at;
+      return bits;
+    };
+    const move = this.#transitions.moves.find(({ isChosen }) => isOn(isChosen))!;
+    return {
+      place: move.place,
+      before: read(before),
+      after: read(after),
+      violated: spare.filter((_, at) => !isOn(spareWires[at]!)),
+      slices: this.#slicesOf(statement, move),
+    };
+  }
+
+  /** Encodes a claim, so that one which is too large throws `Unsupported` now. */
+  prepare(claim: string): void {
+    this.#query(claim, []);
+  }
+
+  #among(hypotheses: readonly Statement[], core: ReadonlySet<Wire>, own: Statement): readonly Statement[] {
+    const left = new Set(core);
+    left.delete(this.#wireOf(own));
+    return hypotheses.filter((one) => left.delete(this.#wireOf(one)));
+  }
+
+  #query(statement: Statement, hypotheses: readonly Statement[]): readonly Wire[] {
+    const breaks = cached(this.#breaks, statement, () => {
+      if (typeof statement === "string") return this.#transitions.byMove((move) => this.#failuresOf(statement).get(move)!);
+      return this.#circuit.all([this.#transitions.isStep, this.#clause(statement, "after") ^ 1]);
+    });
+    return [...[statement, ...hypotheses].map((one) => this.#wireOf(one)), breaks];
+  }
+
+  #failuresOf(name: string): ReadonlyMap<Move, Wire> {
+    return cached(this.#failures, name, () => {
+      const parts = this.#claims.filter((claim) => claim.name === name || claim.partOf === name);
+      const fails = (move: Move) => this.#circuit.any(parts.map((claim) => this.#transitions.fails(claim, move)));
+      return new Map(this.#transitions.moves.map((move) => [move, fails(move)]));
+    });
+  }
+
+  #wireOf(statement: Statement): Wire {
+    return cached(this.#holds, statement, () => {
+      if (typeof statement !== "string") return this.#clause(statement, "before");
+      const claim = this.#claims.find(({ name }) => name === statement);
+      return claim ? this.#transitions.holds(claim) : on;
+    });
+  }
+
+  #clause({ variables, excluded }: Clause, side: Side): Wire {
+    const environment: Environment = [];
+    const instances: Wire[] = [];
+    this.table.forEachTuple(variables, environment, () => {
+      // If a step breaks one instance, then a renamed step breaks the renamed instance.
+      if (side === "after" && !isCanonical(variables, environment)) return;
+      const wires = excluded.map(({ atom, isTrue }) => this.#ground(this.table.ground(atom, environment), side) ^ (isTrue ? 0 : 1));
+      instances.push(this.#circuit.all(wires) ^ 1);
+    });
+    return this.#circuit.all(instances);
+  }
+
+  #ground(ground: Ground, side: Side): Wire {
+    return cached(this.#wires[side], ground, () => {
+      if (typeof ground !== "number") return this.#circuit.atLeast(ground.need, ground.parts.map((part) => this.#ground(part, side)));
+      const relation = this.#owners[ground >> 1]!;
+      return this.#transitions[side](relation)[(ground >> 1) - this.table.offsets.get(relation)!]! ^ (ground & 1);
+    });
+  }
+
+  #slicesOf(statement: Statement, move: Move): readonly (readonly Relation[])[] {
+    const transitions = this.#transitions;
+    const supportOf = (relation: Relation, state?: Move["state"]) => this.#supportOf(state ? transitions.cellsIn(state, relation) : transitions.before(relation));
+    const own = typeof statement === "string" ? [] : statement.excluded.flatMap(({ atom }) => atom.relations);
+    const failure = typeof statement === "string" ? this.#failuresOf(statement).get(move)! : off;
+    const read = this.#circuit.supportOf([move.isEnabled, failure, this.#wireOf(statement)]);
+    const first = own.reduce((groups, relation) => groups | supportOf(relation, move.state), read);
+    const within = (groups: bigint) =>
+      this.#relations.filter((one) => one.isDerived || supportOf(one) === 0n || (supportOf(one) & groups) !== 0n);
+    let [second, third] = [first, first];
+    for (const relation of within(first))
+      for (const { state, isEnabled, place } of transitions.moves) {
+        if (transitions.cellsIn(state, relation) === transitions.before(relation) || typeof place === "string") continue;
+        second |= supportOf(relation, state);
+        third |= supportOf(relation, state) | this.#circuit.supportOf([isEnabled]);
+      }
+    return [first, second, third].map(within);
+  }
+
+  readonly #supports = new Map<readonly Wire[], bigint>();
+
+  #supportOf(wires: readonly Wire[]): bigint {
+    return cached(this.#supports, wires, () => this.#circuit.supportOf(wires));
+  }
+}
+
+/** Whether the variables of each symmetric sort use its values in order, as in (0, 1, 0), but not (1, 0, 1) or (0, 2). */
+function isCanonical(variables: Clause["variables"], environment: Environment): boolean {
+  const used: number[] = [];
+  return variables.every(({ sort, slot }) => {
+    const count = used[sort.id] ?? 0;
+    used[sort.id] = Math.max(count, environment[slot]! + 1);
+    return !sort.isSymmetric || environment[slot]! <= count;
+  });
+}

@@ -1,0 +1,60 @@
+/**
+ * Limits the search by the work that it has done, and not by time, so that a result repeats on every machine. Each kind
+ * of work has a fixed price, which is about its time in nanoseconds on a laptop.
+ */
+
+export class BudgetSpent extends Error {}
+
+const prices = {
+  /** One action of the compiled engine. */
+  step: 1000,
+  /** Evaluating one cell of a sample. */
+  cell: 10,
+  /** An operation on a word of a bit set. */
+  word: 2,
+  /** Creating an atom, or evaluating one in a single state. */
+  atom: 60,
+  /** Encoding one cell, or creating one gate. */
+  gate: 2000,
+  /** One of Z3's resource units in a query without quantifiers. */
+  "solver unit": 300,
+  /** A query of a session, apart from its units. */
+  query: 500_000,
+  /** One character of a proof's script, or one unit of the limit of a failed one. */
+  "proof unit": 1000,
+};
+
+const workBetweenPauses = 30e6;
+
+export const STATS: Record<string, number> = {};
+
+export class Budget {
+  /** In seconds. */
+  limit: number;
+  #work = 0;
+  #paused = 0;
+  readonly #pause: () => Promise<void>;
+
+  constructor(limit: number, pause: () => Promise<void>) {
+    this.limit = limit;
+    this.#pause = pause;
+  }
+
+  /** In seconds. */
+  get spent(): number {
+    return this.#work / 1e9;
+  }
+
+  spend(kind: keyof typeof prices, count: number): void {
+    this.#work += prices[kind] * count;
+    STATS[kind] = (STATS[kind] ?? 0) + (prices[kind] * count) / 1e9;
+  }
+
+  /** Throws `BudgetSpent` beyond the limit. Now and then it yields, so that an interrupt can end the search. */
+  async check(): Promise<void> {
+    if (this.spent > this.limit) throw new BudgetSpent();
+    if (this.#work - this.#paused < workBetweenPauses) return;
+    this.#paused = this.#work;
+    await this.#pause();
+  }
+}

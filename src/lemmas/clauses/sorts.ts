@@ -1,0 +1,120 @@
+/** Finds the types over which a lemma can quantify, and the text that names each. */
+import { cached } from "../../base/support/index.ts";
+import {
+  allCodeIn,
+  type Code,
+  cardinality,
+  type Expr,
+  type Model,
+  type ProcessKind,
+  parametersIn,
+  showSize,
+  type Type,
+} from "../../language/ir/index.ts";
+import { parse } from "../../language/syntax/index.ts";
+
+/** A process type, a type of members, or a range of integers. */
+export interface Sort {
+  readonly id: number;
+  /** As in a binder: `Server`, `Term`, `1..Max + 1`. */
+  readonly name: string;
+  readonly kind: "process" | "member" | "number";
+  /** Values can be compared if their sorts have the same family. Ranges share one if the same parameters limit them. */
+  readonly family: string;
+  /** Whether the model's code uses the order of the values. */
+  readonly isOrdered: boolean;
+  /** Whether the model cannot tell the values apart. */
+  readonly isSymmetric: boolean;
+  /** Whether the model's code tests for a majority of the values. */
+  readonly hasQuorums: boolean;
+  /** The integers with which a lemma may compare a value. */
+  readonly constants: readonly number[];
+  /** The parameters that decide how many values it has. */
+  readonly parameters: readonly string[];
+}
+
+/** A range that no parameter can shrink is left out if it has more values. */
+const maxFixedValues = 9;
+const maxConstants = 4;
+
+/** The typed form of an expression in the scope of the model. Undefined if it does not compile. */
+export function lowered(model: Model, text: string): Expr | undefined {
+  const { value, diagnostics } = parse({ path: "", text: `model Query define query = ${text}` });
+  const [declaration] = value?.units[0]?.declarations ?? [];
+  return diagnostics.length === 0 && declaration?.kind === "define" ? model.query!(declaration.value).value : undefined;
+}
+
+/** The type of the values of the set that `text` names. */
+export function itemTypeOf(model: Model, text: string): Type | undefined {
+  const formula = lowered(model, `∀ item_ ∈ ${text}: True`);
+  return formula?.kind === "quantifier" ? formula.binders[0]!.local.type : undefined;
+}
+
+export class Sorts {
+  readonly #model: Model;
+  readonly #code: readonly Code[];
+  readonly #known = new Map<string, Sort | false>();
+  /** The names of declared ranges, by the text of their bounds. */
+  readonly #aliases = new Map<string, string>();
+
+  /** `model` is lowered for a proof, and `typeNames` are the names of its `type` declarations. */
+  constructor(model: Model, typeNames: readonly string[]) {
+    this.#model = model;
+    this.#code = allCodeIn([model.actions, model.properties.map(({ formula }) => formula)]);
+    for (const name of typeNames.toReversed()) {
+      const domain = lowered(model, name);
+      const bounds = domain?.kind === "domain" && domain.of.kind === "int" && this.#rangeText(domain.of);
+      if (bounds) this.#aliases.set(bounds, name);
+    }
+  }
+
+  /** Undefined unless the type is a declared range, a type of members, or one process type. */
+  of(type: Type): Sort | undefined {
+    if (type.kind === "process") return type.kinds.length === 1 ? this.ofProcess(type.kinds[0]!) : undefined;
+    if (type.kind === "symmetric") return this.#add(type.name, "member", type, type.ordered);
+    const range = type.kind === "int" && this.#rangeText(type);
+    return range ? this.#add(this.#aliases.get(range) ?? range, "number", type, true) : undefined;
+  }
+
+  ofProcess(kind: ProcessKind): Sort | undefined {
+    return this.#add(kind.name, "process", { kind: "process", kinds: [kind] }, kind.ordered);
+  }
+
+  #rangeText(type: Type): string | undefined {
+    const bounds = this.#model.sizes!.boundsOf(type);
+    return bounds && `${showSize(bounds.low)}..${showSize(bounds.high)}`;
+  }
+
+  #add(name: string, kind: Sort["kind"], type: Type, hasOrder: boolean): Sort | undefined {
+    const sort = cached(this.#known, name, () => {
+      const bounds = this.#model.sizes!.boundsOf(type.kind === "process" ? type.kinds[0]! : type);
+      const parameters = [...new Set(parametersIn(bounds?.high ?? 0))].sort();
+      const count = cardinality(type);
+      if ((parameters.length === 0 && count > maxFixedValues) || !itemTypeOf(this.#model, name)) return false;
+      const isOwn = (other: Type) =>
+        other.kind === "process" ? other.kinds.some((one) => one.name === name) : "name" in other && other.name === name;
+      const usesOrder = (code: Code) =>
+        code.kind === "compare"
+          ? !["=", "!="].includes(code.operator) && isOwn(code.left.type)
+          : code.kind === "builtin" && code.name === "memberAt" && kind === "process" && isOwn(code.type);
+      const isQuorum = (code: Code) => {
+        const whole = code.kind === "builtin" && code.name === "isQuorum" && code.arguments[1]!.type;
+        return !!whole && whole.kind === "set" && isOwn(whole.item);
+      };
+      const low = kind === "number" && typeof bounds!.low === "number" ? [bounds!.low] : [];
+      const listed = parameters.length === 0 && count <= maxConstants ? count : 1;
+      return {
+        id: this.#known.size,
+        name,
+        kind,
+        family: kind === "number" ? `up to ${parameters}` : name,
+        isOrdered: kind === "number" || (hasOrder && this.#code.some(usesOrder)),
+        isSymmetric: !hasOrder,
+        hasQuorums: this.#code.some(isQuorum),
+        constants: low.flatMap((first) => Array.from({ length: listed }, (_, at) => first + at)),
+        parameters,
+      };
+    });
+    return sort || undefined;
+  }
+}
