@@ -6,7 +6,9 @@ import { MissingSolverError } from "../../host/solver/solver-process.ts";
 import { cacheFolders } from "../../host/startup/code-cache.ts";
 import type { LemmaSearch, ProofJob, ProverEnvironment } from "../../prover/index.ts";
 
-export const findLemmas: LemmaSearch | undefined = undefined;
+/** Loads the search only if an induction fails. */
+export const findLemmas: LemmaSearch = async (request, environment) =>
+  (await import("../../lemmas/index.ts")).findLemmas(request, environment);
 
 export function solverFor(
   z3: string | undefined,

@@ -147,7 +147,10 @@ describe("with the induction", () => {
   it("answers an MCP call", async () => {
     const { client, ask } = await connect(project({}));
     onTestFinished(() => client.close());
-    expect(await ask("prove", { text: proved, maxTime: 200 })).toMatchObject({ verdict: "holds" });
+    expect(await ask("prove", { text: tickets, maxTime: 200 })).toMatchObject({
+      verdict: "holds",
+      results: [{ variant: expect.stringContaining("model TicketsProof from Tickets") }],
+    });
     expect(await ask("prove", { text: tickets, maxTime: 200, search: false })).toMatchObject({
       verdict: "inconclusive",
       next: expect.stringContaining("`lemma`"),
