@@ -10,7 +10,7 @@ export type Answer =
   | { readonly inputs: readonly number[] };
 
 const opening = (seed: number) =>
-  `(set-option :produce-unsat-cores true)(set-option :sat.phase always_false)(set-option :sat.random_seed ${seed})${process.env.SATOPT ?? ""}(set-logic QF_FD)(define-fun n0 () Bool false)`;
+  `(set-option :produce-unsat-cores true)(set-option :auto_config false)(set-option :smt.relevancy 0)(set-option :smt.phase_selection 0)(set-option :smt.random_seed ${seed})${process.env.SATOPT ?? ""}(define-fun n0 () Bool false)`;
 
 const textOf = (wire: Wire): string => (wire & 1 ? `(not n${wire >> 1})` : `n${wire >> 1}`);
 

@@ -21,6 +21,7 @@ export class Wiring {
   readonly #circuit: Circuit;
   readonly #wires = new Map<Term, Wire>();
   readonly #cases = new Map<Term, Cases>();
+  readonly #bounds = new Map<string, Wire>();
   readonly #leaves = new Map<string, Cases>();
   /** The inputs of one function are a group. */
   readonly #groups = new Map<FunctionSymbol, bigint>();
@@ -44,6 +45,8 @@ export class Wiring {
         case "=":
           return this.#compare(first, second, (a, b) => a === b);
         case "<=":
+          if (numberOf(first) !== undefined) return this.#atLeast(second, numberOf(first)!);
+          if (numberOf(second) !== undefined) return this.#atLeast(first, numberOf(second)! + 1) ^ 1;
           return this.#compare(first, second, (a, b) => a <= b);
         case "call":
           return this.#call(formula).get(1) ?? off;
@@ -53,13 +56,25 @@ export class Wiring {
     });
   }
 
+  /** Moves the comparison into the cases of a term, so that a count which a step leaves alone keeps its wire. */
+  #atLeast(term: Term, low: number): Wire {
+    return cached(this.#bounds, `${term.id} ${low}`, () => {
+      const [first, second, third] = term.operands as readonly [Term, Term, Term];
+      if (term.operator === "ite") return this.#circuit.choice(this.wire(first), this.#atLeast(second, low), this.#atLeast(third, low));
+      if (term.operator === "+") return this.#among(this.#casesOf(second), (added) => this.#atLeast(first, low - added));
+      return this.#among(this.#casesOf(term), (value) => (value >= low ? on : off));
+    });
+  }
+
+  /** The wire that `wireOf` gives for the value of a term. */
+  #among(cases: Cases, wireOf: (value: number) => Wire): Wire {
+    const wires = [...cases.keys()].map(wireOf);
+    if (wires.every((wire) => wire === wires[0])) return wires[0]!;
+    return this.#circuit.any([...cases.values()].map((is, at) => this.#circuit.all([is, wires[at]!])));
+  }
+
   #compare(left: Term, right: Term, holds: (a: number, b: number) => boolean): Wire {
-    const among = (cases: Cases, wireOf: (value: number) => Wire): Wire => {
-      const wires = [...cases.keys()].map(wireOf);
-      if (wires.every((wire) => wire === wires[0])) return wires[0]!;
-      return this.#circuit.any([...cases.values()].map((is, at) => this.#circuit.all([is, wires[at]!])));
-    };
-    return among(this.#casesOf(left), (a) => among(this.#casesOf(right), (b) => (holds(a, b) ? on : off)));
+    return this.#among(this.#casesOf(left), (a) => this.#among(this.#casesOf(right), (b) => (holds(a, b) ? on : off)));
   }
 
   #casesOf(term: Term): Cases {
