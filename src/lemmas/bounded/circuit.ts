@@ -69,6 +69,20 @@ export class Circuit {
     return wires.reduce((groups, wire) => groups | ofNode(wire >> 1), 0n);
   }
 
+  /** A subset of the inputs that are on, with which `goal` is still on. It tries whole groups first. */
+  fewerInputs(inputs: readonly number[], goal: readonly Wire[]): readonly number[] {
+    let kept = inputs;
+    const groupOf = (node: number) => this.#supports.get(node);
+    const groups = [...new Set(inputs.map(groupOf))].map((group) => inputs.filter((node) => groupOf(node) === group));
+    const attempt = (removed: readonly number[]): void => {
+      const rest = kept.filter((node) => !removed.includes(node));
+      if (goal.every(this.evaluator(rest))) kept = rest;
+      else if (removed.length > 1) for (const half of [removed.slice(0, removed.length >> 1), removed.slice(removed.length >> 1)]) attempt(half);
+    };
+    for (const group of groups) attempt(group);
+    return kept;
+  }
+
   /** Returns a function that evaluates wires, if exactly the inputs at these nodes are on. */
   evaluator(inputs: Iterable<number>): (wire: Wire) => boolean {
     const [unknown, isOff, isOn] = [0, 1, 2];
@@ -76,7 +90,9 @@ export class Circuit {
     for (const node of inputs) values[node] = isOn;
     const evaluate = (wire: Wire): boolean => {
       const node = wire >> 1;
-      if (values[node] === unknown) values[node] = this.nodes[node]?.every(evaluate) ? isOn : isOff;
+      if (values[node] === unknown) {
+        values[node] = this.nodes[node]?.every(evaluate) ? isOn : isOff;
+      }
       return (values[node] === isOn) !== ((wire & 1) === 1);
     };
     return evaluate;

@@ -2,11 +2,11 @@
 import { cached } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { SolverSession, Values } from "../../prover/index.ts";
-import { type Claim, orderedClaimsOf } from "../../prover/induction/index.ts";
+import { type Claim, orderedClaimsOf, unlessUnsupported } from "../../prover/induction/index.ts";
 import type { Budget } from "../budget/index.ts";
 import { type Cells, type Clause, type Environment, type Ground, type Relation, Table } from "../clauses/index.ts";
 import { Circuit, off, on, type Wire } from "./circuit.ts";
-import { Sat } from "./sat.ts";
+import { Sat, TIMES } from "./sat.ts";
 import { type Move, Transitions } from "./transitions.ts";
 
 /** A clause, or the name of one of the model's claims. */
@@ -19,8 +19,8 @@ export interface Counterexample {
   readonly after: Cells;
   /** Growing sets of relations: those that decide whether the step breaks the statement, then those that they depend on. */
   readonly slices: readonly (readonly Relation[])[];
-  /** The claims that are false in the state, among those that `spare` named. */
-  readonly violated: readonly string[];
+  /** Whether one of the model's invariants is false in the state. */
+  violates(claim: string): boolean;
 }
 
 type Side = "before" | "after";
@@ -67,14 +67,16 @@ export class Scope {
   async check(
     statement: Statement,
     hypotheses: readonly Statement[],
-    spare: readonly string[],
   ): Promise<readonly Statement[] | Counterexample> {
     const cells = (side: Side) => [...this.table.offsets.keys()].flatMap((relation) => this.#transitions[side](relation));
-    const answer = await this.#sat.check(this.#query(statement, hypotheses), true);
+    const query = this.#query(statement, hypotheses);
+    const answer = await this.#sat.check(query, true);
     if ("core" in answer) return this.#among(hypotheses, answer.core, statement);
     const [before, after] = [cells("before"), cells("after")];
-    const spareWires = spare.map((name) => this.#wireOf(name));
-    const isOn = this.#circuit.evaluator(answer.inputs);
+    const t = performance.now();
+    const inputs = process.env.NOMIN ? answer.inputs : this.#circuit.fewerInputs(answer.inputs, query.toReversed());
+    TIMES.min = (TIMES.min ?? 0) + (performance.now() - t) / 1000;
+    const isOn = this.#circuit.evaluator(inputs);
     const read = (wires: readonly Wire[]): Cells => {
       const bits = new Int32Array((wires.length + 31) >> 5);
       for (const [at, wire] of wires.entries()) if (isOn(wire)) bits[at >> 5]! |= 1 << at;
@@ -85,7 +87,10 @@ export class Scope {
       place: move.place,
       before: read(before),
       after: read(after),
-      violated: spare.filter((_, at) => !isOn(spareWires[at]!)),
+      violates: (claim) => {
+        const wire = unlessUnsupported(() => this.#wireOf(claim)) ?? on;
+        return !this.#circuit.evaluator(inputs)(wire);
+      },
       slices: this.#slicesOf(statement, move),
     };
   }

@@ -65,8 +65,6 @@ function comparisons(terms: readonly (Application | Variable)[], hasOffsets: boo
   });
 }
 
-/** Whether the atom says that something exists, without naming it. */
-export function isExistential({ formula }: Atom): boolean {
-  if (formula.kind === "holds") return formula.operands.includes(undefined);
-  return formula.kind === "twice" || formula.kind === "some";
-}
+/** The sorts of the values that the atom says exist, without naming them. */
+export const hiddenSortsOf = ({ formula }: Atom): readonly Sort[] =>
+  "relation" in formula ? formula.relation.sorts.filter((_, at) => !formula.operands[at]) : [];

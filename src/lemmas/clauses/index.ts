@@ -1,6 +1,6 @@
 /** The language of the search: relations that describe a state, clauses over them, their meaning and their text. */
 
-export { atomsOver, isExistential } from "./atoms.ts";
+export { atomsOver, hiddenSortsOf } from "./atoms.ts";
 export { type ClauseText, clauseText } from "./clause-text.ts";
 export * from "./formulas.ts";
 export { combinations, hole, joined, type Pattern } from "./patterns.ts";

@@ -32,6 +32,8 @@ export interface Relation {
   readonly optional: readonly number[];
   /** For a message: the positions for which `text` accepts an empty string, and omits that part of the pattern. */
   readonly omittable?: readonly number[];
+  /** For a message: whether the pattern omits a field. */
+  readonly isPartial?: boolean;
   /** For a function: its value. For a fact: the set of the last arguments for which it holds, if that has a name. */
   readonly term?: Pattern;
   /** For a function whose value is the content of an option: that option. */
@@ -151,7 +153,7 @@ export function ofValue(place: Pattern, type: Type, sorts: Sorts): readonly Rela
   }
 }
 
-function ofMessage(message: Message, { networks }: Model, sorts: Sorts): readonly Relation[] {
+function ofMessage(message: Message, { networks, actions }: Model, sorts: Sorts): readonly Relation[] {
   const { discipline } = networks[message.network]!;
   const types = [...message.fields.map(({ type }) => type), message.from, message.to];
   // A part that is one variable is omitted by leaving that open. Each other part needs a relation without it.
@@ -160,6 +162,9 @@ function ofMessage(message: Message, { networks }: Model, sorts: Sorts): readonl
     const isWhole = patterns.length === 1 && (type.kind === "process" || sorts.of(type));
     return !isWhole ? [fixed(""), ...patterns] : patterns[0]!.sorts.length > 0 ? patterns : [fixed("")];
   });
+  // The receiver says nothing about a message that is sent to all, and that stays in the network.
+  const sends = allCodeIn(actions).flatMap((code) => (code.kind === "send" && code.message.id === message.id ? code.to : []));
+  if (discipline === "set" && message.to.kinds.length === 1 && sends.every(({ kind }) => kind === "domain")) choices.splice(-1, 1, [fixed("")]);
   const format = (texts: readonly string[]) => {
     const fields = message.fields.flatMap(({ name }, at) => (texts[at] ? `${name}: ${texts[at]}` : []));
     const [from, to] = texts.slice(-2);
@@ -173,7 +178,8 @@ function ofMessage(message: Message, { networks }: Model, sorts: Sorts): readonl
     .map((parts) => {
       const isBare = parts.flatMap((part) => part.sorts.map(() => part.text(holesOf(part)) === "hole_0"));
       const optional = [...isBare.keys()];
-      const shared = { optional, omittable: optional.filter((at) => isBare[at]) };
+      const isPartial = message.fields.some((_, at) => givenCount([parts[at]!]) === 0);
+      const shared = { optional, isPartial, omittable: optional.filter((at) => isBare[at]) };
       const twice = infix("message", parts, (texts, isTrue) => `copies(${format(texts)}) ${isTrue ? "> 1" : "≤ 1"}`);
       return {
         ...infix("message", parts, (texts, isTrue) => `${isTrue ? "" : "¬"}${word}(${format(texts)})`),

@@ -3,4 +3,4 @@
 export { Evidence, type Snapshot } from "./evidence.ts";
 export { Learner } from "./learner.ts";
 export { Quorums } from "./quorums.ts";
-export type { Level, Template } from "./template.ts";
+export type { ClauseSize, Level, Template } from "./template.ts";

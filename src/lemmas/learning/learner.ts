@@ -3,7 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import { atomsOver, type Clause, combinations, type Formulas, type Relation, type Variable } from "../clauses/index.ts";
 import type { Snapshot } from "./evidence.ts";
 import type { Quorums } from "./quorums.ts";
-import { type Learning, Template } from "./template.ts";
+import { type ClauseSize, type Learning, Template } from "./template.ts";
 
 const maxVariablesPerSort = 3;
 const maxCandidates = 12;
@@ -37,12 +37,11 @@ export class Learner {
   }
 
   /** Some of the clauses of this cost that exclude the state. `rows` keeps the work on this state between calls. */
-  async exclude(state: Snapshot, cost: number, rows: Map<Template, readonly Int32Array[]>): Promise<readonly Clause[]> {
-    const { level, budget } = this.#learning;
+  async exclude(state: Snapshot, size: ClauseSize, rows: Map<Template, readonly Int32Array[]>): Promise<readonly Clause[]> {
+    const { budget } = this.#learning;
     const found: Clause[] = [];
     for (const variables of this.#variableLists) {
-      const size = cost - variables.length;
-      if (size < 1 || size > level.literals || found.length >= maxCandidates) continue;
+      if (variables.length !== size.variables || found.length >= maxCandidates) continue;
       const template = this.#templateOf(variables);
       const limit = found.length + maxCandidatesPerTemplate;
       for (const row of cached(rows, template, () => template.rowsOf(state))) {

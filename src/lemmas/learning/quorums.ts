@@ -20,7 +20,7 @@ export class Quorums {
   atomsOver(sort: Sort, relations: readonly Relation[], variables: readonly Variable[]): readonly Atom[] {
     const formulas = this.#formulas;
     const member = formulas.variable(sort, slotsPerSort - 1);
-    const isPlain = ({ formula, relations: { length } }: Atom) => length === 1 && formula.kind !== "twice";
+    const isPlain = ({ formula, relations: { length } }: Atom) => length === 1 && formula.kind !== "twice" && (formula.kind !== "holds" || formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)));
     const about = atomsOver(relations, [...variables, member], formulas).filter(
       (atom) => atom.variables.includes(member) && isPlain(atom),
     );

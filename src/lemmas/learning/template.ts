@@ -1,6 +1,6 @@
 /** The clauses over one list of variables, with what the samples have shown about them so far. */
 import type { Budget } from "../budget/index.ts";
-import { type Atom, type Clause, combinations, type Environment, isExistential, isTrueIn, type Variable } from "../clauses/index.ts";
+import { type Atom, type Clause, combinations, type Environment, hiddenSortsOf, isTrueIn, type Variable } from "../clauses/index.ts";
 import { lowestBit } from "../samples/index.ts";
 import type { Evidence, Snapshot, Violation } from "./evidence.ts";
 import { hit } from "./hitting-set.ts";
@@ -11,9 +11,16 @@ export interface Level {
   readonly cost: number;
   readonly variables: number;
   readonly literals: number;
-  /** Whether a conclusion may say that something exists. The solver often fails to prove such a lemma. */
-  readonly hasExistentials: boolean;
+  /** What a conclusion may leave unnamed. Such lemmas are weak, and the solver often fails to prove them. */
+  readonly existentials: "none" | "senders" | "any";
   readonly hasOffsets: boolean;
+}
+
+export interface ClauseSize {
+  readonly literals: number;
+  readonly variables: number;
+  /** Whether one of the literals is about a majority. */
+  readonly hasQuorum: boolean;
 }
 
 export interface Learning {
@@ -29,13 +36,14 @@ const maxPromoted = 40;
 
 const isAboutQuorum = ({ formula }: Atom): boolean => "variable" in formula;
 
+const hasField = ({ formula }: Atom): boolean => "relation" in formula && formula.operands.some((one) => one?.kind === "apply");
+
 /** Rare atoms are numerous and mostly false, so a clause has at most one of them as a conclusion. */
 function isRare(atom: Atom): boolean {
   const { formula } = atom;
   if (!("relation" in formula)) return isAboutQuorum(atom);
   const given = formula.operands.filter((one) => one !== undefined);
-  const hasField = given.some(({ kind }) => kind === "apply");
-  return hasField || (formula.relation.kind === "message" ? given.length > 1 : isExistential(atom));
+  return hasField(atom) || (formula.relation.kind === "message" ? given.length > 1 : hiddenSortsOf(atom).length > 0);
 }
 
 /** The ascending lists of `count` numbers below `limit`. */
@@ -51,6 +59,8 @@ export class Template {
   /** Sets of atoms. */
   readonly #premises: Int32Array;
   readonly #conclusions: Int32Array;
+  readonly #quorums: Int32Array;
+  readonly #hasQuorums: boolean;
   readonly #common: Int32Array;
   readonly #mentioning: readonly Int32Array[];
   /** For each row that could not be excluded: with how many literals. Rows are only added, so that stays true. */
@@ -61,10 +71,20 @@ export class Template {
     this.#variables = variables;
     this.#learning = learning;
     this.#atoms = atoms.toSorted((a, b) => a.weight - b.weight);
-    const { hasExistentials } = learning.level;
+    const { existentials } = learning.level;
+    const mayConclude = (atom: Atom) => {
+      const { formula } = atom;
+      const hidden = hiddenSortsOf(atom);
+      if (formula.kind === "twice") return false;
+      if (formula.kind === "some") return existentials !== "none";
+      const hidesOnlyEnds = formula.kind === "holds" && formula.relation.kind === "message" && hidden.every(({ kind }) => kind === "process") && !formula.relation.isPartial;
+      return hidden.length === 0 && !(formula.kind === "holds" && formula.relation.isPartial) || existentials === "any" || (existentials === "senders" && hidesOnlyEnds);
+    };
     const hasFewRare = atoms.filter(isRare).length <= maxPromoted;
-    this.#premises = this.#setOf((atom) => !isAboutQuorum(atom));
-    this.#conclusions = this.#setOf((atom) => atom.formula.kind !== "twice" && (hasExistentials || !isExistential(atom)));
+    this.#premises = this.#setOf((atom) => !isAboutQuorum(atom) && !hasField(atom));
+    this.#conclusions = this.#setOf(mayConclude);
+    this.#quorums = this.#setOf(isAboutQuorum);
+    this.#hasQuorums = atoms.some(isAboutQuorum);
     this.#common = this.#setOf((atom) => !isRare(atom) || (hasFewRare && !isAboutQuorum(atom)));
     this.#mentioning = variables.map((variable) => this.#setOf((atom) => atom.variables.includes(variable)));
     learning.budget.spend("atom", 100 * atoms.length);
@@ -82,11 +102,12 @@ export class Template {
   }
 
   /** A clause with at most `size` literals that all evidence satisfies, and that excludes the row. */
-  exclude(target: Int32Array, size: number): Clause | undefined {
-    const key = target.join();
+  exclude(target: Int32Array, { literals: size, hasQuorum }: ClauseSize): Clause | undefined {
+    if (hasQuorum && !this.#hasQuorums) return undefined;
+    const key = `${hasQuorum} ${target}`;
     if ((this.#failures.get(key) ?? 0) >= size) return undefined;
     const { evidence, budget, isBanned } = this.#learning;
-    const allowed = target.map((bits, word) => (bits & this.#premises[word]!) | (~bits & this.#conclusions[word]!));
+    const allowed = target.map((bits, word) => (bits & this.#premises[word]!) | (~bits & this.#conclusions[word]! & (hasQuorum ? -1 : ~this.#quorums[word]!)));
     const common = allowed.map((bits, word) => bits & (this.#common[word]! | target[word]!));
     const clauseOf = (atoms: readonly number[]): Clause => {
       const excluded = atoms.map((at) => ({ atom: this.#atoms[at]!, isTrue: hasBit(target, at) }));
@@ -97,7 +118,7 @@ export class Template {
       const violation = evidence.violationOf(clause);
       return violation ? this.#nearestRow(violation, target, common) : isBanned(clause) ? "rejected" : undefined;
     };
-    const problem = { target, rows: this.#rows, allowed, common, required: this.#mentioning, size, maxBranches, refute };
+    const problem = { target, rows: this.#rows, allowed, common, required: hasQuorum ? [...this.#mentioning, this.#quorums] : this.#mentioning, size, maxBranches, refute };
     const found = hit(problem, budget);
     if (typeof found === "object") return clauseOf(found);
     this.#failures.set(key, found === "impossible" ? Number.POSITIVE_INFINITY : size);

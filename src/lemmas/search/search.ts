@@ -2,10 +2,10 @@
  * The search as a whole. For each level of clauses, it strengthens the open claims until they are inductive at small
  * sizes, and then tries the proof for all sizes. If that fails, it adds a larger size, or else bans the failed lemma.
  */
-import { namesIn } from "../../language/syntax/index.ts";
+import { cached } from "../../base/support/index.ts";
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { Guess, LemmaSearch, LemmaSearchEnvironment, LemmaSearchRequest, LemmaSearchResult, ProofJob, SolverSession, Values } from "../../prover/index.ts";
-import { induce, provableClaimsOf } from "../../prover/induction/index.ts";
+import { induce, provableClaimsOf, unlessUnsupported } from "../../prover/induction/index.ts";
 import { withTerms } from "../../prover/logic/index.ts";
 import { Scope, type Statement } from "../bounded/index.ts";
 import { Budget, BudgetSpent } from "../budget/index.ts";
@@ -21,12 +21,12 @@ const defaultSeconds = Number(process.env.SECS ?? 60);
 const sampleCount = Number(process.env.SAMPLES ?? 30_000);
 const historySampleCount = 4000;
 
-const plain = { hasExistentials: false, hasOffsets: false };
+const plain = { existentials: "none", hasOffsets: false } as const;
 const levels: readonly Level[] = [
   { cost: 6, variables: 3, literals: 4, ...plain },
   { cost: 8, variables: 3, literals: 6, ...plain },
-  { cost: 8, variables: 4, literals: 4, ...plain, hasExistentials: true },
-  { cost: 10, variables: 5, literals: 6, hasExistentials: true, hasOffsets: true },
+  { cost: 8, variables: 4, literals: 4, ...plain, existentials: "senders" },
+  { cost: 10, variables: 5, literals: 6, existentials: "any", hasOffsets: true },
 ];
 
 export const findLemmas: LemmaSearch = (request, environment) => withTerms(() => new Search(request, environment).run());
@@ -54,6 +54,7 @@ class Search {
   #job: ProofJob;
   #relations: readonly Relation[] = [];
   #histories: readonly History[] = [];
+  readonly #scopes = new Map<Values, Scope | false>();
   #larger: Values[] = [];
   #states = 0;
   #lemmas: Declarations | undefined;
@@ -70,7 +71,6 @@ class Search {
       ...model.processes.flatMap(({ members }) => members),
       ...model.properties.map(({ name }) => name),
     ]);
-    void namesIn;
     const { claims } = request;
     this.#goals = claims.flatMap(({ name, status }) => (status === "not inductive" || status === "unknown" ? name : []));
     const isUsable = (name: string) => claims.some((one) => one.name === name && one.status !== "unsupported");
@@ -126,9 +126,8 @@ class Search {
     const samples = await sample({ ...shared, job: this.#job, relations, sizes: sizes.sampled, count: sampleCount * Math.min(4, Math.max(1, effort)) });
     this.#states = samples.blocks.reduce((sum, { states }) => sum + states.length, 0);
     this.#log(`${this.#states} states ${sizes.sampled.map((one) => [...one.values()]).join(" | ")}; cells ${[...new Set(samples.blocks.map((one) => one.table.cellCount))]}`);
-    this.#addScope(sizes.checked[0]!);
-    this.#larger = [...sizes.larger];
-    this.#pending = sizes.checked.slice(1);
+    this.#candidates.scopes.push(this.#scopeAt(sizes.checked[0]!));
+    this.#larger = [...sizes.checked.slice(1), ...sizes.larger];
     this.#log("scope");
     const formulas = new Formulas();
     const known = new Set(this.#request.claims.map(({ name }) => name));
@@ -140,40 +139,22 @@ class Search {
       budget,
       quorums: new Quorums(formulas, samples),
       candidates: this.#candidates,
-      spare: new Set(spare.flatMap(({ name }) => (this.#supports(() => this.#candidates.scopes[0]!.prepare(name)) ? name : []))),
+      spare: new Set(spare.map(({ name }) => name)),
       isBanned: (clause) => this.#banned.has(keyOfClause(clause)),
       onProgress: () => this.#environment.show(`${this.#candidates.believed.size} candidates, ${Math.floor((100 * budget.spent) / (defaultSeconds * effort))}% of the budget`),
       log: this.#log,
     };
   }
 
-  #pending: Values[] = [];
-
-  #supports(work: () => void): boolean {
-    try {
-      work();
-      return true;
-    } catch (problem) {
-      if (problem instanceof Unsupported) return false;
-      throw problem;
-    }
-  }
-
-  #addScope(values: Values): void {
+  #scopeAt(values: Values): Scope {
     const instance = this.#job.instantiate(values, true);
     if (!instance) throw new Unsupported("a model that does not compile at a small size");
     const session = this.#environment.openSession();
     this.#sessions.push(session);
     const scope = new Scope(values, instance, this.#relations, { session, seed: this.#request.seed, budget: this.#budget });
     for (const goal of this.#goals) scope.prepare(goal);
-    this.#candidates.scopes.push(scope);
     this.#log(`scope ${[...values]} ${scope.table.cellCount} cells`);
-  }
-
-  /** Adds the first of these sizes that can be encoded, and removes it and those before it from the list. */
-  #grow(sizes: Values[]): boolean {
-    while (sizes.length > 0) if (this.#supports(() => this.#addScope(sizes.shift()!))) return true;
-    return false;
+    return scope;
   }
 
   async #search(workspace: Workspace): Promise<boolean> {
@@ -185,13 +166,15 @@ class Search {
       for (const claim of this.#request.claims) if (claim.status !== "unsupported") candidates.believed.add(claim.name);
       while (goals.length > 0) {
         let stuck = await strengthening.run(goals);
-        if (!stuck && this.#grow(this.#pending)) continue;
         if (!stuck) {
           this.#log(`inductive with ${candidates.neededBy(goals).length}`);
           await candidates.minimize(goals);
           const found = declarationsOf(goals, candidates, this.#histories, this.#taken);
           this.#log(`minimized\n${found.declarations}`);
-          const failure = await this.#prove(found, goals);
+          let failure = await this.#prove(found, goals, true);
+          this.#log(`quick proof: ${failure?.claim} ${failure?.step}`);
+          if (failure && (await this.#refutedLarger(found.clauses.get(failure.claim) ?? [failure.claim]))) continue;
+          if (failure) failure = await this.#prove(found, goals, false);
           this.#log(`proof: ${failure?.claim} ${failure?.step}`);
           if (!failure) {
             this.#lemmas = found;
@@ -199,7 +182,6 @@ class Search {
             break;
           }
           this.#guess = { declarations: found.declarations, sizes: candidates.scopes.map(({ values }) => values), claim: failure.claim, step: failure.step };
-          if (await this.#refutedLarger(found.clauses.get(failure.claim) ?? [failure.claim])) continue;
           const culprit = dearestFirst(found.clauses.get(failure.claim) ?? candidates.supportOf(failure.claim))[0];
           if (typeof culprit === "object") {
             this.#banned.add(keyOfClause(culprit));
@@ -215,19 +197,20 @@ class Search {
     return false;
   }
 
-  /** Adds larger scopes until one has a counterexample for these statements. It keeps only that one. */
+  /** Adds the first of the other sizes at which one of these statements is not inductive. */
   async #refutedLarger(statements: readonly Statement[]): Promise<boolean> {
     const candidates = this.#candidates;
-    while (this.#grow(this.#larger)) {
+    for (const values of this.#larger) {
+      const scope = cached(this.#scopes, values, () => unlessUnsupported(() => this.#scopeAt(values)) ?? false);
+      if (!scope || candidates.scopes.includes(scope)) continue;
       for (const statement of statements)
-        if (!(await candidates.scopes.at(-1)!.support(statement, candidates.supportOf(statement)))) return true;
-      candidates.scopes.pop();
+        if (!(await scope.support(statement, candidates.supportOf(statement)))) return !!candidates.scopes.push(scope);
     }
     return false;
   }
 
   /** Tries the proof for all sizes, up to its first failure. */
-  async #prove(found: Declarations, goals: readonly string[]): Promise<ProofFailed | undefined> {
+  async #prove(found: Declarations, goals: readonly string[], isQuick: boolean): Promise<ProofFailed | undefined> {
     const { value: job, diagnostics } = this.#request.job.withLemmas(found);
     if (!job) throw new Unsupported(`a lemma that does not compile (${diagnostics[0]?.message})`);
     const { model, available, uses } = job;
@@ -241,7 +224,7 @@ class Search {
     };
     try {
       const { claims } = await induce(
-        { model, claims: [...found.clauses.keys(), ...goals], available, uses, seed: this.#request.seed, effort: this.#request.effort },
+        { model, claims: [...found.clauses.keys(), ...goals], available, uses, isQuick, seed: this.#request.seed, effort: this.#request.effort },
         {
           solve,
           instantiate: () => undefined,

@@ -6,8 +6,8 @@
 import { cached } from "../../base/support/index.ts";
 import type { Counterexample, Scope, Statement } from "../bounded/index.ts";
 import type { Budget } from "../budget/index.ts";
-import { type Clause, type Formulas, type Relation, weightOf } from "../clauses/index.ts";
-import { Evidence, Learner, type Level, type Quorums, type Snapshot, type Template } from "../learning/index.ts";
+import { type Clause, combinations, type Formulas, type Relation, weightOf } from "../clauses/index.ts";
+import { type ClauseSize, Evidence, Learner, type Level, type Quorums, type Snapshot, type Template } from "../learning/index.ts";
 import { Block, joinPlanOf, type Samples } from "../samples/index.ts";
 import type { Candidates } from "./candidates.ts";
 
@@ -30,9 +30,14 @@ const maxRecent = 40;
 /** Up to this cost, a clause may use relations that have nothing to do with the step. */
 const maxUnrelatedCost = 5;
 
+const LW = Number(process.env.LW ?? 2), SW = Number(process.env.SW ?? 1), SLACK = Number(process.env.SLACK ?? 0);
+const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, at) => at);
+const rankOf = ({ literals, variables, hasQuorum }: ClauseSize): number => LW * literals + variables + (hasQuorum ? Number(process.env.QW ?? 2) : 0);
+
 export class Strengthening {
   readonly #workspace: Workspace;
   readonly #level: Level;
+  readonly #sizes: readonly ClauseSize[];
   readonly #evidence: Evidence;
   readonly #learners = new Map<string, Learner>();
   readonly #recent: Block[] = [];
@@ -40,6 +45,9 @@ export class Strengthening {
   constructor(workspace: Workspace, level: Level) {
     this.#workspace = workspace;
     this.#level = level;
+    this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1]])
+      .map(([literals, variables, quorums]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1 }))
+      .filter(({ literals, variables }) => literals + variables <= level.cost);
     this.#evidence = new Evidence(workspace.samples.blocks, workspace.budget);
   }
 
@@ -51,14 +59,14 @@ export class Strengthening {
       const needed = candidates.neededBy(goals);
       const [statement, scope] = candidates.nextOpen(needed) ?? [];
       if (!statement || !scope) return undefined;
-      const found = await scope.check(statement, [...candidates.believed], [...spare]);
+      const found = await scope.check(statement, [...candidates.believed]);
       if (!("place" in found)) {
         candidates.record(statement, scope, await candidates.shrunk(statement, scope, found, needed));
         continue;
       }
       log(`cti ${[...scope.values.values()]} ${typeof found.place === "string" ? found.place : found.place.name} breaks`, statement);
       const isStart = found.place === "the initial state";
-      const lemma = isStart ? undefined : ((await this.#learn(found, scope)) ?? found.violated[0]);
+      const lemma = isStart ? undefined : ((await this.#learn(found, scope)) ?? [...spare].find(found.violates));
       if (lemma) {
         log("   +", lemma);
         if (typeof lemma === "string") spare.delete(lemma);
@@ -83,17 +91,17 @@ export class Strengthening {
     const related = [...new Set(slices.map((slice) => this.#learnerOf(slice)))];
     const whole = this.#learnerOf(this.#workspace.relations);
     // A wider slice is tried later than a narrower one at the same cost.
-    for (let round = 1; round < this.#level.cost + related.length; round++)
-      for (const [at, learner] of related.entries()) {
-        const cost = round - at;
-        const found = cost >= 1 && cost <= this.#level.cost ? await learner.exclude(state, cost, rows) : [];
-        if (found.length > 0) return this.#best(found);
-      }
-    for (let cost = 1; cost <= maxUnrelatedCost && !related.includes(whole); cost++) {
-      const found = await whole.exclude(state, cost, rows);
-      if (found.length > 0) return this.#best(found);
+    const tries = related.flatMap((learner, at) => this.#sizes.map((size) => ({ learner, size, rank: rankOf(size) + SW * at })));
+    for (const size of related.includes(whole) ? [] : this.#sizes)
+      if (size.literals + size.variables <= maxUnrelatedCost) tries.push({ learner: whole, size, rank: 100 + rankOf(size) });
+    const found: Clause[] = [];
+    let best = Number.POSITIVE_INFINITY;
+    for (const { learner, size, rank } of tries.sort((a, b) => a.rank - b.rank)) {
+      if (rank > best + SLACK) break;
+      found.push(...(await learner.exclude(state, size, rows)));
+      if (found.length > 0) best = Math.min(best, rank);
     }
-    return undefined;
+    return found.length > 0 ? this.#best(found) : undefined;
   }
 
   /** Prefers a clause that also excludes earlier counterexamples, because it is more general. */

@@ -120,17 +120,18 @@ export class Attempts {
         continue;
       }
       const suggested = await this.#suggestedValues(obligation, usable);
-      const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
       return (
         (await refute(obligation, [...instances.small().slice(cheap.length), ...suggested, ...instances.large()])) ??
-        this.#failure(obligation, usable, {
-          status: "unknown",
-          tried: [...tried.get(obligation)!.values()],
-          approximatedLoops,
-        })
+        this.unknown(obligation, usable, [...tried.get(obligation)!.values()])
       );
     }
     return undefined;
+  }
+
+  /** Gives up on an obligation. The instances in `tried` have no counterexample. */
+  unknown(obligation: Obligation, usable: Usable, tried: readonly Values[]): ClaimOutcome {
+    const approximatedLoops = [...(obligation.transition?.run.approximatedLoops ?? [])];
+    return this.#failure(obligation, usable, { status: "unknown", tried, approximatedLoops });
   }
 
   /** `sample` is an instance in which to find the hypotheses that matter. */

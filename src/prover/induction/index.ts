@@ -2,6 +2,7 @@
 
 export { type Claim, orderedClaimsOf, propertyOf, provableClaimsOf } from "./claims.ts";
 export { initialStatesOf } from "./confirmation.ts";
+export { unlessUnsupported } from "./counterexamples.ts";
 export { induce } from "./induce.ts";
 export { Instances, keyOf } from "./instances.ts";
 export { actionName, Obligations } from "./obligations.ts";

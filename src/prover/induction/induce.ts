@@ -142,6 +142,7 @@ class Prover {
       for (const obligation of this.#places().flatMap((place) => attempts.obligations.at(claim, place))) {
         if (await quickly(obligation)) continue;
         if (failed) return { assumed, failure: { status: "depends", on: [] } };
+        if (this.#request.isQuick) return { assumed, failure: attempts.unknown(obligation, usable, []) };
         open.push(obligation);
       }
       return { assumed, failure: await attempts.thoroughly(open, usable, record) };

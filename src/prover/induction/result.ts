@@ -14,6 +14,8 @@ export interface InductionRequest {
   readonly uses: ReadonlyMap<string, readonly string[]>;
   /** Restricts the proof to the actions with these ids, so that no claim is proved. */
   readonly actions?: readonly number[];
+  /** Makes only the short attempts, and reports a claim that they do not prove as `unknown`. */
+  readonly isQuick?: boolean;
   readonly seed: number;
   /** Multiplies the resource limit of each query. The default is 1. */
   readonly effort: number;
