@@ -52,12 +52,13 @@ export class Sat {
     TIMES[`${kind + answer}#`] = (TIMES[`${kind + answer}#`] ?? 0) + 1;
     if (!answer) throw new SolverError(output.trim().split("\n")[0] || "no answer");
     this.#budget.spend("query", 1);
-    this.#budget.spend("solver unit", Math.max(0, Number(units) - this.#units));
+    this.#budget.spend("query unit", Math.max(0, Number(units) - this.#units));
     this.#units = Number(units);
     await this.#budget.check();
     const numbersIn = async (command: string, pattern: RegExp) =>
       [...(await this.#session.run(command)).matchAll(pattern)].map(([, number]) => Number(number));
     if (answer === "unsat") return { core: new Set(await numbersIn("(get-unsat-core)", /s(\d+)/g)) };
+    if (wantsValues) this.#budget.spend("input", this.#inputs.length);
     const names = this.#inputs.map((node) => `n${node}`).join(" ");
     t = performance.now();
     const inputs = wantsValues && names ? await numbersIn(`(get-value (${names}))`, /\(n(\d+) true\)/g) : [];

@@ -6,7 +6,7 @@ import { type Claim, orderedClaimsOf, unlessUnsupported } from "../../prover/ind
 import type { Budget } from "../budget/index.ts";
 import { type Cells, type Clause, type Environment, type Ground, type Relation, Table } from "../clauses/index.ts";
 import { Circuit, off, on, type Wire } from "./circuit.ts";
-import { Sat, TIMES } from "./sat.ts";
+import { Sat } from "./sat.ts";
 import { type Move, Transitions } from "./transitions.ts";
 
 /** A clause, or the name of one of the model's claims. */
@@ -14,9 +14,10 @@ export type Statement = Clause | string;
 
 /** A step that breaks a statement, from a state that satisfies the hypotheses. */
 export interface Counterexample {
-  readonly place: Move["place"];
+  /** Whether the statement is false in an initial state. `before` then means nothing. */
+  readonly isInitial: boolean;
   readonly before: Cells;
-  readonly after: Cells;
+  after(): Cells;
   /** Growing sets of relations: those that decide whether the step breaks the statement, then those that they depend on. */
   readonly slices: readonly (readonly Relation[])[];
   /** Whether one of the model's invariants is false in the state. */
@@ -39,6 +40,7 @@ export class Scope {
   readonly #holds = new Map<Statement, Wire>();
   readonly #breaks = new Map<Statement, Wire>();
   readonly #failures = new Map<string, ReadonlyMap<Move, Wire>>();
+  readonly #supports = new Map<readonly Wire[], bigint>();
 
   constructor(
     values: Values,
@@ -68,36 +70,32 @@ export class Scope {
     statement: Statement,
     hypotheses: readonly Statement[],
   ): Promise<readonly Statement[] | Counterexample> {
-    const cells = (side: Side) => [...this.table.offsets.keys()].flatMap((relation) => this.#transitions[side](relation));
     const query = this.#query(statement, hypotheses);
     const answer = await this.#sat.check(query, true);
     if ("core" in answer) return this.#among(hypotheses, answer.core, statement);
-    const [before, after] = [cells("before"), cells("after")];
-    const t = performance.now();
-    const inputs = process.env.NOMIN ? answer.inputs : this.#circuit.fewerInputs(answer.inputs, query.toReversed());
-    TIMES.min = (TIMES.min ?? 0) + (performance.now() - t) / 1000;
-    const isOn = this.#circuit.evaluator(inputs);
-    const read = (wires: readonly Wire[]): Cells => {
-      const bits = new Int32Array((wires.length + 31) >> 5);
-      for (const [at, wire] of wires.entries()) if (isOn(wire)) bits[at >> 5]! |= 1 << at;
-      return bits;
+    const inputs = this.#circuit.fewerInputs(answer.inputs, query.toReversed());
+    const read = (side: Side): Cells => {
+      const wires = [...this.table.offsets.keys()].flatMap((relation) => this.#transitions[side](relation));
+      const [isOn, cells] = [this.#circuit.evaluator(inputs), new Int32Array((wires.length + 31) >> 5)];
+      for (const [at, wire] of wires.entries()) if (isOn(wire)) cells[at >> 5]! |= 1 << at;
+      return cells;
     };
+    const isOn = this.#circuit.evaluator(inputs);
     const move = this.#transitions.moves.find(({ isChosen }) => isOn(isChosen))!;
     return {
-      place: move.place,
-      before: read(before),
-      after: read(after),
+      isInitial: move.place === "the initial state",
+      before: read("before"),
+      after: () => read("after"),
       violates: (claim) => {
-        const wire = unlessUnsupported(() => this.#wireOf(claim)) ?? on;
+        const wire = this.#wireOf(claim);
         return !this.#circuit.evaluator(inputs)(wire);
       },
       slices: this.#slicesOf(statement, move),
     };
   }
 
-  /** Encodes a claim, so that one which is too large throws `Unsupported` now. */
-  prepare(claim: string): void {
-    this.#query(claim, []);
+  canEncode(statement: Statement): boolean {
+    return unlessUnsupported(() => this.#query(statement, [])) !== undefined;
   }
 
   #among(hypotheses: readonly Statement[], core: ReadonlySet<Wire>, own: Statement): readonly Statement[] {
@@ -126,7 +124,7 @@ export class Scope {
     return cached(this.#holds, statement, () => {
       if (typeof statement !== "string") return this.#clause(statement, "before");
       const claim = this.#claims.find(({ name }) => name === statement);
-      return claim ? this.#transitions.holds(claim) : on;
+      return (claim && unlessUnsupported(() => this.#transitions.holds(claim))) ?? on;
     });
   }
 
@@ -168,8 +166,6 @@ export class Scope {
       }
     return [first, second, third].map(within);
   }
-
-  readonly #supports = new Map<readonly Wire[], bigint>();
 
   #supportOf(wires: readonly Wire[]): bigint {
     return cached(this.#supports, wires, () => this.#circuit.supportOf(wires));

@@ -1,12 +1,12 @@
 /** One step of an instance as a circuit: a state, a choice of action, and the cells of the table before and after it. */
 import { cached } from "../../base/support/index.ts";
 import { allCodeIn, type Expr, type Model, type Action } from "../../language/ir/index.ts";
-import { frameOf, type State, slotOf, valuesOf, withLocal, withWorkLimit } from "../../prover/encoding/index.ts";
-import { type Claim, Obligations } from "../../prover/induction/index.ts";
+import { frameOf, type State, slotOf, valuesOf, withLocal, withWorkLimit, workSoFar } from "../../prover/encoding/index.ts";
+import { type Claim, maxWork, Obligations } from "../../prover/induction/index.ts";
 import type { Term } from "../../prover/logic/index.ts";
 import type { Budget } from "../budget/index.ts";
 import { closedFormulaOf, combinations, lowered, type Relation } from "../clauses/index.ts";
-import { type Circuit, off, type Wire } from "./circuit.ts";
+import { type Circuit, on, type Wire } from "./circuit.ts";
 import { Wiring } from "./wiring.ts";
 
 /** An action, or the start of a run, which is a step from any state to an initial one. */
@@ -16,9 +16,6 @@ export interface Move {
   readonly isEnabled: Wire;
   readonly state: State;
 }
-
-/** How many listed values one formula may need. */
-const maxWork = 600_000;
 
 export class Transitions {
   readonly moves: readonly Move[];
@@ -38,17 +35,17 @@ export class Transitions {
     this.#circuit = circuit;
     this.#budget = budget;
     this.#wiring = new Wiring(circuit);
-    this.#obligations = new Obligations(instance);
+    this.#obligations = this.#encode(() => new Obligations(instance));
     const { system, before } = this.#obligations;
     const places = [...instance.actions, "the initial state" as const];
     const chosen = circuit.oneOf(places.length, 0n);
     this.moves = places.map((place, at) => {
       const isStart = place === "the initial state";
-      const { run, state } = withWorkLimit(maxWork, () => (isStart ? system.initial("ignore") : system.step(place, before, "ignore")));
+      const { run, state } = this.#encode(() => (isStart ? system.initial("ignore") : system.step(place, before, "ignore")));
       const isEnabled = this.#all([...run.assumed, ...(isStart ? [] : system.constraints(before))]);
       return { place, isChosen: chosen[at]!, isEnabled, state };
     });
-    const isWellTyped = withWorkLimit(maxWork, () => this.#all([...system.wellTyped(before), ...system.withinMaxima(before)]));
+    const isWellTyped = this.#encode(() => this.#all([...system.wellTyped(before), ...system.withinMaxima(before)]));
     this.isStep = circuit.all([isWellTyped, this.byMove(({ isEnabled }) => isEnabled)]);
   }
 
@@ -59,14 +56,14 @@ export class Transitions {
 
   /** Whether an invariant holds before the step. */
   holds({ subject }: Claim): Wire {
-    if (subject.kind !== "property" || subject.property.kind !== "invariant") return off ^ 1;
+    if (subject.kind !== "property" || subject.property.kind !== "invariant") return on;
     const { system, before } = this.#obligations;
-    return withWorkLimit(maxWork, () => this.#wiring.wire(system.holds(subject.property, before)));
+    return this.#encode(() => this.#wiring.wire(system.holds(subject.property, before)));
   }
 
   /** Whether an obligation of the claim fails for this move. */
   fails(claim: Claim, { place }: Move): Wire {
-    const failures = this.#obligations.at(claim, place).map(({ context, goal }) => [this.#all(context), this.#wiring.wire(goal) ^ 1]);
+    const failures = this.#encode(() => this.#obligations.at(claim, place)).map(({ context, goal }) => [this.#all(context), this.#wiring.wire(goal) ^ 1]);
     return this.#circuit.any(failures.map((parts) => this.#circuit.all(parts)));
   }
 
@@ -96,12 +93,20 @@ export class Transitions {
       const { evaluator } = system;
       const [binders, body] = relation.sorts.length > 0 && formula.kind === "quantifier" ? [formula.binders, formula.body] : [[], formula];
       const tuples = combinations(binders.map(({ local }) => valuesOf(evaluator.types.declared(local.type))));
-      this.#budget.spend("gate", 10 * tuples.length);
       return tuples.map((tuple) => {
         const frame = binders.reduce((outer, { local }, at) => withLocal(outer, local, tuple[at]!), frameOf(state));
-        return this.#wiring.wire(withWorkLimit(maxWork, () => evaluator.term(body, frame)));
+        return this.#wiring.wire(this.#encode(() => evaluator.term(body, frame)));
       });
     });
+  }
+
+  #encode<T>(work: () => T): T {
+    const start = workSoFar();
+    try {
+      return withWorkLimit(maxWork, work);
+    } finally {
+      this.#budget.spend("listed value", workSoFar() - start + 1);
+    }
   }
 
   #all(formulas: readonly Term[]): Wire {

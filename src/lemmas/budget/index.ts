@@ -14,14 +14,16 @@ const prices = {
   word: 2,
   /** Creating an atom, or evaluating one in a single state. */
   atom: 60,
-  /** Encoding one cell, or creating one gate. */
-  gate: 2000,
-  /** One of Z3's resource units in a query without quantifiers. */
-  "solver unit": 300,
-  /** A query of a session, apart from its units. */
-  query: 500_000,
-  /** One character of a proof's script, or one unit of the limit of a failed one. */
-  "proof unit": 1000,
+  /** A value that the encoder lists. */
+  "listed value": 5000,
+  gate: 3000,
+  /** A query of a session, one of Z3's resource units in it, and one input in its answer. */
+  query: 1_000_000,
+  "query unit": 450,
+  input: 30_000,
+  /** A query for all sizes, and one unit of its limit if it fails. */
+  proof: 30_000_000,
+  "proof unit": 2000,
 };
 
 const workBetweenPauses = 30e6;

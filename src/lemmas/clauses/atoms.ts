@@ -1,7 +1,7 @@
 /** Lists the atoms that can be written with some relations and variables. */
 import type { Atom, Formula, Formulas, Term, Variable } from "./formulas.ts";
 import { combinations } from "./patterns.ts";
-import type { Relation } from "./relations.ts";
+import type { Relation } from "./relation.ts";
 import type { Sort } from "./sorts.ts";
 
 type Application = Extract<Term, { kind: "apply" }>;

@@ -1,170 +1,93 @@
-/** Writes a clause as an implication, such as `∀ p, q ∈ Node: p ∈ q.votes ∧ q.term = t → p.term ≥ t`. */
-import { isPartial } from "./atoms.ts";
-import type { Clause, Formula, Literal, Term, Variable } from "./formulas.ts";
-import type { Sort } from "./sorts.ts";
+/** Writes a clause as an implication, such as `∀ p, q ∈ Node: p ∈ q.votes → q.term ≤ p.term`. */
+import { isPartial, sortOf } from "./atoms.ts";
+import { FormulaWriter, isAboutOptions } from "./formula-text.ts";
+import type { Clause, Literal, Term, Variable } from "./formulas.ts";
+import type { Names } from "./names.ts";
 
 export interface ClauseText {
   /** Such as `∀ p, q ∈ Node: `, or empty. */
   readonly prefix: string;
   readonly premises: readonly string[];
-  /** A formula that needs no parentheses as a conjunct. */
-  readonly conclusion: string;
+  /** The disjuncts. Each binds at least as tightly as a conjunction. */
+  readonly conclusions: readonly string[];
 }
 
-/** `taken` has the names that a variable must not have. */
-export function clauseText({ variables, excluded }: Clause, taken: ReadonlySet<string>): ClauseText {
-  const [best] = excluded.toSorted((a, b) => rankOf(b) - rankOf(a));
-  const conclusions = excluded.filter((one) => one === best || (!one.isTrue && rankOf(one) >= ranks.case));
-  const premises = excluded.filter((one) => !conclusions.includes(one)).sort((a, b) => rankOf(a) - rankOf(b));
-  // The variables are named in the order in which they are read.
-  const ordered = new Set([...premises, ...conclusions].flatMap(({ atom }) => atom.variables));
-  const writer = new Writer([...ordered], taken);
-  const given = new Set(premises.flatMap((one) => writer.conjuncts(one.atom.formula, one.isTrue, true)));
-  const disjuncts = conclusions.map((one) => {
-    const parts = writer.conjuncts(one.atom.formula, one.isTrue, one.isTrue && conclusions.length === 1);
-    if (!one.isTrue || parts.length === 0) return writer.conjuncts(one.atom.formula, true, false).filter((part) => !given.has(part)).join(" ∧ ") || "True";
-    for (const guard of parts.slice(0, -1)) given.add(guard);
-    return writer.negatedLast;
+export function clauseText({ excluded }: Clause, names: Names): ClauseText {
+  // `p.term = t → P(t)` reads better as `P(p.term)`.
+  const values = new Map<Variable, Term>();
+  const literals = excluded.filter((literal) => {
+    const [variable, value] = definitionIn(literal) ?? [];
+    return !(variable && value && !values.has(variable) && excluded.length > values.size + 1 && values.set(variable, value));
   });
-  void variables;
-  const conclusion = disjuncts.length > 1 ? `(${disjuncts.join(" ∨ ")})` : disjuncts[0]!;
-  return { prefix: writer.prefix(), premises: [...given], conclusion };
+  const [best] = literals.toSorted((a, b) => rankOf(b) - rankOf(a));
+  const conclusions = literals.filter((one) => one === best || isAlwaysConclusion(one));
+  const premises = literals.filter((one) => !conclusions.includes(one)).sort((a, b) => rankOf(a) - rankOf(b));
+  const variables = new Set([...premises, ...conclusions, ...excluded].flatMap(({ atom }) => atom.variables));
+  const writer = new FormulaWriter([...variables].filter((one) => !values.has(one)), values, names);
+
+  const given = new Set<string>();
+  /** The conjuncts that say that the literal is true, or else that it is false. */
+  const conjuncts = ({ atom, isTrue }: Literal, isPremise: boolean): readonly string[] => {
+    const { guards, yes, no } = writer.write(atom.formula, isTrue);
+    if (isTrue) for (const guard of guards) given.add(guard);
+    return isTrue === isPremise ? [...new Set(guards.filter((guard) => !given.has(guard))), yes] : [no];
+  };
+  for (const premise of premises) for (const text of conjuncts(premise, true)) given.add(text);
+  const disjuncts = conclusions.map((one) => conjuncts(one, false).join(" ∧ "));
+  return { prefix: writer.prefix(), premises: [...given], conclusions: disjuncts };
 }
 
-/** How well the negation of a literal reads as the conclusion. */
-const ranks = { quorum: 9, fact: 8, case: 7, twice: 6.5, comparison: 6, variables: 5, otherCase: 3, flag: 2, premise: 1 };
+/** The variable and the field that a true literal says are equal, if the field can replace the number. */
+function definitionIn({ atom: { formula }, isTrue }: Literal): readonly [Variable, Term] | undefined {
+  if (!isTrue || formula.kind !== "=" || formula.left.kind !== "apply" || formula.right.kind !== "variable") return undefined;
+  const { left, right } = formula;
+  const isField = !isPartial(left) && left.operands.every((one) => one.kind === "variable" && one.sort.kind === "process");
+  return isField && right.sort.kind !== "process" && sortOf(left) === right.sort ? [right, left] : undefined;
+}
 
-function rankOf({ atom: { formula }, isTrue }: Literal): number {
-  if (formula.kind === "twice") return isTrue ? ranks.twice : ranks.fact;
+/** Whether the literal would be hard to read as a premise: "no such message", or "no value, or not less". */
+function isAlwaysConclusion({ atom: { formula }, isTrue }: Literal): boolean {
+  if (isTrue) return false;
+  if (!("left" in formula)) return formula.kind !== "holds" || formula.relation.kind === "message" || formula.relation.guards.length > 0;
+  const terms = [formula.left, formula.right];
+  const hasGuards = terms.some((term) => term.kind === "apply" && term.relation.guards.length > 0);
+  return hasGuards || (terms.some(isPartial) && !isAboutOptions(formula));
+}
+
+/** The kinds of literal, from the best premise to the one whose negation is the best conclusion. */
+const order = [
+  "a message exists",
+  "a set has an item",
+  "an option's content compares",
+  "a flag is set",
+  "a value has a case",
+  "two values are equal",
+  "variables are ordered",
+  "variables differ",
+  "fields are ordered",
+  "fields differ",
+  "a message is repeated",
+  "a value lacks a case",
+  "an option's content does not compare",
+  "a fact is missing",
+  "there is no majority",
+] as const;
+
+const rankOf = (literal: Literal): number => order.indexOf(kindOf(literal));
+
+function kindOf({ atom: { formula }, isTrue }: Literal): (typeof order)[number] {
+  if (formula.kind === "twice") return "a message is repeated";
   if ("left" in formula) {
     const terms = [formula.left, formula.right];
-    if (terms.some(isPartial) && formula.kind !== "same") return isTrue ? ranks.premise + 0.5 : ranks.case;
-    const rank = terms.some(({ kind }) => kind === "apply") ? ranks.comparison : ranks.variables;
-    return formula.kind !== "=" && formula.kind !== "same" ? rank - 0.5 : isTrue ? ranks.otherCase + 0.5 : rank;
+    if (terms.some(isPartial) && formula.kind !== "same")
+      return isTrue ? "an option's content compares" : "an option's content does not compare";
+    const subject = terms.some(({ kind }) => kind === "apply") ? "fields" : "variables";
+    if (formula.kind !== "=" && formula.kind !== "same") return `${subject} are ordered`;
+    return isTrue ? "two values are equal" : `${subject} differ`;
   }
-  if (formula.kind !== "holds") return ranks.quorum;
+  if (formula.kind !== "holds") return "there is no majority";
   const { kind, optional } = formula.relation;
-  if (!isTrue) return kind === "case" ? ranks.case : ranks.fact;
-  return kind === "message" ? ranks.premise - 0.5 : optional.length > 0 ? ranks.premise : kind === "case" ? ranks.flag + 0.5 : ranks.flag;
-}
-
-const negations = { "=": "≠", same: "≠", "<": "≥", "≤": ">", "≤ 1 +": ">" };
-const mirrored: Readonly<Record<string, string>> = { "<": ">", "≥": "≤", "≤": "≥", ">": "<" };
-
-class Writer {
-  /** The negation of the last conjunct that `conjuncts` has returned. */
-  negatedLast = "";
-  readonly #names = new Map<Variable, string>();
-  readonly #universal: { readonly sort: Sort; readonly name: string }[] = [];
-  readonly #taken: Set<string>;
-
-  constructor(variables: readonly Variable[], taken: ReadonlySet<string>) {
-    this.#taken = new Set(taken);
-    const sorts = [...new Set(variables.map(({ sort }) => sort))];
-    const groups = sorts.map((sort) => variables.filter((one) => one.sort === sort));
-    // Each sort gets its initial before any gets a second letter.
-    for (let round = 0; groups.some((group) => group[round]); round++)
-      for (const group of groups) {
-        const variable = group[round];
-        if (variable) this.#names.set(variable, this.#fresh(variable.sort, variable.sort.kind === "process" && group.length > 1 && groups.filter((other) => other[0]!.sort.kind === "process").length === 1));
-      }
-    for (const variable of groups.flat()) this.#universal.push({ sort: variable.sort, name: this.#names.get(variable)! });
-  }
-
-  prefix(): string {
-    return this.#universal.length > 0 ? `∀ ${bindersText(this.#universal)}: ` : "";
-  }
-
-  /** The conjuncts of a formula or of its negation. With `isPremise`, an open operand becomes a universal variable. */
-  conjuncts(formula: Formula, isTrue: boolean, isPremise: boolean): readonly string[] {
-    const [guards, yes, no] = this.#parts(formula, isPremise && isTrue);
-    this.negatedLast = no;
-    if (isTrue) return [...new Set(guards), yes];
-    return [guards.length > 0 ? `¬(${[...new Set(guards), yes].join(" ∧ ")})` : no];
-  }
-
-  /** The guards, the formula, and its negation under the guards. */
-  #parts(formula: Formula, isPremise: boolean): readonly [readonly string[], string, string] {
-    if ("left" in formula) return this.#comparison(formula);
-    if (formula.kind === "and") {
-      const parts = formula.literals.flatMap(({ atom, isTrue }) => this.conjuncts(atom.formula, isTrue, false));
-      return [[], parts.join(" ∧ "), `¬(${parts.join(" ∧ ")})`];
-    }
-    if ("variable" in formula) {
-      const text = this.#quantified(formula);
-      return [[], text, `¬${text}`];
-    }
-    const relation = formula.kind === "twice" ? formula.relation.twice! : formula.relation;
-    const hidden: { sort: Sort; name: string }[] = [];
-    const isOpen = (at: number) => !formula.operands[at];
-    if (relation.kind === "fact" && relation.term && isOpen(relation.sorts.length - 1)) {
-      const holes = formula.operands.slice(0, -1).map((one) => this.#term(one!));
-      const set = relation.term.text(holes);
-      return [relation.guards.map((guard) => guard.text(holes)), `${set} ≠ {}`, `${set} = {}`];
-    }
-    const holes = relation.sorts.map((sort, at) => {
-      if (!isOpen(at)) return this.#term(formula.operands[at]!);
-      if (relation.omittable?.includes(at)) return "";
-      hidden.push({ sort, name: this.#fresh(sort, false) });
-      return hidden.at(-1)!.name;
-    });
-    const guards = relation.guards.map((guard) => guard.text(holes));
-    if (isPremise && formula.kind === "holds") this.#universal.push(...hidden.splice(0));
-    if (hidden.length === 0) return [guards, relation.text(holes, true), relation.text(holes, false)];
-    const text = `(∃ ${bindersText(hidden)}: ${relation.text(holes, true)})`;
-    return [guards, text, `¬${text}`];
-  }
-
-  #quantified({ kind, variable, body }: Extract<Formula, { variable: Variable }>): string {
-    const { formula } = body;
-    if (kind === "quorum" && formula.kind === "holds" && formula.relation.kind === "fact" && formula.relation.term) {
-      const [owners, item] = [formula.operands.slice(0, -1), formula.operands.at(-1)];
-      const isPlain = owners.every((one) => one?.kind === "variable" && one !== variable);
-      if (item === variable && isPlain && formula.relation.guards.length === 0)
-        return `isQuorum(${formula.relation.term.text(owners.map((one) => this.#term(one!)))})`;
-    }
-    const name = this.#fresh(variable.sort, false);
-    this.#names.set(variable, name);
-    const text = this.conjuncts(formula, true, false).join(" ∧ ");
-    const domain = variable.sort.name;
-    return kind === "some" ? `(∃ ${name} ∈ ${domain}: ${text})` : `isQuorum({ ${name} for ${name} in ${domain} where ${text} })`;
-  }
-
-  #comparison({ kind, left, right }: Extract<Formula, { left: Term }>): readonly [readonly string[], string, string] {
-    const optionOf = (term: Term) => term.kind === "apply" && term.relation.option?.text(term.operands.map((one) => this.#term(one)));
-    const comparesOptions = kind === "same" || (kind === "=" && !!optionOf(left) !== !!optionOf(right));
-    const guards = [left, right].flatMap((term) => {
-      if (term.kind !== "apply") return [];
-      const own = term.relation.guards.map((guard) => guard.text(term.operands.map((one) => this.#term(one))));
-      return optionOf(term) && !comparesOptions ? [...own, `${optionOf(term)} ≠ None`] : own;
-    });
-    const side = (term: Term) => (comparesOptions ? optionOf(term) || `Some(${this.#term(term)})` : this.#term(term));
-    const [a, b] = [side(left), `${side(right)}${kind === "≤ 1 +" ? " + 1" : ""}`];
-    const swaps = comparesOptions && !optionOf(left);
-    const text = (operator: string) =>
-      operator === ">" || operator === "≥" || swaps ? `${b} ${mirrored[operator] ?? operator} ${a}` : `${a} ${operator} ${b}`;
-    return [guards, text(kind === "same" ? "=" : kind[0]!), text(negations[kind])];
-  }
-
-  #term(term: Term): string {
-    if (term.kind === "variable") return this.#names.get(term)!;
-    return term.kind === "number" ? `${term.value}` : term.relation.term!.text(term.operands.map((one) => this.#term(one)));
-  }
-
-  /** The initial of the sort, or a letter close to it. Several processes of one type are p, q and r. */
-  #fresh({ name }: Sort, isOneOfSeveral: boolean): string {
-    const initial = /^[a-z]/i.exec(name)?.[0].toLowerCase() ?? "i";
-    const alphabet = "abcdefghijkmnpqrstuvwxyz";
-    const later = initial === "n" ? "mkj" : alphabet.slice(alphabet.indexOf(initial) + 1);
-    const letters = [...(isOneOfSeveral ? "pqr" : ""), initial, ...later, ...alphabet];
-    let chosen = letters.find((letter) => !this.#taken.has(letter));
-    for (let count = 1; !chosen || this.#taken.has(chosen); count++) chosen = `${initial}_${count}`;
-    this.#taken.add(chosen);
-    return chosen;
-  }
-}
-
-function bindersText(binders: readonly { readonly sort: Sort; readonly name: string }[]): string {
-  const namesOf = (sort: Sort) => binders.flatMap((one) => (one.sort === sort ? one.name : [])).join(", ");
-  return [...new Set(binders.map(({ sort }) => sort))].map((sort) => `${namesOf(sort)} ∈ ${sort.name}`).join(", ");
+  if (kind === "case") return isTrue ? "a value has a case" : "a value lacks a case";
+  if (!isTrue) return "a fact is missing";
+  return kind === "message" ? "a message exists" : optional.length > 0 ? "a set has an item" : "a flag is set";
 }

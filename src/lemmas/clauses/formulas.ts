@@ -1,6 +1,6 @@
 /** The formulas from which lemmas are built. A lemma is a clause: it says that some literals are never true together. */
 import { cached } from "../../base/support/index.ts";
-import type { Relation } from "./relations.ts";
+import type { Relation } from "./relation.ts";
 import type { Sort } from "./sorts.ts";
 
 export interface Variable {

@@ -68,7 +68,7 @@ export class Sorts {
     }
   }
 
-  /** Undefined unless the type is a declared range, a type of members, or one process type. */
+  /** Undefined unless the type is a declared range, a type of members, or one process type that is declared with a range. */
   of(type: Type): Sort | undefined {
     if (type.kind === "process") return type.kinds.length === 1 ? this.ofProcess(type.kinds[0]!) : undefined;
     if (type.kind === "symmetric") return this.#add(type.name, "member", type, type.ordered);
@@ -77,7 +77,7 @@ export class Sorts {
   }
 
   ofProcess(kind: ProcessKind): Sort | undefined {
-    return this.#add(kind.name, "process", { kind: "process", kinds: [kind] }, kind.ordered);
+    return kind.single ? undefined : this.#add(kind.name, "process", { kind: "process", kinds: [kind] }, kind.ordered);
   }
 
   #rangeText(type: Type): string | undefined {

@@ -8,7 +8,7 @@ import { cached } from "../../base/support/index.ts";
 import { cardinality, type Model } from "../../language/ir/index.ts";
 import type { Atom, Formula, Term, Variable } from "./formulas.ts";
 import { combinations } from "./patterns.ts";
-import type { Relation } from "./relations.ts";
+import type { Relation } from "./relation.ts";
 import { itemTypeOf, type Sort } from "./sorts.ts";
 
 /** A formula over cells. `2 * cell` says that a cell is true, and `2 * cell + 1` that it is false. */

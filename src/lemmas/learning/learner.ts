@@ -1,67 +1,96 @@
-/** Learns the shortest clauses that are false in a counterexample to induction, and true in all evidence. */
+/** Learns a short clause that is false in a counterexample to induction, and true in all evidence. */
 import { cached } from "../../base/support/index.ts";
-import { atomsOver, type Clause, combinations, type Formulas, type Relation, type Variable } from "../clauses/index.ts";
-import type { Snapshot } from "./evidence.ts";
+import type { Budget } from "../budget/index.ts";
+import { type Clause, combinations, type Formulas, type Relation, weightOf } from "../clauses/index.ts";
+import { Block, joinPlanOf, type Samples } from "../samples/index.ts";
+import { Evidence, type Snapshot } from "./evidence.ts";
 import type { Quorums } from "./quorums.ts";
-import { type ClauseSize, type Learning, Template } from "./template.ts";
+import { Slice } from "./slice.ts";
+import type { ClauseSize, Level, Template } from "./template.ts";
 
-const maxVariablesPerSort = 3;
-const maxCandidates = 12;
-const maxCandidatesPerTemplate = 3;
+export interface LearnerOptions {
+  readonly level: Level;
+  readonly relations: readonly Relation[];
+  readonly formulas: Formulas;
+  readonly quorums: Quorums;
+  readonly samples: Samples;
+  readonly budget: Budget;
+  isBanned(clause: Clause): boolean;
+}
 
-/** A learner uses only some of the relations. */
+/** How many earlier counterexamples decide between clauses of the same rank. */
+const maxRecent = 40;
+/** Up to this cost, a clause may use relations that have nothing to do with the step. */
+const maxUnrelatedCost = 5;
+
+/**
+ * Clauses are tried in the order of their rank. A literal counts twice, because a clause with fewer literals and more
+ * variables is more general. Each step to a wider slice counts more than a literal.
+ */
+const rankOf = ({ literals, variables, hasQuorum }: ClauseSize, width: number): number =>
+  2 * literals + variables + (hasQuorum ? 2 : 0) + 3 * width;
+
+const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, at) => at);
+const costOf = ({ literals, variables }: ClauseSize): number => literals + variables;
+
 export class Learner {
-  readonly #relations: readonly Relation[];
-  readonly #formulas: Formulas;
-  readonly #quorums: Quorums;
-  readonly #learning: Learning;
-  readonly #variableLists: readonly (readonly Variable[])[];
-  readonly #templates = new Map<readonly Variable[], Template>();
+  readonly #options: LearnerOptions;
+  readonly #evidence: Evidence;
+  readonly #sizes: readonly ClauseSize[];
+  readonly #slices = new Map<string, Slice>();
+  readonly #recent: Block[] = [];
 
-  constructor(relations: readonly Relation[], formulas: Formulas, quorums: Quorums, learning: Learning) {
-    this.#relations = relations;
-    this.#formulas = formulas;
-    this.#quorums = quorums;
-    this.#learning = learning;
-    // A number that is only the value of a field needs no variable.
-    const sorts = new Set(
-      relations.flatMap(({ sorts, kind }) => (kind === "function" && sorts.at(-1)!.kind === "number" ? sorts.slice(0, -1) : sorts)),
-    );
-    let lists: (readonly Variable[])[] = [[]];
-    for (const sort of sorts) {
-      const variables = Array.from({ length: maxVariablesPerSort }, (_, at) => formulas.variable(sort, at));
-      const prefixes = [[], ...variables.map((_, at) => variables.slice(0, at + 1))];
-      lists = combinations([lists, prefixes]).map((parts) => parts.flat()).filter(({ length }) => length <= learning.level.variables);
-    }
-    this.#variableLists = lists.sort((a, b) => a.length - b.length);
+  constructor(options: LearnerOptions) {
+    const { level, samples, budget } = options;
+    this.#options = options;
+    this.#evidence = new Evidence(samples.blocks, budget);
+    this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1]])
+      .map(([literals, variables, quorums]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1 }))
+      .filter((size) => costOf(size) <= level.cost);
   }
 
-  /** Some of the clauses of this cost that exclude the state. `rows` keeps the work on this state between calls. */
-  async exclude(state: Snapshot, size: ClauseSize, rows: Map<Template, readonly Int32Array[]>): Promise<readonly Clause[]> {
-    const { budget } = this.#learning;
-    const found: Clause[] = [];
-    for (const variables of this.#variableLists) {
-      if (variables.length !== size.variables || found.length >= maxCandidates) continue;
-      const template = this.#templateOf(variables);
-      const limit = found.length + maxCandidatesPerTemplate;
-      for (const row of cached(rows, template, () => template.rowsOf(state))) {
-        const clause = template.exclude(row, size);
-        if (clause && found.push(clause) === limit) break;
-      }
-      await budget.check();
+  /** `related` are growing sets of the relations that matter for the counterexample. */
+  async exclude(state: Snapshot, related: readonly (readonly Relation[])[]): Promise<Clause | undefined> {
+    this.#recent.unshift(this.#blockOf(state));
+    this.#recent.splice(maxRecent);
+    const slices = [...new Set(related.map((relations) => this.#sliceOf(relations)))];
+    const whole = this.#sliceOf(this.#options.relations);
+    const tries = slices.flatMap((slice, width) => this.#sizes.map((size) => ({ slice, size, rank: rankOf(size, width) })));
+    const lastRank = Math.max(...tries.map(({ rank }) => rank));
+    for (const size of slices.includes(whole) ? [] : this.#sizes)
+      if (costOf(size) <= maxUnrelatedCost) tries.push({ slice: whole, size, rank: lastRank + rankOf(size, 0) });
+
+    const rows = new Map<Template, readonly Int32Array[]>();
+    for (const rank of new Set(tries.map((one) => one.rank).sort((a, b) => a - b))) {
+      const found: Clause[] = [];
+      for (const one of tries) if (one.rank === rank) found.push(...(await one.slice.exclude(state, one.size, rows)));
+      if (found.length > 0) return this.#best(found);
     }
-    return found;
+    return undefined;
   }
 
-  #templateOf(variables: readonly Variable[]): Template {
-    return cached(this.#templates, variables, () => {
-      const relations = this.#relations;
-      const voters = new Set(relations.flatMap(({ sorts }) => sorts.filter(({ hasQuorums }) => hasQuorums)));
-      const atoms = [
-        ...atomsOver(relations, variables, this.#formulas, this.#learning.level.hasOffsets),
-        ...[...voters].flatMap((sort) => this.#quorums.atomsOver(sort, relations, variables)),
-      ];
-      return new Template(variables, [...new Set(atoms)], this.#learning);
-    });
+  /** Makes later clauses admit a state. Returns a test for the earlier clauses that do not. */
+  admit(state: Snapshot): (clause: Clause) => boolean {
+    this.#evidence.assume(state);
+    const block = this.#blockOf(state);
+    return (clause) => excludes(clause, block);
+  }
+
+  /** Prefers a clause that also excludes earlier counterexamples, because it is more general. */
+  #best(clauses: readonly Clause[]): Clause {
+    const scores = clauses.map((clause) => this.#recent.filter((block) => excludes(clause, block)).length - weightOf(clause));
+    return clauses[scores.indexOf(Math.max(...scores))]!;
+  }
+
+  #blockOf({ table, cells }: Snapshot): Block {
+    return new Block(table, [cells], this.#options.budget);
+  }
+
+  #sliceOf(relations: readonly Relation[]): Slice {
+    const { formulas, quorums, relations: all } = this.#options;
+    const key = relations.map((relation) => all.indexOf(relation)).join();
+    return cached(this.#slices, key, () => new Slice(relations, formulas, quorums, { ...this.#options, evidence: this.#evidence }));
   }
 }
+
+const excludes = (clause: Clause, block: Block): boolean => block.violators(joinPlanOf(clause), []) !== undefined;

@@ -46,6 +46,15 @@ function isRare(atom: Atom): boolean {
   return hasField(atom) || (formula.relation.kind === "message" ? given.length > 1 : hiddenSortsOf(atom).length > 0);
 }
 
+function mayConclude(atom: Atom, { existentials }: Level): boolean {
+  const { formula } = atom;
+  if (formula.kind === "twice") return false;
+  if (existentials === "any") return true;
+  if (formula.kind !== "holds") return formula.kind !== "some" || existentials === "senders";
+  const { kind, omitsField } = formula.relation;
+  return !omitsField && hiddenSortsOf(atom).every((sort) => existentials === "senders" && kind === "message" && sort.kind === "process");
+}
+
 /** The ascending lists of `count` numbers below `limit`. */
 const subsets = (limit: number, count: number): number[][] =>
   count === 0 ? [[]] : Array.from({ length: limit }, (_, last) => subsets(last, count - 1).map((rest) => [...rest, last])).flat();
@@ -71,18 +80,9 @@ export class Template {
     this.#variables = variables;
     this.#learning = learning;
     this.#atoms = atoms.toSorted((a, b) => a.weight - b.weight);
-    const { existentials } = learning.level;
-    const mayConclude = (atom: Atom) => {
-      const { formula } = atom;
-      const hidden = hiddenSortsOf(atom);
-      if (formula.kind === "twice") return false;
-      if (formula.kind === "some") return existentials !== "none";
-      const hidesOnlyEnds = formula.kind === "holds" && formula.relation.kind === "message" && hidden.every(({ kind }) => kind === "process") && !formula.relation.isPartial;
-      return hidden.length === 0 && !(formula.kind === "holds" && formula.relation.isPartial) || existentials === "any" || (existentials === "senders" && hidesOnlyEnds);
-    };
     const hasFewRare = atoms.filter(isRare).length <= maxPromoted;
     this.#premises = this.#setOf((atom) => !isAboutQuorum(atom) && !hasField(atom));
-    this.#conclusions = this.#setOf(mayConclude);
+    this.#conclusions = this.#setOf((atom) => mayConclude(atom, learning.level));
     this.#quorums = this.#setOf(isAboutQuorum);
     this.#hasQuorums = atoms.some(isAboutQuorum);
     this.#common = this.#setOf((atom) => !isRare(atom) || (hasFewRare && !isAboutQuorum(atom)));

@@ -2,5 +2,5 @@
 
 export { Block, type JoinPlan, joinPlanOf, lowestBit } from "./block.ts";
 export { SampledViolation, type SampleRequest, type Samples, sample } from "./sample.ts";
-export { type Sizes, sizesOf } from "./sizes.ts";
+export { Sizes } from "./sizes.ts";
 export { changesOf } from "./stability.ts";

@@ -40,6 +40,8 @@ export interface Samples {
 
 /** An instance with more cells is too slow to sample. */
 const maxCells = 30_000;
+/** An instance with large states gets fewer samples, so that it has at most this many cells for each one that is requested. */
+const cellsPerSample = 400;
 const blocksWithPredecessors = 2;
 
 export async function sample(request: SampleRequest): Promise<Samples> {
@@ -54,8 +56,9 @@ export async function sample(request: SampleRequest): Promise<Samples> {
     const table = instance && new Table(instance, relations);
     const observed = table && table.cellCount <= maxCells && lowered(instance, tableText(table));
     const model = instance && forWalks(instance, request.checked);
-    if (!model || !observed || limitsOf(model).length > 0) continue;
-    const found = await walk({ model, observed, count: left / (sizes.length - at), random, budget });
+    if (!table || !model || !observed || limitsOf(model).length > 0) continue;
+    const count = Math.min(left / (sizes.length - at), (request.count * cellsPerSample) / table.cellCount);
+    const found = await walk({ model, observed, count, random, budget });
     if (found === "violated") throw new SampledViolation(values);
     left -= found.length;
     const shuffled = found.map((one) => [next(), one] as const).sort(([a], [b]) => a - b);
@@ -77,7 +80,7 @@ function tableText({ offsets }: Table): string {
     const holes = holesOf(relation);
     return relation.sorts.reduceRight(
       (inner, { name }, at) => `{ ${holes[at]}: ${inner} for ${holes[at]} in ${name} }`,
-      `(${formulaOf(relation, holes)})`,
+      `(${formulaOf(relation)})`,
     );
   });
   return `(${[...maps, "False", "False"].join(", ")})`;

@@ -4,39 +4,81 @@ import type { Values } from "../../prover/index.ts";
 import { Instances, keyOf } from "../../prover/induction/index.ts";
 import type { Sort } from "../clauses/index.ts";
 
-export interface Sizes {
-  /** Smallest first. */
-  readonly sampled: readonly Values[];
-  /** Lemmas must be inductive at all of these before their proof is tried. The first finds most counterexamples. */
-  readonly checked: readonly Values[];
-  /** Those to add, in turn, if that proof fails. */
-  readonly larger: readonly Values[];
+/** How a size differs from the start. */
+interface Growth {
+  /** What is added to the numbers of members, and to all other parameters. */
+  readonly members?: number;
+  readonly numbers?: number;
+  /** The number of members of each type that has majorities. */
+  readonly voters?: number;
 }
 
 /** The search starts from the default size, but with no more members of a type, and no greater limit of a range. */
 const maxStart = 3;
+const toOne = -Number.MAX_SAFE_INTEGER;
 
-export function sizesOf(model: Model, sorts: readonly Sort[]): Sizes {
-  const instances = new Instances(model);
-  const parametersOf = (test: (sort: Sort) => boolean) => sorts.filter(test).flatMap(({ parameters }) => parameters);
-  const counts = [...instances.counts, ...parametersOf(({ kind }) => kind !== "number")];
-  const [voters, ranges] = [parametersOf(({ hasQuorums }) => hasQuorums), parametersOf(({ kind }) => kind === "number")];
-  const start = (name: string) => Math.min(maxStart, instances.defaults.get(name)!);
-  /** Any other parameter, such as the limit of a `bound`, grows like a range, but is never lowered. */
-  const grown = (moreMembers: number, moreNumbers: number, voterCount = 0) =>
-    instances.closest((name) => {
-      if (voterCount > 0 && voters.includes(name)) return voterCount;
-      if (counts.includes(name)) return Math.max(1, start(name) + moreMembers);
-      const value = ranges.includes(name) ? start(name) : instances.defaults.get(name)!;
-      return Math.max(Math.min(1, value), value + moreNumbers);
-    });
-  const ones = instances.closest(() => 1);
-  const distinct = (all: readonly Values[]) => [...new Map(all.map((one) => [keyOf(one), one])).values()];
-  const checked = distinct([grown(0, 0), grown(-1, 0), ones, grown(0, 1), grown(1, 1)]);
-  return {
-    // Majorities of three or four have coincidences that majorities of five lack, and so have short ranges.
-    sampled: distinct([ones, grown(-1, 0), grown(0, 0), grown(0, 1), grown(1, 1), grown(0, 1, 5), grown(0, 2), grown(-1, 3)]),
-    checked,
-    larger: distinct([...checked, grown(2, 0), grown(0, 3), grown(0, 0, 7), grown(4, 0)]).slice(checked.length),
-  };
+export class Sizes {
+  readonly #instances: Instances;
+  readonly #counts: readonly string[];
+  readonly #voters: readonly string[];
+  readonly #ranges: readonly string[];
+
+  /** `model` is lowered for a proof. */
+  constructor(model: Model, sorts: readonly Sort[]) {
+    const parametersOf = (test: (sort: Sort) => boolean) => sorts.filter(test).flatMap(({ parameters }) => parameters);
+    this.#instances = new Instances(model);
+    this.#counts = [...this.#instances.counts, ...parametersOf(({ kind }) => kind !== "number")];
+    this.#voters = parametersOf(({ hasQuorums }) => hasQuorums);
+    this.#ranges = parametersOf(({ kind }) => kind === "number");
+  }
+
+  /** The start, and the start with longer ranges. */
+  first(): readonly Values[] {
+    return this.#grown([{}, { numbers: 1 }]);
+  }
+
+  /** Smallest first. Majorities of three or four have coincidences that majorities of five lack, and so have short ranges. */
+  sampled(): readonly Values[] {
+    return this.#grown([
+      { members: toOne, numbers: toOne },
+      { members: -1 },
+      {},
+      { numbers: 1 },
+      { members: 1, numbers: 1 },
+      { voters: 5, numbers: 1 },
+      { numbers: 2 },
+      { members: -1, numbers: 3 },
+    ]);
+  }
+
+  /** Where to look for a counterexample to lemmas about these sorts, cheapest first. Other ranges stay short. */
+  further(sorts: readonly Sort[]): readonly Values[] {
+    const own = sorts.flatMap(({ parameters }) => parameters);
+    const growths: readonly Growth[] = [
+      { members: -1 },
+      { members: toOne, numbers: toOne },
+      { numbers: 1 },
+      { members: 1 },
+      { voters: 5 },
+      { members: 1, numbers: 1 },
+      { numbers: 3 },
+      { members: 2 },
+      { voters: 7 },
+      { members: 4 },
+    ];
+    return this.#grown(growths, (name) => own.includes(name) || !this.#ranges.includes(name) || this.#counts.includes(name));
+  }
+
+  #grown(growths: readonly Growth[], mayGrow: (parameter: string) => boolean = () => true): readonly Values[] {
+    const sizes = growths.map(({ members = 0, numbers = 0, voters }) =>
+      this.#instances.closest((name) => {
+        if (voters && this.#voters.includes(name)) return voters;
+        const isCount = this.#counts.includes(name);
+        const declared = this.#instances.defaults.get(name)!;
+        const start = isCount || this.#ranges.includes(name) ? Math.min(maxStart, declared) : declared;
+        return mayGrow(name) ? Math.max(Math.min(1, start), start + (isCount ? members : numbers)) : start;
+      }),
+    );
+    return [...new Map(sizes.map((one) => [keyOf(one), one])).values()];
+  }
 }

@@ -1,10 +1,17 @@
 /** The statements that the search currently believes, and which of them each needs in order to be inductive. */
 import { cached } from "../../base/support/index.ts";
-import type { Scope, Statement } from "../bounded/index.ts";
+import type { ClaimResult } from "../../prover/index.ts";
+import type { Counterexample, Scope, Statement } from "../bounded/index.ts";
 import { weightOf } from "../clauses/index.ts";
 
 /** For each statement, the others that it needs in each scope in which it is known to be inductive. */
 type Supports = Map<Statement, Map<Scope, readonly Statement[]>>;
+
+interface Failure {
+  readonly statement: Statement;
+  readonly scope: Scope;
+  readonly counterexample: Counterexample;
+}
 
 const costOf = (statement: Statement): number => (typeof statement === "string" ? 0 : weightOf(statement));
 export const dearestFirst = (statements: Iterable<Statement>): Statement[] => [...statements].sort((a, b) => costOf(b) - costOf(a));
@@ -12,14 +19,25 @@ export const dearestFirst = (statements: Iterable<Statement>): Statement[] => [.
 export class Candidates {
   /** The hypotheses of each query. */
   readonly believed = new Set<Statement>();
-  readonly scopes: Scope[] = [];
+  readonly #scopes: readonly Scope[];
+  readonly #claims: readonly ClaimResult[];
   /** The claims that are already proved, or that only wait for others. They need no check. */
-  readonly #settled: ReadonlyMap<Statement, readonly Statement[]>;
+  readonly #settled = new Map<Statement, readonly Statement[]>();
   #supports: Supports = new Map();
 
-  constructor(settled: ReadonlyMap<Statement, readonly Statement[]>) {
-    this.#settled = settled;
-    for (const claim of settled.keys()) this.believed.add(claim);
+  /** `claims` is the result of the induction without lemmas. The caller may add to `scopes`. */
+  constructor(claims: readonly ClaimResult[], scopes: readonly Scope[]) {
+    this.#claims = claims;
+    this.#scopes = scopes;
+    for (const claim of claims)
+      if (claim.status === "proved" || claim.status === "depends") this.#settled.set(claim.name, claim.status === "depends" ? claim.on : []);
+  }
+
+  /** Believes each claim that may be provable, even if it has been dropped. */
+  believeClaims(): void {
+    for (const { name } of this.#claims) this.believed.add(name);
+    const isUsable = ({ name, status }: ClaimResult) => status !== "unsupported" && (this.isSettled(name) || this.#scopes[0]!.canEncode(name));
+    this.drop(this.#claims.flatMap((claim) => (isUsable(claim) ? [] : claim.name)));
   }
 
   isSettled(statement: Statement): boolean {
@@ -38,17 +56,29 @@ export class Candidates {
     return [...needed];
   }
 
-  /** One of these statements, with the first scope in which it is not known to be inductive. */
-  nextOpen(statements: readonly Statement[]): readonly [Statement, Scope] | undefined {
-    for (const scope of this.scopes) {
-      const open = statements[process.env.DFS ? "findLast" : "find"]((one) => !this.#settled.has(one) && !this.#supports.get(one)?.has(scope));
-      if (open) return [open, scope];
+  /** Checks the goals and all that they need, up to the first statement that is not inductive in some scope. */
+  async nextCounterexample(goals: readonly Statement[]): Promise<Failure | undefined> {
+    for (;;) {
+      const needed = this.neededBy(goals);
+      const isOpen = (one: Statement, scope: Scope) => !this.#settled.has(one) && !this.#supports.get(one)?.has(scope);
+      const scope = this.#scopes.find((each) => needed.some((one) => isOpen(one, each)));
+      if (!scope) return undefined;
+      const statement = needed.find((one) => isOpen(one, scope))!;
+      const found = await scope.check(statement, [...this.believed]);
+      if ("before" in found) return { statement, scope, counterexample: found };
+      const support = await this.#shrunk(statement, scope, found, needed);
+      cached(this.#supports, statement, () => new Map()).set(scope, support);
     }
-    return undefined;
   }
 
-  record(statement: Statement, scope: Scope, support: readonly Statement[]): void {
-    cached(this.#supports, statement, () => new Map()).set(scope, support);
+  /** Whether the statement is inductive without any new lemma. It drops each candidate on the way that is not. */
+  async verify(statement: Statement): Promise<boolean> {
+    while (this.believed.has(statement)) {
+      const failure = await this.nextCounterexample([statement]);
+      if (!failure) return true;
+      this.drop([failure.statement]);
+    }
+    return false;
   }
 
   /** Stops believing these statements, and the claims that wait for them. What has used them must be checked again. */
@@ -63,7 +93,7 @@ export class Candidates {
   }
 
   /** Removes hypotheses from `support`, dearest first, as long as the statement stays inductive. `kept` cost nothing. */
-  async shrunk(statement: Statement, scope: Scope, support: readonly Statement[], kept: readonly Statement[]): Promise<readonly Statement[]> {
+  async #shrunk(statement: Statement, scope: Scope, support: readonly Statement[], kept: readonly Statement[]): Promise<readonly Statement[]> {
     let [core, rest] = [support, [...this.believed]];
     for (const hypothesis of dearestFirst(rest.filter((one) => !kept.includes(one)))) {
       const without = rest.filter((one) => one !== hypothesis);
@@ -92,7 +122,7 @@ export class Candidates {
           if (!core) break;
           cores.set(scope, core);
         }
-        if (cores.size < this.scopes.length) continue;
+        if (cores.size < this.#scopes.length) continue;
         support = without;
         this.#supports.set(statement, cores);
       }
@@ -105,7 +135,7 @@ export class Candidates {
     const supports: Supports = new Map([...this.#supports].map(([one, byScope]) => [one, new Map(byScope)]));
     const isStale = (one: Statement, scope: Scope) => supports.get(one)?.get(scope)?.some((used) => !rest.has(used));
     for (;;) {
-      const scope = this.scopes.find((each) => [...rest].some((one) => isStale(one, each)));
+      const scope = this.#scopes.find((each) => [...rest].some((one) => isStale(one, each)));
       if (!scope) return supports;
       const statement = [...rest].find((one) => isStale(one, scope))!;
       const core = await scope.support(statement, [...rest]);

@@ -3,67 +3,66 @@ import { cached } from "../../base/support/index.ts";
 import type { Lemmas } from "../../prover/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { type Clause, clauseText } from "../clauses/index.ts";
-import type { Candidates } from "./candidates.ts";
-import type { History } from "./histories.ts";
+import { type Candidates, dearestFirst } from "./candidates.ts";
+import type { Workspace } from "./workspace.ts";
 
 export interface Declarations extends Lemmas {
   /** The clauses of each lemma, by its name. */
   readonly clauses: ReadonlyMap<string, readonly Clause[]>;
 }
 
-/** `taken` has the names that the model declares. */
-export function declarationsOf(
-  goals: readonly Statement[],
-  candidates: Candidates,
-  histories: readonly History[],
-  taken: ReadonlySet<string>,
-): Declarations {
+interface Group {
+  /** The quantifier and the premises. */
+  readonly head: string;
+  readonly clauses: Clause[];
+  /** The disjuncts of each clause's conclusion. */
+  readonly conclusions: (readonly string[])[];
+}
+
+export function declarationsOf(goals: readonly Statement[], candidates: Candidates, { histories, names }: Workspace): Declarations {
   const needed = candidates.neededBy(goals);
-  // The simple lemmas, which the others use, come first.
-  const clauses = needed.filter((one) => typeof one !== "string").reverse();
-  const groups = new Map<string, { readonly clauses: Clause[]; readonly conclusions: string[] }>();
+  const clauses = dearestFirst(needed).filter((one) => typeof one !== "string").reverse();
+  const groups = new Map<string | Clause, Group>();
   for (const clause of clauses) {
-    const { prefix, premises, conclusion } = clauseText(clause, taken);
-    const head = `${prefix}${premises.length > 0 ? `${premises.join(" ∧ ")} → ` : ""}`;
-    const group = cached(groups, premises.length > 0 ? head : `${head}\0${conclusion}`, () => ({ clauses: [], conclusions: [] }));
+    const { prefix, premises, conclusions } = clauseText(clause, names);
+    const head = premises.length > 0 ? `${prefix}${premises.join(" ∧ ")} → ` : prefix;
+    const group = cached(groups, premises.length > 0 ? head : clause, () => ({ head, clauses: [], conclusions: [] }));
     group.clauses.push(clause);
-    group.conclusions.push(conclusion);
+    group.conclusions.push(conclusions);
   }
-  const names = new Map<Statement, string>();
-  const lemmas = new Map<string, readonly Clause[]>();
+  const lemmas = new Map<string, Group>();
   let count = 0;
   for (const group of groups.values()) {
     do count++;
-    while (taken.has(`Lemma${count}`));
-    lemmas.set(`Lemma${count}`, group.clauses);
-    for (const clause of group.clauses) names.set(clause, `Lemma${count}`);
+    while (names.isTaken(`Lemma${count}`));
+    lemmas.set(`Lemma${count}`, group);
   }
-  const nameOf = (statement: Statement) => (typeof statement === "string" ? statement : names.get(statement)!);
+  /** The names that these statements use, in the order of the text. */
   const usedBy = (statements: readonly Statement[]) => {
-    const used = new Set(statements.flatMap((one) => candidates.supportOf(one)).map(nameOf));
-    used.delete(nameOf(statements[0]!));
-    return [...used].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+    const used = statements.flatMap((one) => candidates.supportOf(one)).filter((one) => !statements.includes(one));
+    return [
+      ...new Set(used.filter((one) => typeof one === "string")),
+      ...[...lemmas].flatMap(([name, group]) => (group.clauses.some((clause) => used.includes(clause)) ? name : [])),
+    ];
   };
-  const lines = [...groups].map(([head, { clauses, conclusions }]) => {
-    const used = usedBy(clauses);
-    const body = conclusions.length > 1 ? conclusions.join(" ∧ ") : withoutParentheses(conclusions[0]!);
-    return `lemma ${nameOf(clauses[0]!)}${used.length > 0 ? ` using ${used.join(", ")}` : ""}: ${head.split("\0")[0]}${body}`;
+  const lines = [...lemmas].map(([name, group]) => {
+    const used = usedBy(group.clauses);
+    return `lemma ${name}${used.length > 0 ? ` using ${used.join(", ")}` : ""}: ${group.head}${conclusionText(group)}`;
   });
   const relations = new Set(clauses.flatMap(({ excluded }) => excluded.flatMap(({ atom }) => atom.relations)));
-  const used = histories.filter((history) => history.relations.some((relation) => relations.has(relation)));
-  const claims = needed.filter((one) => typeof one === "string" && !candidates.isSettled(one)) as string[];
+  const blocks = histories.filter((history) => history.relations.some((relation) => relations.has(relation)));
+  const claims = needed.filter((one) => typeof one === "string").filter((claim) => !candidates.isSettled(claim));
   return {
-    declarations: [...used.map(({ text }) => `${text}\n`), ...lines].join("\n"),
+    declarations: [...blocks.map(({ text }) => `${text}\n`), ...lines].join("\n"),
     uses: new Map(claims.map((claim) => [claim, usedBy([claim])])),
-    clauses: lemmas,
+    clauses: new Map([...lemmas].map(([name, group]) => [name, group.clauses])),
   };
 }
 
-function withoutParentheses(text: string): string {
-  let depth = 0;
-  for (const letter of text.slice(0, -1)) {
-    depth += letter === "(" ? 1 : letter === ")" ? -1 : 0;
-    if (depth === 0) return text;
-  }
-  return text.slice(1, -1);
+function conclusionText({ conclusions }: Group): string {
+  if (conclusions.length > 1)
+    return conclusions.map((parts) => (parts.length > 1 ? `(${parts.join(" ∨ ")})` : parts[0])).join(" ∧ ");
+  const parts = conclusions[0]!;
+  // An existential that is the whole conclusion needs no parentheses.
+  return parts.length === 1 && parts[0]!.startsWith("(∃") ? parts[0]!.slice(1, -1) : parts.join(" ∨ ");
 }

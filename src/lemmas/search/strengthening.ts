@@ -1,126 +1,72 @@
 /**
- * Adds lemmas until a goal, and all that it needs, is inductive in every scope. Each counterexample to induction either
- * gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then be
+ * Adds lemmas until some goals, and all that they need, are inductive in every scope. Each counterexample to induction
+ * either gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then be
  * admitted too, which refutes the lemma that the step breaks.
  */
-import { cached } from "../../base/support/index.ts";
-import type { Counterexample, Scope, Statement } from "../bounded/index.ts";
-import type { Budget } from "../budget/index.ts";
-import { type Clause, combinations, type Formulas, type Relation, weightOf } from "../clauses/index.ts";
-import { type ClauseSize, Evidence, Learner, type Level, type Quorums, type Snapshot, type Template } from "../learning/index.ts";
-import { Block, joinPlanOf, type Samples } from "../samples/index.ts";
+import type { Counterexample, Scope } from "../bounded/index.ts";
+import { type Clause, clauseText } from "../clauses/index.ts";
+import { Learner, type Level } from "../learning/index.ts";
 import type { Candidates } from "./candidates.ts";
+import type { Workspace } from "./workspace.ts";
 
-export interface Workspace {
-  readonly relations: readonly Relation[];
-  readonly formulas: Formulas;
-  readonly quorums: Quorums;
-  readonly samples: Samples;
-  readonly candidates: Candidates;
+interface Options {
   /** The model's invariants that are not claimed. One is used if no clause can replace it. */
-  readonly spare: Set<string>;
-  readonly budget: Budget;
+  readonly spare: readonly string[];
   isBanned(clause: Clause): boolean;
-  onProgress(): void;
-  log(text: string, statement?: Statement): void;
+  onProgress(candidates: number): void;
 }
 
-/** How many earlier counterexamples decide between equally short clauses. */
-const maxRecent = 40;
-/** Up to this cost, a clause may use relations that have nothing to do with the step. */
-const maxUnrelatedCost = 5;
-
-const LW = Number(process.env.LW ?? 2), SW = Number(process.env.SW ?? 1), SLACK = Number(process.env.SLACK ?? 0);
-const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, at) => at);
-const rankOf = ({ literals, variables, hasQuorum }: ClauseSize): number => LW * literals + variables + (hasQuorum ? Number(process.env.QW ?? 2) : 0);
-
 export class Strengthening {
+  /** The clauses that exclude a counterexample to one of the model's own claims. */
+  readonly learnedForClaims: Clause[] = [];
   readonly #workspace: Workspace;
-  readonly #level: Level;
-  readonly #sizes: readonly ClauseSize[];
-  readonly #evidence: Evidence;
-  readonly #learners = new Map<string, Learner>();
-  readonly #recent: Block[] = [];
+  readonly #candidates: Candidates;
+  readonly #options: Options;
+  #spare = new Set<string>();
+  #learner: Learner | undefined;
 
-  constructor(workspace: Workspace, level: Level) {
+  constructor(workspace: Workspace, candidates: Candidates, options: Options) {
     this.#workspace = workspace;
-    this.#level = level;
-    this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1]])
-      .map(([literals, variables, quorums]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1 }))
-      .filter(({ literals, variables }) => literals + variables <= level.cost);
-    this.#evidence = new Evidence(workspace.samples.blocks, workspace.budget);
+    this.#candidates = candidates;
+    this.#options = options;
+  }
+
+  /** Keeps the candidates, but forgets the states that the last level could not exclude. */
+  startLevel(level: Level): void {
+    this.#learner = new Learner({ ...this.#workspace, level, isBanned: this.#options.isBanned });
+    this.#spare = new Set(this.#options.spare);
   }
 
   /** Returns a claim that no lemmas of this level make inductive, or undefined if all goals are inductive. */
-  async run(goals: readonly string[]): Promise<string | undefined> {
-    const { candidates, spare, onProgress, log } = this.#workspace;
+  async run(goals: readonly string[]): Promise<{ readonly claim: string; readonly scope: Scope } | undefined> {
+    const [candidates, learner] = [this.#candidates, this.#learner!];
+    const log = (text: string, statement: string | Clause) => {
+      if (!process.env.V) return;
+      const t = typeof statement === "object" ? clauseText(statement, this.#workspace.names) : undefined;
+      console.log(`${(performance.now() / 1000).toFixed(1)} [${this.#workspace.budget.spent.toFixed(1)}] ${text} ${t ? `${t.premises.join(" ∧ ")} → ${t.conclusions.join(" ∨ ")}` : statement}`);
+    };
     for (;;) {
-      onProgress();
-      const needed = candidates.neededBy(goals);
-      const [statement, scope] = candidates.nextOpen(needed) ?? [];
-      if (!statement || !scope) return undefined;
-      const found = await scope.check(statement, [...candidates.believed]);
-      if (!("place" in found)) {
-        candidates.record(statement, scope, await candidates.shrunk(statement, scope, found, needed));
-        continue;
-      }
-      log(`cti ${[...scope.values.values()]} ${typeof found.place === "string" ? found.place : found.place.name} breaks`, statement);
-      const isStart = found.place === "the initial state";
-      const lemma = isStart ? undefined : ((await this.#learn(found, scope)) ?? [...spare].find(found.violates));
-      if (lemma) {
-        log("   +", lemma);
-        if (typeof lemma === "string") spare.delete(lemma);
-        candidates.believed.add(lemma);
-      } else if (typeof statement === "string") return statement;
-      else {
-        const after = { table: scope.table, cells: found.after };
-        this.#evidence.assume(after);
-        const block = this.#blockOf(after);
-        const dropped = [...candidates.believed].filter((one) => one === statement || excludes(one, block));
-        for (const one of dropped) log("   -", one);
-        candidates.drop(dropped);
-      }
+      this.#options.onProgress(candidates.believed.size);
+      const open = await candidates.nextCounterexample(goals);
+      if (!open) return undefined;
+      const { statement, scope, counterexample } = open;
+      log("cti", statement);
+      const lemma = counterexample.isInitial ? undefined : await this.#exclude(counterexample, scope);
+      if (lemma) log("  +", lemma);
+      if (lemma) candidates.believed.add(lemma);
+      if (typeof lemma === "object" && typeof statement === "string") this.learnedForClaims.push(lemma);
+      if (lemma) continue;
+      if (typeof statement === "string") return { claim: statement, scope };
+      const isRefuted = learner.admit({ table: scope.table, cells: counterexample.after() });
+      for (const one of candidates.believed) if (typeof one !== "string" && isRefuted(one)) log("  -", one);
+      candidates.drop([statement, ...[...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one))]);
     }
   }
 
-  async #learn({ before, slices }: Counterexample, { table }: Scope): Promise<Clause | undefined> {
-    const state = { table, cells: before };
-    this.#recent.unshift(this.#blockOf(state));
-    this.#recent.splice(maxRecent);
-    const rows = new Map<Template, readonly Int32Array[]>();
-    const related = [...new Set(slices.map((slice) => this.#learnerOf(slice)))];
-    const whole = this.#learnerOf(this.#workspace.relations);
-    // A wider slice is tried later than a narrower one at the same cost.
-    const tries = related.flatMap((learner, at) => this.#sizes.map((size) => ({ learner, size, rank: rankOf(size) + SW * at })));
-    for (const size of related.includes(whole) ? [] : this.#sizes)
-      if (size.literals + size.variables <= maxUnrelatedCost) tries.push({ learner: whole, size, rank: 100 + rankOf(size) });
-    const found: Clause[] = [];
-    let best = Number.POSITIVE_INFINITY;
-    for (const { learner, size, rank } of tries.sort((a, b) => a.rank - b.rank)) {
-      if (rank > best + SLACK) break;
-      found.push(...(await learner.exclude(state, size, rows)));
-      if (found.length > 0) best = Math.min(best, rank);
-    }
-    return found.length > 0 ? this.#best(found) : undefined;
-  }
-
-  /** Prefers a clause that also excludes earlier counterexamples, because it is more general. */
-  #best(clauses: readonly Clause[]): Clause {
-    const scores = clauses.map((clause) => this.#recent.filter((block) => excludes(clause, block)).length - weightOf(clause));
-    return clauses[scores.indexOf(Math.max(...scores))]!;
-  }
-
-  #blockOf({ table, cells }: Snapshot): Block {
-    return new Block(table, [cells], this.#workspace.budget);
-  }
-
-  #learnerOf(slice: readonly Relation[]): Learner {
-    const { relations, formulas, quorums, budget, isBanned } = this.#workspace;
-    const key = slice.map((relation) => relations.indexOf(relation)).join();
-    const learning = { level: this.#level, evidence: this.#evidence, budget, isBanned };
-    return cached(this.#learners, key, () => new Learner(slice, formulas, quorums, learning));
+  async #exclude({ before, slices, violates }: Counterexample, { table }: Scope): Promise<Clause | string | undefined> {
+    const clause = await this.#learner!.exclude({ table, cells: before }, slices);
+    const claim = clause ? undefined : [...this.#spare].find(violates);
+    if (claim) this.#spare.delete(claim);
+    return clause ?? claim;
   }
 }
-
-const excludes = (statement: Statement, block: Block): boolean =>
-  typeof statement !== "string" && block.violators(joinPlanOf(statement), []) !== undefined;

@@ -34,7 +34,13 @@ export function withWorkLimit<T>(limit: number, encode: () => T): T {
   }
 }
 
+let listed = 0;
+
+/** How many values all encoding has listed so far. */
+export const workSoFar = (): number => listed;
+
 export function spend(work: number): void {
+  listed += work;
   allowance -= work;
   if (allowance < 0) refuse("a formula of this size");
 }

@@ -5,5 +5,5 @@ export { initialStatesOf } from "./confirmation.ts";
 export { unlessUnsupported } from "./counterexamples.ts";
 export { induce } from "./induce.ts";
 export { Instances, keyOf } from "./instances.ts";
-export { actionName, Obligations } from "./obligations.ts";
+export { actionName, maxWork, Obligations } from "./obligations.ts";
 export * from "./result.ts";

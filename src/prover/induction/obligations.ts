@@ -42,7 +42,7 @@ export function isAboutSteps({ subject }: Claim): boolean {
 }
 
 /** How many listed values one formula may need. It stops an instance that is too large within a second or two. */
-const maxWork = 600_000;
+export const maxWork = 600_000;
 
 export class Obligations {
   readonly system: System;

@@ -1,0 +1,70 @@
+/** Tries the prover on a set of lemmas, to learn which one it cannot prove for all sizes. The result only guides the search. */
+import { Unsupported } from "../../prover/encoding/index.ts";
+import type { LemmaSearchEnvironment, LemmaSearchRequest } from "../../prover/index.ts";
+import { type InductionEnvironment, induce } from "../../prover/induction/index.ts";
+import type { Budget } from "../budget/index.ts";
+import type { Declarations } from "./declarations.ts";
+
+/** Ends the induction at its first failure. */
+export class ProofFailure extends Error {
+  readonly claim: string;
+  readonly step: string;
+
+  constructor(claim: string, step: string) {
+    super(`${claim} is not proved`);
+    this.claim = claim;
+    this.step = step;
+  }
+}
+
+export class GeneralProof {
+  readonly #request: LemmaSearchRequest;
+  readonly #environment: LemmaSearchEnvironment;
+  readonly #budget: Budget;
+  /** The solver answers these from its cache, so they cost nothing. */
+  readonly #solved = new Set<string>();
+
+  constructor(request: LemmaSearchRequest, environment: LemmaSearchEnvironment, budget: Budget) {
+    this.#request = request;
+    this.#environment = environment;
+    this.#budget = budget;
+  }
+
+  /** The first of the lemmas and goals that is not proved. With `isQuick`, the prover makes only its short attempts. */
+  async failureOf(found: Declarations, goals: readonly string[], isQuick: boolean): Promise<ProofFailure | undefined> {
+    const { job: base, seed, effort } = this.#request;
+    const { value: job, diagnostics } = base.withLemmas(found);
+    if (!job) throw new Unsupported(`a lemma that does not compile (${diagnostics[0]!.message})`);
+    const { model, available, uses } = job;
+    const environment: InductionEnvironment = {
+      solve: (script) => this.#solve(script),
+      // The search looks for counterexamples in its own scopes.
+      instantiate: () => undefined,
+      onProgress: ({ done, total }) => this.#environment.show(`proving ${done} of ${total} candidates`),
+      onQuery({ claim, step, isProved }) {
+        if (!isProved) throw new ProofFailure(claim, step);
+      },
+    };
+    try {
+      const claims = [...found.clauses.keys(), ...goals];
+      const result = await induce({ model, claims, available, uses, isQuick, seed, effort }, environment);
+      const refused = result.claims.find(({ status }) => status === "unsupported");
+      return refused && new ProofFailure(refused.name, "any state");
+    } catch (problem) {
+      if (problem instanceof ProofFailure) return problem;
+      throw problem;
+    }
+  }
+
+  /** The budget is not checked here, so that a proof that has started can succeed. */
+  async #solve(script: string): Promise<string> {
+    const output = await this.#environment.solve(script);
+    if (this.#solved.has(script)) return output;
+    this.#solved.add(script);
+    this.#budget.spend("proof", 1);
+    // Without MBQI, a query that has no proof usually ends long before its limit.
+    const limit = Number(/:rlimit (\d+)/.exec(script)![1]) / (script.includes("mbqi false") ? 5 : 1);
+    if (!output.startsWith("unsat")) this.#budget.spend("proof unit", limit);
+    return output;
+  }
+}

@@ -1,0 +1,61 @@
+/** Prepares a search: derives the relations, adds the histories that are of use to the model, and samples its states. */
+import type { LemmaSearchRequest, ProofJob } from "../../prover/index.ts";
+import type { Budget } from "../budget/index.ts";
+import { Formulas, Names, type Relation, Sorts } from "../clauses/index.ts";
+import { Quorums } from "../learning/index.ts";
+import { changesOf, type SampleRequest, type Samples, Sizes, sample } from "../samples/index.ts";
+import { type History, historiesOf, relationsOf } from "../vocabulary/index.ts";
+
+export interface Workspace {
+  /** With the histories. */
+  readonly job: ProofJob;
+  readonly histories: readonly History[];
+  readonly relations: readonly Relation[];
+  readonly names: Names;
+  readonly formulas: Formulas;
+  readonly sizes: Sizes;
+  readonly samples: Samples;
+  readonly quorums: Quorums;
+  readonly budget: Budget;
+}
+
+const sampleCount = Number(process.env.SAMPLES ?? 30_000);
+const historySampleCount = 4000;
+/** More effort gives more samples too, up to this factor. */
+const maxSampleFactor = 4;
+
+/** Each sample is checked against the invariants in `goals`. */
+export async function prepare({ job: base, seed, effort }: LemmaSearchRequest, goals: readonly string[], budget: Budget): Promise<Workspace> {
+  const { model, unit } = base;
+  const sorts = new Sorts(model, unit.declarations.flatMap((node) => (node.kind === "type" ? node.name.text : [])));
+  const [names, formulas] = [new Names(unit), new Formulas()];
+  const declared = relationsOf(model, sorts);
+  const sizes = new Sizes(model, declared.flatMap((relation) => relation.sorts));
+  const request = { job: base, checked: goals, seed, budget };
+
+  const useful = await usefulAmong(historiesOf(model, sorts, names), formulas, { ...request, sizes: sizes.first() });
+  const declarations = useful.map(({ text }) => text).join("\n");
+  const extended = useful.length > 0 ? base.withLemmas({ declarations, uses: new Map() }).value : undefined;
+  const [job, histories] = extended ? [extended, useful] : [base, []];
+  const relations = [...declared, ...histories.flatMap((history) => history.relations)];
+
+  const count = sampleCount * Math.min(maxSampleFactor, Math.max(1, effort));
+  const samples = await sample({ ...request, job, relations, sizes: sizes.sampled(), count });
+  return { job, histories, relations, names, formulas, sizes, samples, quorums: new Quorums(formulas, samples), budget };
+}
+
+async function usefulAmong(
+  histories: readonly History[],
+  formulas: Formulas,
+  request: Omit<SampleRequest, "relations" | "count">,
+): Promise<readonly History[]> {
+  if (histories.length === 0) return [];
+  const relations = [...new Set(histories.flatMap(({ conditions }) => conditions))];
+  const samples = await sample({ ...request, relations, count: historySampleCount });
+  const staysTrue = (relation: Relation) => {
+    const operands = relation.sorts.map((sort, at) => formulas.variable(sort, at));
+    const { rises, falls } = changesOf(formulas.atom({ kind: "holds", relation, operands }), samples);
+    return rises && !falls;
+  };
+  return histories.filter(({ conditions }) => conditions.every(staysTrue));
+}

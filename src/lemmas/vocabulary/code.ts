@@ -1,0 +1,103 @@
+/** Takes relations from a model's code: its definitions, and the comparisons that count or calculate. */
+import { spanText } from "../../base/source/index.ts";
+import { allCodeIn, type Code, canFail, type Define, type Expr, type Model, partsOf, type Type } from "../../language/ir/index.ts";
+import { condition, formulaOf, hole, joined, type Pattern, type Relation, type Sorts } from "../clauses/index.ts";
+import { ownerOf, qualified, relationsOfValue } from "./variables.ts";
+
+/** The definitions whose values are sent, each with the type of the message's field. */
+export function sentDefinesOf({ actions }: Model): ReadonlyMap<Define, Type> {
+  const sent = new Map<Define, Type>();
+  for (const code of allCodeIn(actions)) {
+    if (code.kind !== "send") continue;
+    for (const [at, field] of code.fields.entries()) {
+      const value = field.kind === "checked" ? field.operand : field;
+      if (value.kind === "apply") sent.set(value.define, code.message.fields[at]!.type);
+    }
+  }
+  return sent;
+}
+
+/** The definitions that the actions use, if they always have a value, and that is a Boolean or of a sort. */
+export function relationsOfDefines(model: Model, sorts: Sorts): readonly Relation[] {
+  const sent = sentDefinesOf(model);
+  const used = new Set(allCodeIn(model.actions).flatMap((code) => (code.kind === "apply" ? code.define : [])));
+  return [...used].flatMap((define) => {
+    const { name, process, parameters, body } = define;
+    const owner = ownerOf(process, sorts);
+    const given = parameters.map(({ type }) => sorts.of(type));
+    // A computed number has no declared range, so it takes that of the field in which it is sent.
+    const type = body.type.kind === "int" ? sent.get(define) : body.type;
+    if (!owner || !type || !given.every((sort) => sort !== undefined)) return [];
+    // `canFail` suspects the neighbour in a ring, but that fails in no state or in all.
+    const isNeighbour = type.kind === "process" && given.length === 0 && !allCodeIn(body).some(readsState);
+    const call = joined([owner, ...given.map(hole)], ([self, ...rest]) =>
+      qualified(self!, rest.length > 0 ? `${name}(${rest.join(", ")})` : name),
+    );
+    const isSimple = type.kind === "bool" || sorts.of(type);
+    return isSimple && (isNeighbour || !canFail(body)) ? relationsOfValue(call, type, sorts) : [];
+  });
+}
+
+const readsState = ({ kind }: Code): boolean => kind === "read" || kind === "sent";
+
+/** Comparisons such as `2 * len(p.votes) > Nodes` and `next < Max`, which the other atoms cannot express. */
+export function relationsOfComparisons({ actions, properties, sizes }: Model, sorts: Sorts): readonly Relation[] {
+  const calculates = (code: Code) =>
+    code.kind === "arithmetic" ||
+    code.kind === "aggregate" ||
+    (code.kind === "builtin" && code.name === "len") ||
+    (code.kind === "literal" && typeof code.value === "number" && (code.value > 1 || !!sizes!.ofLiteral(code)));
+  const roots = [
+    ...actions.map((action) => ({ process: action.process, code: allCodeIn([action.guard, action.body]) })),
+    ...properties.map(({ formula }) => ({ process: undefined, code: allCodeIn(formula) })),
+  ];
+  const found = roots.flatMap(({ process, code }) =>
+    code.flatMap((one) => {
+      if (one.kind !== "compare" || one.left.type.kind !== "int" || canFail(one)) return [];
+      const parts = allCodeIn(one);
+      if (!parts.some(calculates) || !parts.some(readsState) || parts.some(({ kind }) => kind === "old")) return [];
+      const owner = ownerOf(process, sorts);
+      const pattern = owner && patternOf(one, owner, sorts);
+      return pattern && pattern.sorts.length <= maxHoles ? [condition(pattern, "case")] : [];
+    }),
+  );
+  return [...new Map(found.map((relation) => [formulaOf(relation), relation])).values()];
+}
+
+const maxHoles = 3;
+
+/** The text of an expression, with holes for `self` and for its free locals. Undefined if one of those has no sort. */
+function patternOf(whole: Expr, owner: Pattern, sorts: Sorts): Pattern | undefined {
+  const holes = new Map<string, Pattern | undefined>();
+  const edits: { readonly part: Expr; readonly key: string; readonly suffix: string }[] = [];
+  const visit = (part: Expr, bound: readonly number[]): void => {
+    const replace = (key: string, pattern: Pattern | undefined, suffix = "") => {
+      holes.set(key, pattern);
+      edits.push({ part, key, suffix });
+    };
+    const isOwn = part.kind === "read" && part.owner?.kind === "self";
+    const isFree = (one: Expr) => one.kind === "local" && !bound.includes(one.local.id);
+    const sort = sorts.of(part.type);
+    if (part.kind === "self" || isOwn) replace("self", owner, isOwn ? `.${part.variable.name}` : "");
+    else if (isFree(part) || (part.kind === "field" && isFree(part.record))) replace(spanText(part.span), sort && hole(sort));
+    else {
+      const inner = "binders" in part ? [...bound, ...part.binders.map(({ local }) => local.id)] : bound;
+      for (const one of partsOf(part)) visit(one, inner);
+    }
+  };
+  visit(whole, []);
+  const [keys, patterns] = [[...holes.keys()], [...holes.values()]];
+  if (!patterns.every((one) => one !== undefined)) return undefined;
+  return joined(patterns, (texts) =>
+    edited(whole, new Map(edits.map(({ part, key, suffix }) => [part, texts[keys.indexOf(key)] + suffix]))),
+  );
+}
+
+/** The text of `whole` on one line, with other texts in place of some of its parts. */
+export function edited(whole: Expr, texts: ReadonlyMap<Expr, string>): string {
+  const { start } = whole.span;
+  return [...texts]
+    .sort(([a], [b]) => b.span.start - a.span.start)
+    .reduce((text, [{ span }, by]) => text.slice(0, span.start - start) + by + text.slice(span.end - start), spanText(whole.span))
+    .replace(/\s*(\/\/.*)?\n\s*/g, " ");
+}

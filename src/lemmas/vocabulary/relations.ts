@@ -1,0 +1,18 @@
+/** Collects the relations of a model. */
+import type { Model } from "../../language/ir/index.ts";
+import { closedFormulaOf, lowered, type Relation, type Sorts } from "../clauses/index.ts";
+import { relationsOfComparisons, relationsOfDefines } from "./code.ts";
+import { relationsOfMessage } from "./messages.ts";
+import { relationsOfVariable } from "./variables.ts";
+
+/** A relation with more arguments has too many tuples. */
+const maxArity = 6;
+
+/** `model` is lowered for a proof. A relation is left out if a lemma cannot name it, as for a case with an ambiguous name. */
+export const relationsOf = (model: Model, sorts: Sorts): readonly Relation[] =>
+  [
+    ...model.variables.flatMap((variable) => relationsOfVariable(variable, sorts)),
+    ...model.messages.flatMap((message) => relationsOfMessage(message, model, sorts)),
+    ...relationsOfDefines(model, sorts),
+    ...relationsOfComparisons(model, sorts),
+  ].filter((relation) => relation.sorts.length <= maxArity && lowered(model, closedFormulaOf(relation)));
