@@ -34,20 +34,20 @@ export class Sat {
     this.#pending = [opening(Math.abs(seed) % 2 ** 31)];
   }
 
-  /** Without `wantsValues`, `inputs` is empty. */
-  async check(wires: readonly Wire[], wantsValues: boolean): Promise<Answer> {
+  /** The answer is undefined if the solver has used `maxUnits`. Without `wantsValues`, `inputs` is empty. */
+  async check(wires: readonly Wire[], wantsValues: boolean, maxUnits: number): Promise<Answer | undefined> {
     for (const wire of wires) {
       if (this.#switched.has(wire)) continue;
       this.#switched.add(wire);
       this.#define(wire >> 1);
       this.#pending.push(`(declare-const s${wire} Bool)(assert (=> s${wire} ${textOf(wire)}))`);
     }
-    const script = `${this.#pending.join("")}(check-sat-assuming (${[...new Set(wires)].map((wire) => `s${wire}`).join(" ")}))(get-info :rlimit)`;
+    const script = `${this.#pending.join("")}(set-option :rlimit ${maxUnits})(check-sat-assuming (${[...new Set(wires)].map((wire) => `s${wire}`).join(" ")}))(set-option :rlimit 0)(get-info :rlimit)`;
     const kind = this.#pending.length > 0 ? "new" : "old";
     this.#pending = [];
     let t = performance.now();
     const output = await this.#session.run(script);
-    const [, answer, units] = /^(sat|unsat)\s+\(:rlimit (\d+)\)/.exec(output) ?? [];
+    const [, answer, units] = /^(sat|unsat|unknown)\s+\(:rlimit (\d+)\)/.exec(output) ?? [];
     TIMES[kind + answer] = (TIMES[kind + answer] ?? 0) + (performance.now() - t) / 1000;
     TIMES[`${kind + answer}#`] = (TIMES[`${kind + answer}#`] ?? 0) + 1;
     if (!answer) throw new SolverError(output.trim().split("\n")[0] || "no answer");
@@ -55,6 +55,7 @@ export class Sat {
     this.#budget.spend("query unit", Math.max(0, Number(units) - this.#units));
     this.#units = Number(units);
     await this.#budget.check();
+    if (answer === "unknown") return undefined;
     const numbersIn = async (command: string, pattern: RegExp) =>
       [...(await this.#session.run(command)).matchAll(pattern)].map(([, number]) => Number(number));
     if (answer === "unsat") return { core: new Set(await numbersIn("(get-unsat-core)", /s(\d+)/g)) };

@@ -3,7 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { SolverSession, Values } from "../../prover/index.ts";
 import { type Claim, orderedClaimsOf, unlessUnsupported } from "../../prover/induction/index.ts";
-import type { Budget } from "../budget/index.ts";
+import { type Budget, BudgetSpent } from "../budget/index.ts";
 import { type Cells, type Clause, type Environment, type Ground, type Relation, Table } from "../clauses/index.ts";
 import { Circuit, off, on, type Wire } from "./circuit.ts";
 import { Sat } from "./sat.ts";
@@ -23,6 +23,9 @@ export interface Counterexample {
   /** Whether one of the model's invariants is false in the state. */
   violates(claim: string): boolean;
 }
+
+/** The solver's limits for one query. A counterexample is usually found long before a proof would be. */
+const [maxUnits, unitsToRefute, unitsPerGate] = [30_000_000, 2_000_000, 200];
 
 type Side = "before" | "after";
 
@@ -61,8 +64,14 @@ export class Scope {
 
   /** The hypotheses under which every step preserves the statement, or undefined if not even all of them suffice. */
   async support(statement: Statement, hypotheses: readonly Statement[]): Promise<readonly Statement[] | undefined> {
-    const answer = await this.#sat.check(this.#query(statement, hypotheses), false);
-    return "core" in answer ? this.#among(hypotheses, answer.core, statement) : undefined;
+    const answer = await this.#sat.check(this.#query(statement, hypotheses), false, maxUnits);
+    return answer && "core" in answer ? this.#among(hypotheses, answer.core, statement) : undefined;
+  }
+
+  /** Whether a short search finds a step that breaks the statement. */
+  async refutes(statement: Statement, hypotheses: readonly Statement[]): Promise<boolean> {
+    const answer = await this.#sat.check(this.#query(statement, hypotheses), false, unitsToRefute + unitsPerGate * this.#circuit.nodes.length);
+    return !!answer && "inputs" in answer;
   }
 
   /** Like `support`, but with a counterexample instead of undefined. */
@@ -71,7 +80,8 @@ export class Scope {
     hypotheses: readonly Statement[],
   ): Promise<readonly Statement[] | Counterexample> {
     const query = this.#query(statement, hypotheses);
-    const answer = await this.#sat.check(query, true);
+    const answer = await this.#sat.check(query, true, maxUnits);
+    if (!answer) throw new BudgetSpent();
     if ("core" in answer) return this.#among(hypotheses, answer.core, statement);
     const inputs = this.#circuit.fewerInputs(answer.inputs, query.toReversed());
     const read = (side: Side): Cells => {

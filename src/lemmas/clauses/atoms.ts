@@ -1,5 +1,5 @@
 /** Lists the atoms that can be written with some relations and variables. */
-import type { Atom, Formula, Formulas, Term, Variable } from "./formulas.ts";
+import type { Atom, Formula, Formulas, Literal, Term, Variable } from "./formulas.ts";
 import { combinations } from "./patterns.ts";
 import type { Relation } from "./relation.ts";
 import type { Sort } from "./sorts.ts";
@@ -68,3 +68,7 @@ function comparisons(terms: readonly (Application | Variable)[], hasOffsets: boo
 /** The sorts of the values that the atom says exist, without naming them. */
 export const hiddenSortsOf = ({ formula }: Atom): readonly Sort[] =>
   "relation" in formula ? formula.relation.sorts.filter((_, at) => !formula.operands[at]) : [];
+
+/** Whether a clause that excludes this literal has an existential quantifier, apart from those of majorities. */
+export const isExistential = ({ atom, isTrue }: Literal): boolean =>
+  atom.relations.some(({ hasQuantifier }) => hasQuantifier) || (!isTrue && hiddenSortsOf(atom).length > 0);

@@ -30,6 +30,8 @@ export interface Relation {
   readonly term?: Pattern;
   /** For a function whose value is the content of an option: that option. */
   readonly option?: Pattern;
+  /** Set for a definition with a quantifier. As a premise or as a conclusion, it says that something exists. */
+  readonly hasQuantifier?: boolean;
   /** Set if it reads a declaration that the search has added to the model. */
   readonly isDerived?: boolean;
 }

@@ -18,6 +18,9 @@ export type Ground = number | Threshold;
 export interface Threshold {
   readonly need: number;
   readonly parts: readonly Ground[];
+  /** The result of the last evaluation. The same state is evaluated for many templates. */
+  lastState: Cells | undefined;
+  lastValue: boolean;
 }
 
 /** The cells of one state, 32 to a word. */
@@ -26,24 +29,33 @@ export type Cells = Int32Array;
 /** For each variable's slot, the position of its value among those of its sort. */
 export type Environment = number[];
 
-const always: Threshold = { need: 0, parts: [] };
-const never: Threshold = { need: 1, parts: [] };
+const threshold = (need: number, parts: readonly Ground[]): Threshold => ({ need, parts, lastState: undefined, lastValue: false });
+const always = threshold(0, []);
+const never = threshold(1, []);
 
 function atLeast(count: number, all: readonly Ground[]): Ground {
   const parts = all.filter((part) => part !== always && part !== never);
   const need = count - all.filter((part) => part === always).length;
-  return need <= 0 ? always : need > parts.length ? never : parts.length === 1 ? parts[0]! : { need, parts };
+  return need <= 0 ? always : need > parts.length ? never : parts.length === 1 ? parts[0]! : threshold(need, parts);
 }
 
 const allOf = (parts: readonly Ground[]): Ground => atLeast(parts.length, parts);
 const negated = (ground: Ground): Ground =>
   typeof ground === "number" ? ground ^ 1 : atLeast(ground.parts.length - ground.need + 1, ground.parts.map(negated));
 
+const isSet = (literal: number, cells: Cells): boolean => (((cells[literal >> 6]! >>> (literal >> 1)) ^ literal) & 1) === 1;
+
 export function isTrueIn(ground: Ground, cells: Cells): boolean {
-  if (typeof ground === "number") return ((cells[ground >> 6]! >>> ((ground >> 1) & 31)) & 1) !== (ground & 1);
+  if (typeof ground === "number") return isSet(ground, cells);
+  if (ground.lastState === cells) return ground.lastValue;
   const { parts } = ground;
   let { need } = ground;
-  for (let at = 0; need > 0 && need <= parts.length - at; at++) if (isTrueIn(parts[at]!, cells)) need--;
+  for (let at = 0; need > 0 && need <= parts.length - at; at++) {
+    const part = parts[at]!;
+    if (typeof part === "number" ? isSet(part, cells) : isTrueIn(part, cells)) need--;
+  }
+  ground.lastState = cells;
+  ground.lastValue = need <= 0;
   return need <= 0;
 }
 

@@ -23,6 +23,11 @@ export interface HittingProblem {
   refute(atoms: readonly number[]): Int32Array | "rejected" | undefined;
 }
 
+const branchesPerRejection = 20;
+
+export const hasBit = (set: Int32Array, at: number): boolean => ((set[at >> 5]! >>> at) & 1) === 1;
+const hasOneOf = (atoms: readonly number[], set: Int32Array): boolean => atoms.some((atom) => hasBit(set, atom));
+
 function countBits(word: number): number {
   const pairs = word - ((word >>> 1) & 0x55555555);
   const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
@@ -66,10 +71,8 @@ export function hit(problem: HittingProblem, budget: Budget): readonly number[] 
     const last = lasts[chosen.length]!;
     const isLeaf = chosen.length === size - 1;
     for (let word = 0; word < width; word++) last[word] = inherited[word]! & ~barred[word]!;
-    if (isLeaf)
-      for (const set of required)
-        if (!chosen.some((atom) => (set[atom >> 5]! >>> atom) & 1))
-          for (let word = 0; word < width; word++) last[word]! &= set[word]!;
+    for (const set of isLeaf ? required : [])
+      if (!hasOneOf(chosen, set)) for (let word = 0; word < width; word++) last[word]! &= set[word]!;
     const tried: number[] = [];
     let solution: readonly number[] | undefined;
     for (let at = from; branches > 0 && !solution; at++) {
@@ -78,9 +81,11 @@ export function hit(problem: HittingProblem, budget: Budget): readonly number[] 
         if (word < 0) break;
         const atoms = [...chosen, 32 * word + lowestBit(last[word]!)];
         const row = problem.refute(atoms);
-        if (!row) solution = atoms;
-        else if (row === "rejected") last[word]! &= last[word]! - 1;
-        else {
+        if (!row && required.every((set) => hasOneOf(atoms, set))) solution = atoms;
+        else if (!row || row === "rejected") {
+          last[word]! &= ~(1 << atoms.at(-1)!);
+          branches -= branchesPerRejection;
+        } else {
           problem.rows.push(row);
           rows.push(row);
           isImpossible = row.every((bits, index) => ((bits ^ target[index]!) & allowed[index]!) === 0);

@@ -27,8 +27,8 @@ const maxUnrelatedCost = 5;
  * Clauses are tried in the order of their rank. A literal counts twice, because a clause with fewer literals and more
  * variables is more general. Each step to a wider slice counts more than a literal.
  */
-const rankOf = ({ literals, variables, hasQuorum }: ClauseSize, width: number): number =>
-  2 * literals + variables + (hasQuorum ? 2 : 0) + 3 * width;
+const rankOf = ({ literals, variables, hasQuorum, hasFieldInPremise }: ClauseSize, width: number): number =>
+  2 * literals + variables + (hasQuorum ? Number(process.env.QW ?? 1) : 0) + (hasFieldInPremise ? 4 : 0) + 3 * width;
 
 const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, at) => at);
 const costOf = ({ literals, variables }: ClauseSize): number => literals + variables;
@@ -44,9 +44,9 @@ export class Learner {
     const { level, samples, budget } = options;
     this.#options = options;
     this.#evidence = new Evidence(samples.blocks, budget);
-    this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1]])
-      .map(([literals, variables, quorums]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1 }))
-      .filter((size) => costOf(size) <= level.cost);
+    this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1], [0, 1]])
+      .map(([literals, variables, quorums, fields]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1, hasFieldInPremise: fields === 1 }))
+      .filter((size) => costOf(size) <= level.cost && !(size.hasFieldInPremise && (size.hasQuorum || costOf(size) === level.cost)));
   }
 
   /** `related` are growing sets of the relations that matter for the counterexample. */
@@ -86,8 +86,9 @@ export class Learner {
     return new Block(table, [cells], this.#options.budget);
   }
 
-  #sliceOf(relations: readonly Relation[]): Slice {
-    const { formulas, quorums, relations: all } = this.#options;
+  #sliceOf(wanted: readonly Relation[]): Slice {
+    const { formulas, quorums, level, relations: all } = this.#options;
+    const relations = wanted.filter(({ hasQuantifier }) => !hasQuantifier || level.existentials === "any");
     const key = relations.map((relation) => all.indexOf(relation)).join();
     return cached(this.#slices, key, () => new Slice(relations, formulas, quorums, { ...this.#options, evidence: this.#evidence }));
   }

@@ -20,10 +20,10 @@ export class Quorums {
   atomsOver(sort: Sort, relations: readonly Relation[], variables: readonly Variable[]): readonly Atom[] {
     const formulas = this.#formulas;
     const member = formulas.variable(sort, slotsPerSort - 1);
-    const isPlain = ({ formula, relations: { length } }: Atom) => length === 1 && formula.kind !== "twice" && (formula.kind !== "holds" || formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)));
-    const about = atomsOver(relations, [...variables, member], formulas).filter(
-      (atom) => atom.variables.includes(member) && isPlain(atom),
+    const single = atomsOver(relations, [...variables, member], formulas).filter(
+      (atom) => atom.variables.includes(member) && atom.relations.length === 1 && atom.formula.kind !== "twice",
     );
+    const about = single.filter(({ formula }) => formula.kind !== "holds" || formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)));
     const isFact = ({ formula }: Atom) => formula.kind === "holds" && formula.relation.kind !== "case";
     const stable = about.flatMap((atom) => [true, false].map((isTrue) => ({ atom, isTrue }))).filter((one) => this.#grows(one));
     const events = stable.filter(({ atom, isTrue }) => isTrue && isFact(atom));
@@ -43,13 +43,15 @@ export class Quorums {
     ]);
     const quorumOf = (body: Atom) => formulas.atom({ kind: "quorum", variable: member, body });
     // "Some number has a majority" is what a guard with a parameter leaves behind.
-    const forSome = events.flatMap(({ atom: { formula } }) => {
+    const forSome = single.flatMap(({ formula }) => {
       if (formula.kind !== "holds") return [];
       return formula.relation.sorts.flatMap((other, at) => {
-        if (formula.operands[at] || other.kind === "process") return [];
+        if (formula.operands[at] || other.kind === "process" || other === sort) return [];
         const variable = formulas.variable(other, slotsPerSort - 1);
-        const body = quorumOf(formulas.atom({ ...formula, operands: formula.operands.with(at, variable) }));
-        return other === sort ? [] : [formulas.atom({ kind: "some", variable, body })];
+        const operands = formula.operands.with(at, variable);
+        const event = formulas.atom({ ...formula, operands });
+        const isEvent = operands.every((one, position) => one || formula.relation.omittable?.includes(position)) && this.#grows({ atom: event, isTrue: true });
+        return isEvent ? [formulas.atom({ kind: "some", variable, body: quorumOf(event) })] : [];
       });
     });
     return [...[...bodies].map(quorumOf), ...forSome];

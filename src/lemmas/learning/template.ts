@@ -1,9 +1,9 @@
 /** The clauses over one list of variables, with what the samples have shown about them so far. */
 import type { Budget } from "../budget/index.ts";
-import { type Atom, type Clause, combinations, type Environment, hiddenSortsOf, isTrueIn, type Variable } from "../clauses/index.ts";
+import { type Atom, type Clause, combinations, type Environment, hiddenSortsOf, isTrueIn, type Sort, type Variable } from "../clauses/index.ts";
 import { lowestBit } from "../samples/index.ts";
 import type { Evidence, Snapshot, Violation } from "./evidence.ts";
-import { hit } from "./hitting-set.ts";
+import { hasBit, hit } from "./hitting-set.ts";
 
 /** The kinds of clause that a search may learn. */
 export interface Level {
@@ -21,6 +21,8 @@ export interface ClauseSize {
   readonly variables: number;
   /** Whether one of the literals is about a majority. */
   readonly hasQuorum: boolean;
+  /** Whether a premise may have a field as an operand. Most such clauses are special cases of one with a variable. */
+  readonly hasFieldInPremise: boolean;
 }
 
 export interface Learning {
@@ -46,13 +48,19 @@ function isRare(atom: Atom): boolean {
   return hasField(atom) || (formula.relation.kind === "message" ? given.length > 1 : hiddenSortsOf(atom).length > 0);
 }
 
-function mayConclude(atom: Atom, { existentials }: Level): boolean {
+/** A value that is only ordered would give a lemma such as "x is the greatest", which holds by counting if at all. */
+const isAnchorOf = (variable: Variable, { formula, variables }: Atom): boolean =>
+  variables.includes(variable) &&
+  (variable.sort.kind === "process" || !("left" in formula) || formula.kind === "=" || ![formula.left, formula.right].includes(variable));
+
+function mayConclude(atom: Atom, existentials: Level["existentials"]): boolean {
   const { formula } = atom;
-  if (formula.kind === "twice") return false;
-  if (existentials === "any") return true;
-  if (formula.kind !== "holds") return formula.kind !== "some" || existentials === "senders";
+  if (formula.kind === "twice" || existentials === "any") return formula.kind !== "twice";
+  if ("body" in formula) return mayConclude(formula.body, existentials);
+  if (formula.kind !== "holds") return true;
   const { kind, omitsField } = formula.relation;
-  return !omitsField && hiddenSortsOf(atom).every((sort) => existentials === "senders" && kind === "message" && sort.kind === "process");
+  const mayHide = (sort: Sort) => existentials === "senders" && kind === "message" && sort.kind === "process";
+  return !omitsField && hiddenSortsOf(atom).every(mayHide);
 }
 
 /** The ascending lists of `count` numbers below `limit`. */
@@ -67,11 +75,12 @@ export class Template {
   readonly #rows: Int32Array[] = [];
   /** Sets of atoms. */
   readonly #premises: Int32Array;
+  readonly #generalPremises: Int32Array;
   readonly #conclusions: Int32Array;
   readonly #quorums: Int32Array;
   readonly #hasQuorums: boolean;
   readonly #common: Int32Array;
-  readonly #mentioning: readonly Int32Array[];
+  readonly #anchors: readonly Int32Array[];
   /** For each row that could not be excluded: with how many literals. Rows are only added, so that stays true. */
   readonly #failures = new Map<string, number>();
 
@@ -79,14 +88,15 @@ export class Template {
   constructor(variables: readonly Variable[], atoms: readonly Atom[], learning: Learning) {
     this.#variables = variables;
     this.#learning = learning;
-    this.#atoms = atoms.toSorted((a, b) => a.weight - b.weight);
+    this.#atoms = atoms.filter((atom) => !isAboutQuorum(atom) || mayConclude(atom, learning.level.existentials)).sort((a, b) => a.weight - b.weight);
     const hasFewRare = atoms.filter(isRare).length <= maxPromoted;
-    this.#premises = this.#setOf((atom) => !isAboutQuorum(atom) && !hasField(atom));
-    this.#conclusions = this.#setOf((atom) => mayConclude(atom, learning.level));
+    this.#premises = this.#setOf((atom) => !isAboutQuorum(atom));
+    this.#generalPremises = this.#setOf((atom) => !isAboutQuorum(atom) && !hasField(atom));
+    this.#conclusions = this.#setOf((atom) => mayConclude(atom, learning.level.existentials));
     this.#quorums = this.#setOf(isAboutQuorum);
-    this.#hasQuorums = atoms.some(isAboutQuorum);
+    this.#hasQuorums = this.#atoms.some(isAboutQuorum);
     this.#common = this.#setOf((atom) => !isRare(atom) || (hasFewRare && !isAboutQuorum(atom)));
-    this.#mentioning = variables.map((variable) => this.#setOf((atom) => atom.variables.includes(variable)));
+    this.#anchors = variables.map((variable) => this.#setOf((atom) => isAnchorOf(variable, atom)));
     learning.budget.spend("atom", 100 * atoms.length);
   }
 
@@ -102,12 +112,13 @@ export class Template {
   }
 
   /** A clause with at most `size` literals that all evidence satisfies, and that excludes the row. */
-  exclude(target: Int32Array, { literals: size, hasQuorum }: ClauseSize): Clause | undefined {
+  exclude(target: Int32Array, { literals: size, hasQuorum, hasFieldInPremise }: ClauseSize): Clause | undefined {
     if (hasQuorum && !this.#hasQuorums) return undefined;
-    const key = `${hasQuorum} ${target}`;
+    const premises = hasFieldInPremise ? this.#premises : this.#generalPremises;
+    const key = `${hasQuorum} ${hasFieldInPremise} ${target}`;
     if ((this.#failures.get(key) ?? 0) >= size) return undefined;
     const { evidence, budget, isBanned } = this.#learning;
-    const allowed = target.map((bits, word) => (bits & this.#premises[word]!) | (~bits & this.#conclusions[word]! & (hasQuorum ? -1 : ~this.#quorums[word]!)));
+    const allowed = target.map((bits, word) => (bits & premises[word]!) | (~bits & this.#conclusions[word]! & (hasQuorum ? -1 : ~this.#quorums[word]!)));
     const common = allowed.map((bits, word) => bits & (this.#common[word]! | target[word]!));
     const clauseOf = (atoms: readonly number[]): Clause => {
       const excluded = atoms.map((at) => ({ atom: this.#atoms[at]!, isTrue: hasBit(target, at) }));
@@ -116,9 +127,12 @@ export class Template {
     const refute = (atoms: readonly number[]) => {
       const clause = clauseOf(atoms);
       const violation = evidence.violationOf(clause);
-      return violation ? this.#nearestRow(violation, target, common) : isBanned(clause) ? "rejected" : undefined;
+      if (violation) return this.#nearestRow(violation, target, common);
+      // A clause with a needless literal would only be a weaker form of one that is banned, or lacks an anchor.
+      const isNeeded = (_: number, at: number) => atoms.length === 1 || evidence.violationOf(clauseOf(atoms.toSpliced(at, 1)));
+      return isBanned(clause) || !atoms.every(isNeeded) ? "rejected" : undefined;
     };
-    const problem = { target, rows: this.#rows, allowed, common, required: hasQuorum ? [...this.#mentioning, this.#quorums] : this.#mentioning, size, maxBranches, refute };
+    const problem = { target, rows: this.#rows, allowed, common, required: hasQuorum ? [...this.#anchors, this.#quorums] : this.#anchors, size, maxBranches, refute };
     const found = hit(problem, budget);
     if (typeof found === "object") return clauseOf(found);
     this.#failures.set(key, found === "impossible" ? Number.POSITIVE_INFINITY : size);
@@ -152,5 +166,3 @@ export class Template {
     return set;
   }
 }
-
-const hasBit = (set: Int32Array, at: number): boolean => ((set[at >> 5]! >>> at) & 1) === 1;

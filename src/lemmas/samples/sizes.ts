@@ -51,7 +51,7 @@ export class Sizes {
     ]);
   }
 
-  /** Where to look for a counterexample to lemmas about these sorts, cheapest first. Other ranges stay short. */
+  /** Where to look for a counterexample to lemmas about these sorts, cheapest first. Other types stay small. */
   further(sorts: readonly Sort[]): readonly Values[] {
     const own = sorts.flatMap(({ parameters }) => parameters);
     const growths: readonly Growth[] = [
@@ -66,7 +66,7 @@ export class Sizes {
       { voters: 7 },
       { members: 4 },
     ];
-    return this.#grown(growths, (name) => own.includes(name) || !this.#ranges.includes(name) || this.#counts.includes(name));
+    return this.#grown(growths, (name) => own.includes(name) || this.#instances.counts.includes(name) || ![...this.#ranges, ...this.#counts].includes(name));
   }
 
   #grown(growths: readonly Growth[], mayGrow: (parameter: string) => boolean = () => true): readonly Values[] {

@@ -2,7 +2,7 @@
 import { cached } from "../../base/support/index.ts";
 import type { ClaimResult } from "../../prover/index.ts";
 import type { Counterexample, Scope, Statement } from "../bounded/index.ts";
-import { weightOf } from "../clauses/index.ts";
+import { keyOfClause, weightOf } from "../clauses/index.ts";
 
 /** For each statement, the others that it needs in each scope in which it is known to be inductive. */
 type Supports = Map<Statement, Map<Scope, readonly Statement[]>>;
@@ -23,6 +23,8 @@ export class Candidates {
   readonly #claims: readonly ClaimResult[];
   /** The claims that are already proved, or that only wait for others. They need no check. */
   readonly #settled = new Map<Statement, readonly Statement[]>();
+  /** A lemma that is learned again is not retired again, so the search cannot cycle. */
+  readonly #retired = new Set<string>();
   #supports: Supports = new Map();
 
   /** `claims` is the result of the induction without lemmas. The caller may add to `scopes`. */
@@ -65,10 +67,25 @@ export class Candidates {
       if (!scope) return undefined;
       const statement = needed.find((one) => isOpen(one, scope))!;
       const found = await scope.check(statement, [...this.believed]);
-      if ("before" in found) return { statement, scope, counterexample: found };
+      if ("before" in found) {
+        if (!process.env.NORETIRE && await this.#retire(statement, needed, goals)) continue;
+        return { statement, scope, counterexample: found };
+      }
       const support = await this.#shrunk(statement, scope, found, needed);
       cached(this.#supports, statement, () => new Map()).set(scope, support);
     }
+  }
+
+  /** Drops a lemma if later ones have made it needless, because making it inductive can take many more. */
+  async #retire(lemma: Statement, needed: readonly Statement[], goals: readonly Statement[]): Promise<boolean> {
+    if (typeof lemma === "string" || goals.includes(lemma) || this.#retired.has(keyOfClause(lemma))) return false;
+    const others = [...this.believed].filter((one) => one !== lemma);
+    for (const user of needed)
+      for (const [scope, support] of this.#supports.get(user) ?? [])
+        if (support.includes(lemma) && !(await scope.support(user, others))) return false;
+    this.#retired.add(keyOfClause(lemma));
+    this.drop([lemma]);
+    return true;
   }
 
   /** Whether the statement is inductive without any new lemma. It drops each candidate on the way that is not. */

@@ -51,7 +51,7 @@ export class Scopes {
       const scope = cached(this.#opened, keyOf(values), open);
       if (!scope || this.required.includes(scope) || !statements.every((one) => scope.canEncode(one))) continue;
       for (const statement of statements) {
-        if (await scope.support(statement, supportOf(statement))) continue;
+        if (!(await scope.refutes(statement, supportOf(statement)))) continue;
         this.required.push(scope);
         return true;
       }

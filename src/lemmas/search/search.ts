@@ -6,11 +6,11 @@ import type { Guess, LemmaSearchRequest, Values } from "../../prover/index.ts";
 import { provableClaimsOf } from "../../prover/induction/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { BudgetSpent } from "../budget/index.ts";
-import { type Clause, keyOfClause } from "../clauses/index.ts";
+import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
 import type { Level } from "../learning/index.ts";
 import { Candidates, dearestFirst } from "./candidates.ts";
 import { type Declarations, declarationsOf } from "./declarations.ts";
-import type { GeneralProof } from "./general-proof.ts";
+import type { GeneralProof, ProofFailure } from "./general-proof.ts";
 import type { Scopes } from "./scopes.ts";
 import { Strengthening } from "./strengthening.ts";
 import type { Workspace } from "./workspace.ts";
@@ -45,6 +45,8 @@ export class Search {
   readonly #banned = new Set<string>();
   /** The goals that `lemmas` prove. */
   #proved: readonly string[] = [];
+  /** The level's first lemmas that no scope refutes, and that the short attempts do not prove. */
+  #undecided: { readonly found: Declarations; readonly goals: readonly string[] } | undefined;
 
   constructor(request: LemmaSearchRequest, workspace: Workspace, scopes: Scopes, proof: GeneralProof, onProgress: (candidates: number) => void) {
     this.#workspace = workspace;
@@ -71,6 +73,10 @@ export class Search {
       if (process.env.V) console.log("level", JSON.stringify(level));
       budget.limit = level === levels.at(-1) ? limit : budget.spent + (limit - budget.spent) * levelShare;
       if (!(await withinBudget(() => this.#searchAt(level, usable)))) end = "budget";
+      // The prover's longer attempts take a good part of the budget, so each level gets them only once.
+      const { found, goals: covered = [] } = this.#undecided ?? {};
+      if (found && covered.length > this.#proved.length) await this.#prove(found, covered, false);
+      this.#undecided = undefined;
       if (this.#proved.length === usable.length) return usable.length === goals.length ? "found" : "exhausted";
     }
     budget.limit = budget.spent + salvageSeconds;
@@ -97,24 +103,27 @@ export class Search {
     await candidates.minimize(goals);
     const found = declarationsOf(goals, candidates, this.#workspace);
     if (process.env.V) console.log((performance.now() / 1000).toFixed(1), found.declarations);
+    const failure = await this.#prove(found, goals, true);
+    if (process.env.V) console.log((performance.now() / 1000).toFixed(1), this.#workspace.budget.spent.toFixed(1), "proof", failure?.claim, failure?.step);
+    if (!failure) return;
+    const { claim, step } = failure;
     const sizes = this.#scopes.required.map(({ values }) => values);
-    let failed: readonly Statement[] = [];
-    for (const isQuick of [true, false]) {
-      const failure = await this.#proof.failureOf(found, goals, isQuick);
-      if (process.env.V) console.log((performance.now() / 1000).toFixed(1), this.#workspace.budget.spent.toFixed(1), "proof", isQuick, failure?.claim, failure?.step);
-      if (!failure) {
-        [this.lemmas, this.#proved, this.guess] = [found, goals, undefined];
-        return;
-      }
-      const { claim, step } = failure;
-      if (found.clauses.size > 0) this.guess = { declarations: found.declarations, sizes, claim, step };
-      failed = found.clauses.get(claim) ?? (candidates.believed.has(claim) ? [claim] : goals);
-      if (await this.#scopes.refute(failed, (one) => candidates.supportOf(one))) return;
-    }
-    const [own] = dearestFirst(failed);
-    const [culprit] = typeof own === "string" ? dearestFirst(candidates.supportOf(own)) : [own];
-    if (typeof culprit === "object") this.#banned.add(keyOfClause(culprit));
-    candidates.drop(typeof culprit === "object" ? [culprit] : failed);
+    if (found.clauses.size > 0) this.guess = { declarations: found.declarations, sizes, claim, step };
+    const failed = found.clauses.get(claim) ?? (candidates.believed.has(claim) ? [claim] : goals);
+    if (await this.#scopes.refute(failed, (one) => candidates.supportOf(one))) return;
+    if (found.clauses.size > 0) this.#undecided ??= { found, goals };
+    // The solver's trouble is more likely with a hypothesis that says that something exists.
+    const involved = [...dearestFirst(failed), ...dearestFirst(failed.flatMap((one) => candidates.supportOf(one)))];
+    const clauses = involved.filter((one) => typeof one !== "string");
+    const culprit = clauses.find(({ excluded }) => excluded.some(isExistential)) ?? clauses[0];
+    if (culprit) this.#banned.add(keyOfClause(culprit));
+    candidates.drop(culprit ? [culprit] : failed);
+  }
+
+  async #prove(found: Declarations, goals: readonly string[], isQuick: boolean): Promise<ProofFailure | undefined> {
+    const failure = await this.#proof.failureOf(found, goals, isQuick);
+    if (!failure) [this.lemmas, this.#proved] = [found, goals];
+    return failure;
   }
 
   /** Proves the simplest lemmas that exclude counterexamples to the open goals, so that the report shows a harder one. */
@@ -129,8 +138,7 @@ export class Search {
       }
       if (kept.length === this.#proved.length) return;
       const found = declarationsOf(kept, candidates, this.#workspace);
-      const failure = await this.#proof.failureOf(found, this.#proved, true);
-      if (!failure) this.lemmas = found;
+      const failure = await this.#prove(found, this.#proved, true);
       if (!failure || !found.clauses.has(failure.claim)) return;
       candidates.drop(found.clauses.get(failure.claim)!);
       await this.#workspace.budget.check();

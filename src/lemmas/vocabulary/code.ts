@@ -34,7 +34,9 @@ export function relationsOfDefines(model: Model, sorts: Sorts): readonly Relatio
       qualified(self!, rest.length > 0 ? `${name}(${rest.join(", ")})` : name),
     );
     const isSimple = type.kind === "bool" || sorts.of(type);
-    return isSimple && (isNeighbour || !canFail(body)) ? relationsOfValue(call, type, sorts) : [];
+    if (!isSimple || (canFail(body) && !isNeighbour)) return [];
+    const hasQuantifier = allCodeIn(body).some(({ kind }) => kind === "quantifier");
+    return relationsOfValue(call, type, sorts).map((relation) => ({ ...relation, hasQuantifier }));
   });
 }
 
