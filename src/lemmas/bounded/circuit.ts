@@ -77,7 +77,8 @@ export class Circuit {
     const attempt = (removed: readonly number[]): void => {
       const rest = kept.filter((node) => !removed.includes(node));
       if (goal.every(this.evaluator(rest))) kept = rest;
-      else if (removed.length > 1) for (const half of [removed.slice(0, removed.length >> 1), removed.slice(removed.length >> 1)]) attempt(half);
+      else if (removed.length > 1)
+        for (const half of [removed.slice(0, removed.length >> 1), removed.slice(removed.length >> 1)]) attempt(half);
     };
     for (const group of groups) attempt(group);
     return kept;

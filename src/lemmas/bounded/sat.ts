@@ -73,6 +73,8 @@ export class Sat {
     const parts = this.#circuit.nodes[node];
     for (const part of parts ?? []) this.#define(part >> 1);
     if (!parts) this.#inputs.push(node);
-    this.#pending.push(parts ? `(define-fun n${node} () Bool (and ${parts.map(textOf).join(" ")}))` : `(declare-const n${node} Bool)`);
+    this.#pending.push(
+      parts ? `(define-fun n${node} () Bool (and ${parts.map(textOf).join(" ")}))` : `(declare-const n${node} Bool)`,
+    );
   }
 }

@@ -70,15 +70,16 @@ export class Scope {
 
   /** Whether a short search finds a step that breaks the statement. */
   async refutes(statement: Statement, hypotheses: readonly Statement[]): Promise<boolean> {
-    const answer = await this.#sat.check(this.#query(statement, hypotheses), false, unitsToRefute + unitsPerGate * this.#circuit.nodes.length);
+    const answer = await this.#sat.check(
+      this.#query(statement, hypotheses),
+      false,
+      unitsToRefute + unitsPerGate * this.#circuit.nodes.length,
+    );
     return !!answer && "inputs" in answer;
   }
 
   /** Like `support`, but with a counterexample instead of undefined. */
-  async check(
-    statement: Statement,
-    hypotheses: readonly Statement[],
-  ): Promise<readonly Statement[] | Counterexample> {
+  async check(statement: Statement, hypotheses: readonly Statement[]): Promise<readonly Statement[] | Counterexample> {
     const query = this.#query(statement, hypotheses);
     const answer = await this.#sat.check(query, true, maxUnits);
     if (!answer) throw new BudgetSpent();
@@ -116,7 +117,8 @@ export class Scope {
 
   #query(statement: Statement, hypotheses: readonly Statement[]): readonly Wire[] {
     const breaks = cached(this.#breaks, statement, () => {
-      if (typeof statement === "string") return this.#transitions.byMove((move) => this.#failuresOf(statement).get(move)!);
+      if (typeof statement === "string")
+        return this.#transitions.byMove((move) => this.#failuresOf(statement).get(move)!);
       return this.#circuit.all([this.#transitions.isStep, this.#clause(statement, "after") ^ 1]);
     });
     return [...[statement, ...hypotheses].map((one) => this.#wireOf(one)), breaks];
@@ -144,7 +146,9 @@ export class Scope {
     this.table.forEachTuple(variables, environment, () => {
       // If a step breaks one instance, then a renamed step breaks the renamed instance.
       if (side === "after" && !isCanonical(variables, environment)) return;
-      const wires = excluded.map(({ atom, isTrue }) => this.#ground(this.table.ground(atom, environment), side) ^ (isTrue ? 0 : 1));
+      const wires = excluded.map(
+        ({ atom, isTrue }) => this.#ground(this.table.ground(atom, environment), side) ^ (isTrue ? 0 : 1),
+      );
       instances.push(this.#circuit.all(wires) ^ 1);
     });
     return this.#circuit.all(instances);
@@ -152,7 +156,11 @@ export class Scope {
 
   #ground(ground: Ground, side: Side): Wire {
     return cached(this.#wires[side], ground, () => {
-      if (typeof ground !== "number") return this.#circuit.atLeast(ground.need, ground.parts.map((part) => this.#ground(part, side)));
+      if (typeof ground !== "number")
+        return this.#circuit.atLeast(
+          ground.need,
+          ground.parts.map((part) => this.#ground(part, side)),
+        );
       const relation = this.#owners[ground >> 1]!;
       return this.#transitions[side](relation)[(ground >> 1) - this.table.offsets.get(relation)!]! ^ (ground & 1);
     });
@@ -160,7 +168,8 @@ export class Scope {
 
   #slicesOf(statement: Statement, move: Move): readonly (readonly Relation[])[] {
     const transitions = this.#transitions;
-    const supportOf = (relation: Relation, state?: Move["state"]) => this.#supportOf(state ? transitions.cellsIn(state, relation) : transitions.before(relation));
+    const supportOf = (relation: Relation, state?: Move["state"]) =>
+      this.#supportOf(state ? transitions.cellsIn(state, relation) : transitions.before(relation));
     const own = typeof statement === "string" ? [] : statement.excluded.flatMap(({ atom }) => atom.relations);
     const failure = typeof statement === "string" ? this.#failuresOf(statement).get(move)! : off;
     const read = this.#circuit.supportOf([move.isEnabled, failure, this.#wireOf(statement)]);
@@ -170,7 +179,8 @@ export class Scope {
     let [second, third] = [first, first];
     for (const relation of within(first))
       for (const { state, isEnabled, place } of transitions.moves) {
-        if (transitions.cellsIn(state, relation) === transitions.before(relation) || typeof place === "string") continue;
+        if (transitions.cellsIn(state, relation) === transitions.before(relation) || typeof place === "string")
+          continue;
         second |= supportOf(relation, state);
         third |= supportOf(relation, state) | this.#circuit.supportOf([isEnabled]);
       }

@@ -1,7 +1,15 @@
 /** One step of an instance as a circuit: a state, a choice of action, and the cells of the table before and after it. */
 import { cached } from "../../base/support/index.ts";
-import { allCodeIn, type Expr, type Model, type Action } from "../../language/ir/index.ts";
-import { frameOf, type State, slotOf, valuesOf, withLocal, withWorkLimit, workSoFar } from "../../prover/encoding/index.ts";
+import { type Action, allCodeIn, type Expr, type Model } from "../../language/ir/index.ts";
+import {
+  frameOf,
+  type State,
+  slotOf,
+  valuesOf,
+  withLocal,
+  withWorkLimit,
+  workSoFar,
+} from "../../prover/encoding/index.ts";
 import { type Claim, maxWork, Obligations } from "../../prover/induction/index.ts";
 import type { Term } from "../../prover/logic/index.ts";
 import type { Budget } from "../budget/index.ts";
@@ -41,7 +49,9 @@ export class Transitions {
     const chosen = circuit.oneOf(places.length, 0n);
     this.moves = places.map((place, at) => {
       const isStart = place === "the initial state";
-      const { run, state } = this.#encode(() => (isStart ? system.initial("ignore") : system.step(place, before, "ignore")));
+      const { run, state } = this.#encode(() =>
+        isStart ? system.initial("ignore") : system.step(place, before, "ignore"),
+      );
       const isEnabled = this.#all([...run.assumed, ...(isStart ? [] : system.constraints(before))]);
       return { place, isChosen: chosen[at]!, isEnabled, state };
     });
@@ -63,7 +73,10 @@ export class Transitions {
 
   /** Whether an obligation of the claim fails for this move. */
   fails(claim: Claim, { place }: Move): Wire {
-    const failures = this.#encode(() => this.#obligations.at(claim, place)).map(({ context, goal }) => [this.#all(context), this.#wiring.wire(goal) ^ 1]);
+    const failures = this.#encode(() => this.#obligations.at(claim, place)).map(({ context, goal }) => [
+      this.#all(context),
+      this.#wiring.wire(goal) ^ 1,
+    ]);
     return this.#circuit.any(failures.map((parts) => this.#circuit.all(parts)));
   }
 
@@ -76,7 +89,8 @@ export class Transitions {
       const results = this.moves.map(({ state }) => this.cellsIn(state, relation));
       return this.before(relation).map((old, cell) =>
         this.moves.reduce(
-          (rest, { isChosen }, at) => (results[at]![cell] === old ? rest : this.#circuit.choice(isChosen, results[at]![cell]!, rest)),
+          (rest, { isChosen }, at) =>
+            results[at]![cell] === old ? rest : this.#circuit.choice(isChosen, results[at]![cell]!, rest),
           old,
         ),
       );
@@ -86,18 +100,26 @@ export class Transitions {
   /** The cells of a relation in a state, in the order of a `Table`. */
   cellsIn(state: State, relation: Relation): readonly Wire[] {
     const { system, before } = this.#obligations;
-    return cached(cached(this.#cells, state, () => new Map()), relation, () => {
-      const formula = cached(this.#formulas, relation, () => lowered(this.#model, closedFormulaOf(relation))!);
-      const read = allCodeIn(formula).flatMap((code) => (code.kind === "read" ? code.variable : code.kind === "sent" ? code.message : []));
-      if (state !== before && read.every((one) => state.get(slotOf(one)) === before.get(slotOf(one)))) return this.before(relation);
-      const { evaluator } = system;
-      const [binders, body] = relation.sorts.length > 0 && formula.kind === "quantifier" ? [formula.binders, formula.body] : [[], formula];
-      const tuples = combinations(binders.map(({ local }) => valuesOf(evaluator.types.declared(local.type))));
-      return tuples.map((tuple) => {
-        const frame = binders.reduce((outer, { local }, at) => withLocal(outer, local, tuple[at]!), frameOf(state));
-        return this.#wiring.wire(this.#encode(() => evaluator.term(body, frame)));
-      });
-    });
+    return cached(
+      cached(this.#cells, state, () => new Map()),
+      relation,
+      () => {
+        const formula = cached(this.#formulas, relation, () => lowered(this.#model, closedFormulaOf(relation))!);
+        const read = allCodeIn(formula).flatMap((code) =>
+          code.kind === "read" ? code.variable : code.kind === "sent" ? code.message : [],
+        );
+        if (state !== before && read.every((one) => state.get(slotOf(one)) === before.get(slotOf(one))))
+          return this.before(relation);
+        const { evaluator } = system;
+        const [binders, body] =
+          relation.sorts.length > 0 && formula.kind === "quantifier" ? [formula.binders, formula.body] : [[], formula];
+        const tuples = combinations(binders.map(({ local }) => valuesOf(evaluator.types.declared(local.type))));
+        return tuples.map((tuple) => {
+          const frame = binders.reduce((outer, { local }, at) => withLocal(outer, local, tuple[at]!), frameOf(state));
+          return this.#wiring.wire(this.#encode(() => evaluator.term(body, frame)));
+        });
+      },
+    );
   }
 
   #encode<T>(work: () => T): T {

@@ -4,7 +4,15 @@
  */
 import { cached } from "../../base/support/index.ts";
 import { Unsupported } from "../../prover/encoding/index.ts";
-import { type ArithmeticOperator, arithmetic, Bool, type FunctionSymbol, literal, numberOf, type Term } from "../../prover/logic/index.ts";
+import {
+  type ArithmeticOperator,
+  arithmetic,
+  Bool,
+  type FunctionSymbol,
+  literal,
+  numberOf,
+  type Term,
+} from "../../prover/logic/index.ts";
 import { type Circuit, off, on, type Wire } from "./circuit.ts";
 
 /** The values that a term can have. Exactly one of the wires is on. A Boolean is 0 or 1. */
@@ -60,8 +68,10 @@ export class Wiring {
   #atLeast(term: Term, low: number): Wire {
     return cached(this.#bounds, `${term.id} ${low}`, () => {
       const [first, second, third] = term.operands as readonly [Term, Term, Term];
-      if (term.operator === "ite") return this.#circuit.choice(this.wire(first), this.#atLeast(second, low), this.#atLeast(third, low));
-      if (term.operator === "+") return this.#among(this.#casesOf(second), (added) => this.#atLeast(first, low - added));
+      if (term.operator === "ite")
+        return this.#circuit.choice(this.wire(first), this.#atLeast(second, low), this.#atLeast(third, low));
+      if (term.operator === "+")
+        return this.#among(this.#casesOf(second), (added) => this.#atLeast(first, low - added));
       return this.#among(this.#casesOf(term), (value) => (value >= low ? on : off));
     });
   }
@@ -82,11 +92,15 @@ export class Wiring {
       const [first, second, third] = term.operands as readonly [Term, Term, Term];
       if (term.sort === Bool) return truthCases(this.wire(term));
       if (term.operator === "literal") return new Map([[term.value as number, on]]);
-      if (term.operator === "ite") return this.#select(this.#casesOf(first), (is) => this.#casesOf(is ? second : third));
+      if (term.operator === "ite")
+        return this.#select(this.#casesOf(first), (is) => this.#casesOf(is ? second : third));
       const operator = term.symbol ? term.symbol.axioms && operations[term.symbol.name] : term.operator;
       if (!operator) return this.#call(term);
-      const result = (a: number, b: number) => numberOf(arithmetic(operator as ArithmeticOperator, literal(a), literal(b))) ?? 0;
-      return this.#select(this.#casesOf(first), (a) => this.#select(this.#casesOf(second), (b) => new Map([[result(a, b), on]])));
+      const result = (a: number, b: number) =>
+        numberOf(arithmetic(operator as ArithmeticOperator, literal(a), literal(b))) ?? 0;
+      return this.#select(this.#casesOf(first), (a) =>
+        this.#select(this.#casesOf(second), (b) => new Map([[result(a, b), on]])),
+      );
     });
   }
 

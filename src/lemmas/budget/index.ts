@@ -9,21 +9,21 @@ const prices = {
   /** One action of the compiled engine. */
   step: 1000,
   /** Evaluating one cell of a sample. */
-  cell: 10,
+  cell: 20,
   /** An operation on a word of a bit set. */
-  word: 2,
+  word: 3,
   /** Creating an atom, or evaluating one in a single state. */
-  atom: 60,
+  atom: 150,
   /** A value that the encoder lists. */
-  "listed value": 5000,
+  "listed value": 10_000,
   gate: 3000,
   /** A query of a session, one of Z3's resource units in it, and one input in its answer. */
   query: 1_000_000,
-  "query unit": 450,
+  "query unit": 350,
   input: 30_000,
   /** A query for all sizes, and one unit of its limit if it fails. */
-  proof: 30_000_000,
-  "proof unit": 2000,
+  proof: 20_000_000,
+  "proof unit": 1200,
 };
 
 const workBetweenPauses = 30e6;

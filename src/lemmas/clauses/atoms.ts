@@ -33,7 +33,9 @@ export function atomsOver(
     const isFunction = kind === "function";
     const choices = sorts.map((sort, at) => [
       ...variablesOf(sort),
-      ...(isFunction && at === sorts.length - 1 ? [] : fields.filter((read) => sortOf(read) === sort && read.relation !== relation)),
+      ...(isFunction && at === sorts.length - 1
+        ? []
+        : fields.filter((read) => sortOf(read) === sort && read.relation !== relation)),
       ...(optional.includes(at) ? [undefined] : []),
     ]);
     for (const operands of combinations(choices)) {

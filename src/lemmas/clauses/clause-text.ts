@@ -17,13 +17,23 @@ export function clauseText({ excluded }: Clause, names: Names): ClauseText {
   const values = new Map<Variable, Term>();
   const literals = excluded.filter((literal) => {
     const [variable, value] = definitionIn(literal) ?? [];
-    return !(variable && value && !values.has(variable) && excluded.length > values.size + 1 && values.set(variable, value));
+    return !(
+      variable &&
+      value &&
+      !values.has(variable) &&
+      excluded.length > values.size + 1 &&
+      values.set(variable, value)
+    );
   });
   const [best] = literals.toSorted((a, b) => rankOf(b) - rankOf(a));
   const conclusions = literals.filter((one) => one === best || isAlwaysConclusion(one));
   const premises = literals.filter((one) => !conclusions.includes(one)).sort((a, b) => rankOf(a) - rankOf(b));
   const variables = new Set([...premises, ...conclusions, ...excluded].flatMap(({ atom }) => atom.variables));
-  const writer = new FormulaWriter([...variables].filter((one) => !values.has(one)), values, names);
+  const writer = new FormulaWriter(
+    [...variables].filter((one) => !values.has(one)),
+    values,
+    names,
+  );
 
   const given = new Set<string>();
   /** The conjuncts that say that the literal is true, or else that it is false. */
@@ -39,16 +49,19 @@ export function clauseText({ excluded }: Clause, names: Names): ClauseText {
 
 /** The variable and the field that a true literal says are equal, if the field can replace the number. */
 function definitionIn({ atom: { formula }, isTrue }: Literal): readonly [Variable, Term] | undefined {
-  if (!isTrue || formula.kind !== "=" || formula.left.kind !== "apply" || formula.right.kind !== "variable") return undefined;
+  if (!isTrue || formula.kind !== "=" || formula.left.kind !== "apply" || formula.right.kind !== "variable")
+    return undefined;
   const { left, right } = formula;
-  const isField = !isPartial(left) && left.operands.every((one) => one.kind === "variable" && one.sort.kind === "process");
+  const isField =
+    !isPartial(left) && left.operands.every((one) => one.kind === "variable" && one.sort.kind === "process");
   return isField && right.sort.kind !== "process" && sortOf(left) === right.sort ? [right, left] : undefined;
 }
 
 /** Whether the literal would be hard to read as a premise: "no such message", or "no value, or not less". */
 function isAlwaysConclusion({ atom: { formula }, isTrue }: Literal): boolean {
   if (isTrue) return false;
-  if (!("left" in formula)) return formula.kind !== "holds" || formula.relation.kind === "message" || formula.relation.guards.length > 0;
+  if (!("left" in formula))
+    return formula.kind !== "holds" || formula.relation.kind === "message" || formula.relation.guards.length > 0;
   const terms = [formula.left, formula.right];
   const hasGuards = terms.some((term) => term.kind === "apply" && term.relation.guards.length > 0);
   return hasGuards || (terms.some(isPartial) && !isAboutOptions(formula));

@@ -89,14 +89,17 @@ export class FormulaWriter {
   #quantified({ kind, variable, body: { formula } }: Extract<Formula, { variable: Variable }>): string {
     if (kind === "quorum" && formula.kind === "holds" && formula.relation.kind === "fact" && formula.relation.term) {
       const owners = formula.operands.slice(0, -1);
-      const isWholeSet = formula.operands.at(-1) === variable && owners.every((one) => one?.kind === "variable" && one !== variable);
+      const isWholeSet =
+        formula.operands.at(-1) === variable && owners.every((one) => one?.kind === "variable" && one !== variable);
       if (isWholeSet && formula.relation.guards.length === 0)
         return `isQuorum(${formula.relation.term.text(owners.map((one) => this.#term(one!)))})`;
     }
     const [name, domain] = [this.#nameFor(variable.sort), variable.sort.name];
     this.#names.set(variable, name);
     const body = this.#conjunction(formula);
-    return kind === "some" ? `(∃ ${name} ∈ ${domain}: ${body})` : `isQuorum({ ${name} for ${name} in ${domain} where ${body} })`;
+    return kind === "some"
+      ? `(∃ ${name} ∈ ${domain}: ${body})`
+      : `isQuorum({ ${name} for ${name} in ${domain} where ${body} })`;
   }
 
   #comparison(formula: Comparison): FormulaText {
@@ -112,7 +115,9 @@ export class FormulaWriter {
       : [this.#term(left), this.#term(right)];
     const [a, b] = [sides[0], kind === "≤ 1 +" ? `${sides[1]} + 1` : sides[1]];
     if (kind === "=" || kind === "same") return { guards, yes: `${a} = ${b}`, no: `${a} ≠ ${b}` };
-    return kind === "<" ? { guards, yes: `${a} < ${b}`, no: `${b} ≤ ${a}` } : { guards, yes: `${a} ≤ ${b}`, no: `${b} < ${a}` };
+    return kind === "<"
+      ? { guards, yes: `${a} < ${b}`, no: `${b} ≤ ${a}` }
+      : { guards, yes: `${a} ≤ ${b}`, no: `${b} < ${a}` };
   }
 
   #term(term: Term): string {

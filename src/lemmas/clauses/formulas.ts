@@ -83,7 +83,8 @@ export class Formulas {
     const termKey = (term: Term | undefined): string => {
       if (!term) return "_";
       weight += 0.1;
-      if (term.kind !== "variable") return term.kind === "number" ? `${term.value}` : applied(term.relation, term.operands);
+      if (term.kind !== "variable")
+        return term.kind === "number" ? `${term.value}` : applied(term.relation, term.operands);
       if (bound.has(term)) return `b${term.slot}`;
       if (!variables.includes(term)) variables.push(term);
       return `v${variables.indexOf(term)}:${term.sort.id}`;

@@ -92,7 +92,9 @@ export class Sorts {
       const count = cardinality(type);
       if ((parameters.length === 0 && count > maxFixedValues) || !itemTypeOf(this.#model, name)) return false;
       const isOwn = (other: Type) =>
-        other.kind === "process" ? other.kinds.some((one) => one.name === name) : "name" in other && other.name === name;
+        other.kind === "process"
+          ? other.kinds.some((one) => one.name === name)
+          : "name" in other && other.name === name;
       const usesOrder = (code: Code) =>
         code.kind === "compare"
           ? !["=", "!="].includes(code.operator) && isOwn(code.left.type)

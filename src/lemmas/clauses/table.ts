@@ -29,7 +29,12 @@ export type Cells = Int32Array;
 /** For each variable's slot, the position of its value among those of its sort. */
 export type Environment = number[];
 
-const threshold = (need: number, parts: readonly Ground[]): Threshold => ({ need, parts, lastState: undefined, lastValue: false });
+const threshold = (need: number, parts: readonly Ground[]): Threshold => ({
+  need,
+  parts,
+  lastState: undefined,
+  lastValue: false,
+});
 const always = threshold(0, []);
 const never = threshold(1, []);
 
@@ -43,7 +48,8 @@ const allOf = (parts: readonly Ground[]): Ground => atLeast(parts.length, parts)
 const negated = (ground: Ground): Ground =>
   typeof ground === "number" ? ground ^ 1 : atLeast(ground.parts.length - ground.need + 1, ground.parts.map(negated));
 
-const isSet = (literal: number, cells: Cells): boolean => (((cells[literal >> 6]! >>> (literal >> 1)) ^ literal) & 1) === 1;
+const isSet = (literal: number, cells: Cells): boolean =>
+  (((cells[literal >> 6]! >>> (literal >> 1)) ^ literal) & 1) === 1;
 
 export function isTrueIn(ground: Ground, cells: Cells): boolean {
   if (typeof ground === "number") return isSet(ground, cells);
@@ -131,7 +137,9 @@ export class Table {
       }
       case "and":
         return allOf(
-          formula.literals.map(({ atom, isTrue }) => (isTrue ? this.ground(atom, environment) : negated(this.ground(atom, environment)))),
+          formula.literals.map(({ atom, isTrue }) =>
+            isTrue ? this.ground(atom, environment) : negated(this.ground(atom, environment)),
+          ),
         );
       case "some":
       case "quorum": {
@@ -142,7 +150,8 @@ export class Table {
       default: {
         const [lefts, rights] = [this.#values(formula.left, environment), this.#values(formula.right, environment)];
         const slack = { "<": -1, "≤": 0, "≤ 1 +": 1, "=": undefined, same: undefined }[formula.kind];
-        const matching = (a: number) => rights.flatMap(([b, is]) => ((slack === undefined ? a === b : a <= b + slack) ? [is] : []));
+        const matching = (a: number) =>
+          rights.flatMap(([b, is]) => ((slack === undefined ? a === b : a <= b + slack) ? [is] : []));
         const cases = lefts.map(([a, is]) => allOf([is, atLeast(1, matching(a))]));
         const areNone = formula.kind === "same" ? [allOf([...lefts, ...rights].map(([, is]) => negated(is)))] : [];
         return atLeast(1, [...cases, ...areNone]);

@@ -99,7 +99,11 @@ export function hit(problem: HittingProblem, budget: Budget): readonly number[] 
       if (isHit(row)) continue;
       work += 2 * width;
       for (let word = 0; word < width && !isLeaf; word++)
-        for (let rest = (row[word]! ^ target[word]!) & common[word]! & ~barred[word]!; rest !== 0 && !solution; rest &= rest - 1) {
+        for (
+          let rest = (row[word]! ^ target[word]!) & common[word]! & ~barred[word]!;
+          rest !== 0 && !solution;
+          rest &= rest - 1
+        ) {
           const atom = 32 * word + lowestBit(rest);
           branches--;
           chosen.push(atom);

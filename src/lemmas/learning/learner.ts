@@ -45,8 +45,16 @@ export class Learner {
     this.#options = options;
     this.#evidence = new Evidence(samples.blocks, budget);
     this.#sizes = combinations([upTo(level.literals).slice(1), upTo(level.variables), [0, 1], [0, 1]])
-      .map(([literals, variables, quorums, fields]) => ({ literals: literals!, variables: variables!, hasQuorum: quorums === 1, hasFieldInPremise: fields === 1 }))
-      .filter((size) => costOf(size) <= level.cost && !(size.hasFieldInPremise && (size.hasQuorum || costOf(size) === level.cost)));
+      .map(([literals, variables, quorums, fields]) => ({
+        literals: literals!,
+        variables: variables!,
+        hasQuorum: quorums === 1,
+        hasFieldInPremise: fields === 1,
+      }))
+      .filter(
+        (size) =>
+          costOf(size) <= level.cost && !(size.hasFieldInPremise && (size.hasQuorum || costOf(size) === level.cost)),
+      );
   }
 
   /** `related` are growing sets of the relations that matter for the counterexample. */
@@ -55,7 +63,9 @@ export class Learner {
     this.#recent.splice(maxRecent);
     const slices = [...new Set(related.map((relations) => this.#sliceOf(relations)))];
     const whole = this.#sliceOf(this.#options.relations);
-    const tries = slices.flatMap((slice, width) => this.#sizes.map((size) => ({ slice, size, rank: rankOf(size, width) })));
+    const tries = slices.flatMap((slice, width) =>
+      this.#sizes.map((size) => ({ slice, size, rank: rankOf(size, width) })),
+    );
     const lastRank = Math.max(...tries.map(({ rank }) => rank));
     for (const size of slices.includes(whole) ? [] : this.#sizes)
       if (costOf(size) <= maxUnrelatedCost) tries.push({ slice: whole, size, rank: lastRank + rankOf(size, 0) });
@@ -78,7 +88,9 @@ export class Learner {
 
   /** Prefers a clause that also excludes earlier counterexamples, because it is more general. */
   #best(clauses: readonly Clause[]): Clause {
-    const scores = clauses.map((clause) => this.#recent.filter((block) => excludes(clause, block)).length - weightOf(clause));
+    const scores = clauses.map(
+      (clause) => this.#recent.filter((block) => excludes(clause, block)).length - weightOf(clause),
+    );
     return clauses[scores.indexOf(Math.max(...scores))]!;
   }
 
@@ -90,7 +102,11 @@ export class Learner {
     const { formulas, quorums, level, relations: all } = this.#options;
     const relations = wanted.filter(({ hasQuantifier }) => !hasQuantifier || level.existentials === "any");
     const key = relations.map((relation) => all.indexOf(relation)).join();
-    return cached(this.#slices, key, () => new Slice(relations, formulas, quorums, { ...this.#options, evidence: this.#evidence }));
+    return cached(
+      this.#slices,
+      key,
+      () => new Slice(relations, formulas, quorums, { ...this.#options, evidence: this.#evidence }),
+    );
   }
 }
 

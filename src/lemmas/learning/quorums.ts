@@ -4,7 +4,16 @@
  * `m < a.promised ∧ ¬sent(Accepted { number: m } from a)`.
  */
 import { cached } from "../../base/support/index.ts";
-import { type Atom, atomsOver, type Formulas, type Literal, type Relation, type Sort, slotsPerSort, type Variable } from "../clauses/index.ts";
+import {
+  type Atom,
+  atomsOver,
+  type Formulas,
+  type Literal,
+  type Relation,
+  type Sort,
+  slotsPerSort,
+  type Variable,
+} from "../clauses/index.ts";
 import { changesOf, type Samples } from "../samples/index.ts";
 
 export class Quorums {
@@ -23,9 +32,15 @@ export class Quorums {
     const single = atomsOver(relations, [...variables, member], formulas).filter(
       (atom) => atom.variables.includes(member) && atom.relations.length === 1 && atom.formula.kind !== "twice",
     );
-    const about = single.filter(({ formula }) => formula.kind !== "holds" || formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)));
+    const about = single.filter(
+      ({ formula }) =>
+        formula.kind !== "holds" ||
+        formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)),
+    );
     const isFact = ({ formula }: Atom) => formula.kind === "holds" && formula.relation.kind !== "case";
-    const stable = about.flatMap((atom) => [true, false].map((isTrue) => ({ atom, isTrue }))).filter((one) => this.#grows(one));
+    const stable = about
+      .flatMap((atom) => [true, false].map((isTrue) => ({ atom, isTrue })))
+      .filter((one) => this.#grows(one));
     const events = stable.filter(({ atom, isTrue }) => isTrue && isFact(atom));
     const pairs = stable
       .filter(({ atom }) => !isFact(atom) || atom.variables.length === 1)
@@ -50,7 +65,9 @@ export class Quorums {
         const variable = formulas.variable(other, slotsPerSort - 1);
         const operands = formula.operands.with(at, variable);
         const event = formulas.atom({ ...formula, operands });
-        const isEvent = operands.every((one, position) => one || formula.relation.omittable?.includes(position)) && this.#grows({ atom: event, isTrue: true });
+        const isEvent =
+          operands.every((one, position) => one || formula.relation.omittable?.includes(position)) &&
+          this.#grows({ atom: event, isTrue: true });
         return isEvent ? [formulas.atom({ kind: "some", variable, body: quorumOf(event) })] : [];
       });
     });

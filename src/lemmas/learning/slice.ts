@@ -24,19 +24,27 @@ export class Slice {
     this.#learning = learning;
     // A number that is only the value of a field needs no variable.
     const sorts = new Set(
-      relations.flatMap(({ sorts, kind }) => (kind === "function" && sorts.at(-1)!.kind === "number" ? sorts.slice(0, -1) : sorts)),
+      relations.flatMap(({ sorts, kind }) =>
+        kind === "function" && sorts.at(-1)!.kind === "number" ? sorts.slice(0, -1) : sorts,
+      ),
     );
     let lists: (readonly Variable[])[] = [[]];
     for (const sort of sorts) {
       const variables = Array.from({ length: maxVariablesPerSort }, (_, at) => formulas.variable(sort, at));
       const prefixes = [[], ...variables.map((_, at) => variables.slice(0, at + 1))];
-      lists = combinations([lists, prefixes]).map((parts) => parts.flat()).filter(({ length }) => length <= learning.level.variables);
+      lists = combinations([lists, prefixes])
+        .map((parts) => parts.flat())
+        .filter(({ length }) => length <= learning.level.variables);
     }
     this.#variableLists = lists.sort((a, b) => a.length - b.length);
   }
 
   /** Some of the clauses of this size that exclude the state. `rows` keeps the work on this state between calls. */
-  async exclude(state: Snapshot, size: ClauseSize, rows: Map<Template, readonly Int32Array[]>): Promise<readonly Clause[]> {
+  async exclude(
+    state: Snapshot,
+    size: ClauseSize,
+    rows: Map<Template, readonly Int32Array[]>,
+  ): Promise<readonly Clause[]> {
     const { budget } = this.#learning;
     const found: Clause[] = [];
     for (const variables of this.#variableLists) {

@@ -1,6 +1,15 @@
 /** The clauses over one list of variables, with what the samples have shown about them so far. */
 import type { Budget } from "../budget/index.ts";
-import { type Atom, type Clause, combinations, type Environment, hiddenSortsOf, isTrueIn, type Sort, type Variable } from "../clauses/index.ts";
+import {
+  type Atom,
+  type Clause,
+  combinations,
+  type Environment,
+  hiddenSortsOf,
+  isTrueIn,
+  type Sort,
+  type Variable,
+} from "../clauses/index.ts";
 import { lowestBit } from "../samples/index.ts";
 import type { Evidence, Snapshot, Violation } from "./evidence.ts";
 import { hasBit, hit } from "./hitting-set.ts";
@@ -38,7 +47,8 @@ const maxPromoted = 40;
 
 const isAboutQuorum = ({ formula }: Atom): boolean => "variable" in formula;
 
-const hasField = ({ formula }: Atom): boolean => "relation" in formula && formula.operands.some((one) => one?.kind === "apply");
+const hasField = ({ formula }: Atom): boolean =>
+  "relation" in formula && formula.operands.some((one) => one?.kind === "apply");
 
 /** Rare atoms are numerous and mostly false, so a clause has at most one of them as a conclusion. */
 function isRare(atom: Atom): boolean {
@@ -51,7 +61,10 @@ function isRare(atom: Atom): boolean {
 /** A value that is only ordered would give a lemma such as "x is the greatest", which holds by counting if at all. */
 const isAnchorOf = (variable: Variable, { formula, variables }: Atom): boolean =>
   variables.includes(variable) &&
-  (variable.sort.kind === "process" || !("left" in formula) || formula.kind === "=" || ![formula.left, formula.right].includes(variable));
+  (variable.sort.kind === "process" ||
+    !("left" in formula) ||
+    formula.kind === "=" ||
+    ![formula.left, formula.right].includes(variable));
 
 function mayConclude(atom: Atom, existentials: Level["existentials"]): boolean {
   const { formula } = atom;
@@ -65,7 +78,9 @@ function mayConclude(atom: Atom, existentials: Level["existentials"]): boolean {
 
 /** The ascending lists of `count` numbers below `limit`. */
 const subsets = (limit: number, count: number): number[][] =>
-  count === 0 ? [[]] : Array.from({ length: limit }, (_, last) => subsets(last, count - 1).map((rest) => [...rest, last])).flat();
+  count === 0
+    ? [[]]
+    : Array.from({ length: limit }, (_, last) => subsets(last, count - 1).map((rest) => [...rest, last])).flat();
 
 export class Template {
   readonly #variables: readonly Variable[];
@@ -88,7 +103,9 @@ export class Template {
   constructor(variables: readonly Variable[], atoms: readonly Atom[], learning: Learning) {
     this.#variables = variables;
     this.#learning = learning;
-    this.#atoms = atoms.filter((atom) => !isAboutQuorum(atom) || mayConclude(atom, learning.level.existentials)).sort((a, b) => a.weight - b.weight);
+    this.#atoms = atoms
+      .filter((atom) => !isAboutQuorum(atom) || mayConclude(atom, learning.level.existentials))
+      .sort((a, b) => a.weight - b.weight);
     const hasFewRare = atoms.filter(isRare).length <= maxPromoted;
     this.#premises = this.#setOf((atom) => !isAboutQuorum(atom));
     this.#generalPremises = this.#setOf((atom) => !isAboutQuorum(atom) && !hasField(atom));
@@ -103,7 +120,9 @@ export class Template {
   /** The distinct rows of a state, for distinct values of the variables. */
   rowsOf(state: Snapshot): readonly Int32Array[] {
     const sorts = [...new Set(this.#variables.map(({ sort }) => sort))];
-    const choices = sorts.map((sort) => subsets(state.table.sizeOf(sort), this.#variables.filter((one) => one.sort === sort).length));
+    const choices = sorts.map((sort) =>
+      subsets(state.table.sizeOf(sort), this.#variables.filter((one) => one.sort === sort).length),
+    );
     const environment: Environment = [];
     return combinations(choices).map((groups) => {
       for (const [at, value] of groups.flat().entries()) environment[this.#variables[at]!.slot] = value;
@@ -118,21 +137,37 @@ export class Template {
     const key = `${hasQuorum} ${hasFieldInPremise} ${target}`;
     if ((this.#failures.get(key) ?? 0) >= size) return undefined;
     const { evidence, budget, isBanned } = this.#learning;
-    const allowed = target.map((bits, word) => (bits & premises[word]!) | (~bits & this.#conclusions[word]! & (hasQuorum ? -1 : ~this.#quorums[word]!)));
+    const allowed = target.map(
+      (bits, word) =>
+        (bits & premises[word]!) | (~bits & this.#conclusions[word]! & (hasQuorum ? -1 : ~this.#quorums[word]!)),
+    );
     const common = allowed.map((bits, word) => bits & (this.#common[word]! | target[word]!));
     const clauseOf = (atoms: readonly number[]): Clause => {
       const excluded = atoms.map((at) => ({ atom: this.#atoms[at]!, isTrue: hasBit(target, at) }));
-      return { excluded, variables: this.#variables.filter((one) => excluded.some(({ atom }) => atom.variables.includes(one))) };
+      return {
+        excluded,
+        variables: this.#variables.filter((one) => excluded.some(({ atom }) => atom.variables.includes(one))),
+      };
     };
     const refute = (atoms: readonly number[]) => {
       const clause = clauseOf(atoms);
       const violation = evidence.violationOf(clause);
       if (violation) return this.#nearestRow(violation, target, common);
       // A clause with a needless literal would only be a weaker form of one that is banned, or lacks an anchor.
-      const isNeeded = (_: number, at: number) => atoms.length === 1 || evidence.violationOf(clauseOf(atoms.toSpliced(at, 1)));
+      const isNeeded = (_: number, at: number) =>
+        atoms.length === 1 || evidence.violationOf(clauseOf(atoms.toSpliced(at, 1)));
       return isBanned(clause) || !atoms.every(isNeeded) ? "rejected" : undefined;
     };
-    const problem = { target, rows: this.#rows, allowed, common, required: hasQuorum ? [...this.#anchors, this.#quorums] : this.#anchors, size, maxBranches, refute };
+    const problem = {
+      target,
+      rows: this.#rows,
+      allowed,
+      common,
+      required: hasQuorum ? [...this.#anchors, this.#quorums] : this.#anchors,
+      size,
+      maxBranches,
+      refute,
+    };
     const found = hit(problem, budget);
     if (typeof found === "object") return clauseOf(found);
     this.#failures.set(key, found === "impossible" ? Number.POSITIVE_INFINITY : size);

@@ -116,7 +116,8 @@ export class Block {
     for (const part of parts) {
       operations += this.#evaluate(part, next) + counters;
       const last = next - width;
-      for (let word = at; word < last; word++) scratch[word]! |= scratch[word + width]! & scratch[next + ((word - at) % width)]!;
+      for (let word = at; word < last; word++)
+        scratch[word]! |= scratch[word + width]! & scratch[next + ((word - at) % width)]!;
       if (isAll) for (let word = 0; word < width; word++) scratch[last + word]! &= scratch[next + word]!;
       else for (let word = 0; word < width; word++) scratch[last + word]! |= scratch[next + word]!;
     }
@@ -136,7 +137,8 @@ export interface JoinPlan {
 
 /** Tests facts early, because most of them are false in most states. */
 export function joinPlanOf({ excluded }: Clause): JoinPlan {
-  const rank = ({ atom, isTrue }: Literal) => atom.variables.length - (isTrue && atom.formula.kind === "holds" ? 2.5 : 0);
+  const rank = ({ atom, isTrue }: Literal) =>
+    atom.variables.length - (isTrue && atom.formula.kind === "holds" ? 2.5 : 0);
   const ordered = excluded.toSorted((a, b) => rank(a) - rank(b));
   const variables = [...new Set(ordered.flatMap(({ atom }) => atom.variables))];
   const literals = Array.from({ length: variables.length + 1 }, (): Literal[] => []);

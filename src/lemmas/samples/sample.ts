@@ -7,6 +7,7 @@ import type { ProofJob, Values } from "../../prover/index.ts";
 import type { Budget } from "../budget/index.ts";
 import { formulaOf, holesOf, lowered, type Relation, Table } from "../clauses/index.ts";
 import { Block, blockSize } from "./block.ts";
+import { spreadIn } from "./spread.ts";
 import { walk } from "./walks.ts";
 
 /** A sampled run at this size violates a claim, or has a model error. */
@@ -41,7 +42,7 @@ export interface Samples {
 /** An instance with more cells is too slow to sample. */
 const maxCells = 30_000;
 /** An instance with large states gets fewer samples, so that it has at most this many cells for each one that is requested. */
-const cellsPerSample = 400;
+const cellsPerSample = 300;
 const blocksWithPredecessors = 2;
 
 export async function sample(request: SampleRequest): Promise<Samples> {
@@ -58,13 +59,18 @@ export async function sample(request: SampleRequest): Promise<Samples> {
     const model = instance && forWalks(instance, request.checked);
     if (!table || !model || !observed || limitsOf(model).length > 0) continue;
     const count = Math.min(left / (sizes.length - at), (request.count * cellsPerSample) / table.cellCount);
-    const found = await walk({ model, observed, count, random, budget });
+    const found = await walk({ model, observed, summaryOf: spreadIn(table), count, random, budget });
     if (found === "violated") throw new SampledViolation(values);
     left -= found.length;
     const shuffled = found.map((one) => [next(), one] as const).sort(([a], [b]) => a - b);
     for (let rank = 0; rank * blockSize < found.length; rank++) {
       const part = shuffled.slice(rank * blockSize, (rank + 1) * blockSize).map(([, one]) => one);
-      const blockOf = (which: "cells" | "before") => new Block(table, part.map((one) => one[which]), budget);
+      const blockOf = (which: "cells" | "before") =>
+        new Block(
+          table,
+          part.map((one) => one[which]),
+          budget,
+        );
       const block = blockOf("cells");
       ranked[rank] = [...(ranked[rank] ?? []), block];
       if (rank < blocksWithPredecessors) predecessors.set(block, blockOf("before"));
@@ -92,7 +98,11 @@ function forWalks(model: Model, checked: readonly string[]): Model {
   const networks = model.networks.map((network): Network => {
     const { capacity, each, overflow } = network;
     if (capacity === undefined) return network;
-    return { ...network, capacity: Math.max(capacity, each ? 3 : 3 * members), overflow: overflow === "drop" ? overflow : "bound" };
+    return {
+      ...network,
+      capacity: Math.max(capacity, each ? 3 : 3 * members),
+      overflow: overflow === "drop" ? overflow : "bound",
+    };
   });
   return {
     ...model,

@@ -44,6 +44,7 @@ export class Sizes {
       { members: -1 },
       {},
       { numbers: 1 },
+      { members: 1, voters: 3 },
       { members: 1, numbers: 1 },
       { voters: 5, numbers: 1 },
       { numbers: 2 },
@@ -66,7 +67,13 @@ export class Sizes {
       { voters: 7 },
       { members: 4 },
     ];
-    return this.#grown(growths, (name) => own.includes(name) || this.#instances.counts.includes(name) || ![...this.#ranges, ...this.#counts].includes(name));
+    return this.#grown(
+      growths,
+      (name) =>
+        own.includes(name) ||
+        this.#instances.counts.includes(name) ||
+        ![...this.#ranges, ...this.#counts].includes(name),
+    );
   }
 
   #grown(growths: readonly Growth[], mayGrow: (parameter: string) => boolean = () => true): readonly Values[] {

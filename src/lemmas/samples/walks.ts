@@ -1,11 +1,17 @@
 /**
  * Collects reachable states with short random walks of the compiled engine. Variety matters more than speed: states are
- * grouped by how often each action led to them, and each walk resumes from a random group, so rare histories get their
- * share.
+ * grouped by how often each action led to them, and again by a summary of their contents. Most walks resume from a random
+ * group, so rare states get their share.
  */
 import { cached } from "../../base/support/index.ts";
 import { toPlain } from "../../checker/driver/index.ts";
-import { assembleProbe, type Layout, openProbe, type Probe, withSufficientCapacity } from "../../checker/engine/index.ts";
+import {
+  assembleProbe,
+  type Layout,
+  openProbe,
+  type Probe,
+  withSufficientCapacity,
+} from "../../checker/engine/index.ts";
 import { createMachine, type State } from "../../checker/interpreter/index.ts";
 import type { Expr, Model } from "../../language/ir/index.ts";
 import { Unsupported } from "../../prover/encoding/index.ts";
@@ -24,6 +30,7 @@ export interface WalkRequest {
   readonly model: Model;
   /** A value made of Booleans, which are the cells. */
   readonly observed: Expr;
+  summaryOf(cells: Cells): Uint8Array;
   readonly count: number;
   /** Returns a number below `limit`. */
   random(limit: number): number;
@@ -37,7 +44,7 @@ interface Entry extends Sample {
 }
 
 const maxCounted = 6;
-const [freshLength, resumedLength] = [30, 8];
+const [freshLength, resumedLength] = [30, 5];
 
 /** `violated`: a state violates an invariant, or a step has a model error. */
 export async function walk(request: WalkRequest): Promise<readonly Sample[] | "violated"> {
@@ -60,6 +67,21 @@ function hashOf(words: ArrayLike<number>): number {
   return (high >>> 0) * 2 ** 20 + (low >>> 12);
 }
 
+class Groups {
+  readonly #byKey = new Map<number, Entry[]>();
+  readonly #lists: Entry[][] = [];
+
+  add(key: Uint8Array, entry: Entry): void {
+    cached(this.#byKey, hashOf(key), () => this.#lists[this.#lists.push([]) - 1]!).push(entry);
+  }
+
+  /** Each group is equally likely. */
+  pick(random: WalkRequest["random"]): Entry | undefined {
+    const list = this.#lists[random(this.#lists.length)];
+    return list?.[random(list.length)];
+  }
+}
+
 class Walker {
   readonly seen = new Map<number, Entry>();
   crowded: number | undefined;
@@ -68,8 +90,8 @@ class Walker {
   readonly #initial: readonly State[];
   readonly #request: WalkRequest;
   readonly #probe: Probe;
-  readonly #groups = new Map<number, Entry[]>();
-  readonly #lists: Entry[][] = [];
+  readonly #byHistory = new Groups();
+  readonly #bySummary = new Groups();
   /** The current state, a random one of its successors so far, and their number. */
   #current: Uint32Array = new Uint32Array();
   readonly #next: Uint32Array;
@@ -84,15 +106,18 @@ class Walker {
     const violate = () => {
       this.isViolated = true;
     };
-    this.#probe = openProbe(assembleProbe(layout, [...layout.model.properties.keys()], { observed: request.observed }), {
-      emit: () => this.#offer(),
-      crowded: (network) => {
-        this.crowded = network;
+    this.#probe = openProbe(
+      assembleProbe(layout, [...layout.model.properties.keys()], { observed: request.observed }),
+      {
+        emit: () => this.#offer(),
+        crowded: (network) => {
+          this.crowded = network;
+        },
+        violated: violate,
+        failed: violate,
+        fail: violate,
       },
-      violated: violate,
-      failed: violate,
-      fail: violate,
-    });
+    );
   }
 
   async run(): Promise<void> {
@@ -101,10 +126,11 @@ class Walker {
     for (let stale = 0; !isOver() && stale < 100 + this.seen.size / 10; ) {
       await budget.check();
       const known = this.seen.size;
-      const list = this.#lists.length > 0 && random(8) > 0 ? this.#lists[random(this.#lists.length)]! : undefined;
-      let entry = list ? list[random(list.length)] : this.#start();
-      const weights = this.#probe.actions.map(() => 4 ** random(3));
-      for (let left = list ? resumedLength : freshLength; entry && left > 0 && !isOver(); left--)
+      const groups = [undefined, this.#byHistory, this.#byHistory, this.#bySummary][Math.min(3, random(8))];
+      const resumed = groups?.pick(random);
+      let entry = resumed ?? this.#start();
+      const weights = this.#probe.actions.map(() => 10 ** random(3));
+      for (let left = resumed ? resumedLength : freshLength; entry && left > 0 && !isOver(); left--)
         entry = this.#step(entry, [...weights]);
       stale = this.seen.size > known ? 0 : stale + 1;
     }
@@ -153,7 +179,8 @@ class Walker {
       const cells = this.#observe(words);
       const entry = { words: words.slice(), counts, cells, before: from?.cells ?? cells };
       this.seen.set(key, entry);
-      if (isInside) cached(this.#groups, hashOf(counts), () => this.#lists[this.#lists.push([]) - 1]!).push(entry);
+      if (isInside) this.#byHistory.add(counts, entry);
+      if (isInside) this.#bySummary.add(this.#request.summaryOf(cells), entry);
     }
     return isInside ? this.seen.get(key) : undefined;
   }

@@ -14,7 +14,8 @@ interface Failure {
 }
 
 const costOf = (statement: Statement): number => (typeof statement === "string" ? 0 : weightOf(statement));
-export const dearestFirst = (statements: Iterable<Statement>): Statement[] => [...statements].sort((a, b) => costOf(b) - costOf(a));
+export const dearestFirst = (statements: Iterable<Statement>): Statement[] =>
+  [...statements].sort((a, b) => costOf(b) - costOf(a));
 
 export class Candidates {
   /** The hypotheses of each query. */
@@ -32,13 +33,15 @@ export class Candidates {
     this.#claims = claims;
     this.#scopes = scopes;
     for (const claim of claims)
-      if (claim.status === "proved" || claim.status === "depends") this.#settled.set(claim.name, claim.status === "depends" ? claim.on : []);
+      if (claim.status === "proved" || claim.status === "depends")
+        this.#settled.set(claim.name, claim.status === "depends" ? claim.on : []);
   }
 
   /** Believes each claim that may be provable, even if it has been dropped. */
   believeClaims(): void {
     for (const { name } of this.#claims) this.believed.add(name);
-    const isUsable = ({ name, status }: ClaimResult) => status !== "unsupported" && (this.isSettled(name) || this.#scopes[0]!.canEncode(name));
+    const isUsable = ({ name, status }: ClaimResult) =>
+      status !== "unsupported" && (this.isSettled(name) || this.#scopes[0]!.canEncode(name));
     this.drop(this.#claims.flatMap((claim) => (isUsable(claim) ? [] : claim.name)));
   }
 
@@ -68,7 +71,7 @@ export class Candidates {
       const statement = needed.find((one) => isOpen(one, scope))!;
       const found = await scope.check(statement, [...this.believed]);
       if ("before" in found) {
-        if (!process.env.NORETIRE && await this.#retire(statement, needed, goals)) continue;
+        if (!process.env.NORETIRE && (await this.#retire(statement, needed, goals))) continue;
         return { statement, scope, counterexample: found };
       }
       const support = await this.#shrunk(statement, scope, found, needed);
@@ -110,7 +113,12 @@ export class Candidates {
   }
 
   /** Removes hypotheses from `support`, dearest first, as long as the statement stays inductive. `kept` cost nothing. */
-  async #shrunk(statement: Statement, scope: Scope, support: readonly Statement[], kept: readonly Statement[]): Promise<readonly Statement[]> {
+  async #shrunk(
+    statement: Statement,
+    scope: Scope,
+    support: readonly Statement[],
+    kept: readonly Statement[],
+  ): Promise<readonly Statement[]> {
     let [core, rest] = [support, [...this.believed]];
     for (const hypothesis of dearestFirst(rest.filter((one) => !kept.includes(one)))) {
       const without = rest.filter((one) => one !== hypothesis);
@@ -147,10 +155,18 @@ export class Candidates {
   }
 
   /** The supports after removing `lemma`, and in turn each statement that is then not inductive, unless one is a goal. */
-  async #without(lemma: Statement, needed: readonly Statement[], goals: readonly Statement[]): Promise<Supports | undefined> {
+  async #without(
+    lemma: Statement,
+    needed: readonly Statement[],
+    goals: readonly Statement[],
+  ): Promise<Supports | undefined> {
     const rest = new Set(needed.filter((one) => one !== lemma));
     const supports: Supports = new Map([...this.#supports].map(([one, byScope]) => [one, new Map(byScope)]));
-    const isStale = (one: Statement, scope: Scope) => supports.get(one)?.get(scope)?.some((used) => !rest.has(used));
+    const isStale = (one: Statement, scope: Scope) =>
+      supports
+        .get(one)
+        ?.get(scope)
+        ?.some((used) => !rest.has(used));
     for (;;) {
       const scope = this.#scopes.find((each) => [...rest].some((one) => isStale(one, each)));
       if (!scope) return supports;

@@ -19,9 +19,15 @@ interface Group {
   readonly conclusions: (readonly string[])[];
 }
 
-export function declarationsOf(goals: readonly Statement[], candidates: Candidates, { histories, names }: Workspace): Declarations {
+export function declarationsOf(
+  goals: readonly Statement[],
+  candidates: Candidates,
+  { histories, names }: Workspace,
+): Declarations {
   const needed = candidates.neededBy(goals);
-  const clauses = dearestFirst(needed).filter((one) => typeof one !== "string").reverse();
+  const clauses = dearestFirst(needed)
+    .filter((one) => typeof one !== "string")
+    .reverse();
   const groups = new Map<string | Clause, Group>();
   for (const clause of clauses) {
     const { prefix, premises, conclusions } = clauseText(clause, names);

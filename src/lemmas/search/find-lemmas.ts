@@ -15,7 +15,9 @@ const defaultSeconds = Number(process.env.SECS ?? 60);
 export const findLemmas: LemmaSearch = (request, environment) =>
   withTerms(async () => {
     const { claims, seed, effort } = request;
-    const goals = claims.flatMap(({ name, status }) => (status === "not inductive" || status === "unknown" ? name : []));
+    const goals = claims.flatMap(({ name, status }) =>
+      status === "not inductive" || status === "unknown" ? name : [],
+    );
     const budget = new Budget(defaultSeconds * effort, environment.pause);
     const sessions: SolverSession[] = [];
     const openSession = () => sessions[sessions.push(environment.openSession()) - 1]!;

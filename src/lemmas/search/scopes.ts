@@ -42,7 +42,10 @@ export class Scopes {
   }
 
   /** Requires the first further scope in which one of the statements is not inductive. Returns whether there is one. */
-  async refute(statements: readonly Statement[], supportOf: (statement: Statement) => readonly Statement[]): Promise<boolean> {
+  async refute(
+    statements: readonly Statement[],
+    supportOf: (statement: Statement) => readonly Statement[],
+  ): Promise<boolean> {
     const clauses = [...statements, ...statements.flatMap(supportOf)].filter((one) => typeof one !== "string");
     const used = clauses.flatMap(({ excluded }) => excluded.flatMap(({ atom }) => atom.relations));
     const sorts = (used.length > 0 ? used : this.#source.relations).flatMap((relation) => relation.sorts);

@@ -48,7 +48,13 @@ export class Search {
   /** The level's first lemmas that no scope refutes, and that the short attempts do not prove. */
   #undecided: { readonly found: Declarations; readonly goals: readonly string[] } | undefined;
 
-  constructor(request: LemmaSearchRequest, workspace: Workspace, scopes: Scopes, proof: GeneralProof, onProgress: (candidates: number) => void) {
+  constructor(
+    request: LemmaSearchRequest,
+    workspace: Workspace,
+    scopes: Scopes,
+    proof: GeneralProof,
+    onProgress: (candidates: number) => void,
+  ) {
     this.#workspace = workspace;
     this.#scopes = scopes;
     this.#proof = proof;
@@ -88,7 +94,11 @@ export class Search {
     const candidates = this.#candidates;
     this.#strengthening.startLevel(level);
     candidates.believeClaims();
-    for (let goals = all; goals.length > this.#proved.length; goals = goals.filter((goal) => candidates.believed.has(goal))) {
+    for (
+      let goals = all;
+      goals.length > this.#proved.length;
+      goals = goals.filter((goal) => candidates.believed.has(goal))
+    ) {
       const stuck = await this.#strengthening.run(goals);
       if (stuck) {
         this.suspects.unshift(stuck.scope.values);
@@ -100,11 +110,19 @@ export class Search {
   /** Proves the goals for all sizes, or else changes the scopes or the candidates so that the next attempt differs. */
   async #generalize(goals: readonly string[]): Promise<void> {
     const candidates = this.#candidates;
-    await candidates.minimize(goals);
+    // More lemmas than necessary are better than none.
+    await withinBudget(() => candidates.minimize(goals));
     const found = declarationsOf(goals, candidates, this.#workspace);
     if (process.env.V) console.log((performance.now() / 1000).toFixed(1), found.declarations);
     const failure = await this.#prove(found, goals, true);
-    if (process.env.V) console.log((performance.now() / 1000).toFixed(1), this.#workspace.budget.spent.toFixed(1), "proof", failure?.claim, failure?.step);
+    if (process.env.V)
+      console.log(
+        (performance.now() / 1000).toFixed(1),
+        this.#workspace.budget.spent.toFixed(1),
+        "proof",
+        failure?.claim,
+        failure?.step,
+      );
     if (!failure) return;
     const { claim, step } = failure;
     const sizes = this.#scopes.required.map(({ values }) => values);
@@ -134,7 +152,8 @@ export class Search {
       let kept: readonly Statement[] = this.#proved;
       for (const clause of dearestFirst(this.#strengthening.learnedForClaims).reverse()) {
         const isInductive = await candidates.verify(clause);
-        if (isInductive && candidates.neededBy([...kept, clause]).length <= maxSalvaged + this.#proved.length) kept = [...kept, clause];
+        if (isInductive && candidates.neededBy([...kept, clause]).length <= maxSalvaged + this.#proved.length)
+          kept = [...kept, clause];
       }
       if (kept.length === this.#proved.length) return;
       const found = declarationsOf(kept, candidates, this.#workspace);

@@ -43,7 +43,9 @@ export class Strengthening {
     const log = (text: string, statement: string | Clause) => {
       if (!process.env.V) return;
       const t = typeof statement === "object" ? clauseText(statement, this.#workspace.names) : undefined;
-      console.log(`${(performance.now() / 1000).toFixed(1)} [${this.#workspace.budget.spent.toFixed(1)}] ${text} ${t ? `${t.premises.join(" ∧ ")} → ${t.conclusions.join(" ∨ ")}` : statement}`);
+      console.log(
+        `${(performance.now() / 1000).toFixed(1)} [${this.#workspace.budget.spent.toFixed(1)}] ${text} ${t ? `${t.premises.join(" ∧ ")} → ${t.conclusions.join(" ∨ ")}` : statement}`,
+      );
     };
     for (;;) {
       this.#options.onProgress(candidates.believed.size);
@@ -59,7 +61,10 @@ export class Strengthening {
       if (typeof statement === "string") return { claim: statement, scope };
       const isRefuted = learner.admit({ table: scope.table, cells: counterexample.after() });
       for (const one of candidates.believed) if (typeof one !== "string" && isRefuted(one)) log("  -", one);
-      candidates.drop([statement, ...[...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one))]);
+      candidates.drop([
+        statement,
+        ...[...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one)),
+      ]);
     }
   }
 

@@ -19,18 +19,28 @@ export interface Workspace {
   readonly budget: Budget;
 }
 
-const sampleCount = Number(process.env.SAMPLES ?? 30_000);
+const sampleCount = Number(process.env.SAMPLES ?? 50_000);
 const historySampleCount = 4000;
 /** More effort gives more samples too, up to this factor. */
 const maxSampleFactor = 4;
 
 /** Each sample is checked against the invariants in `goals`. */
-export async function prepare({ job: base, seed, effort }: LemmaSearchRequest, goals: readonly string[], budget: Budget): Promise<Workspace> {
+export async function prepare(
+  { job: base, seed, effort }: LemmaSearchRequest,
+  goals: readonly string[],
+  budget: Budget,
+): Promise<Workspace> {
   const { model, unit } = base;
-  const sorts = new Sorts(model, unit.declarations.flatMap((node) => (node.kind === "type" ? node.name.text : [])));
+  const sorts = new Sorts(
+    model,
+    unit.declarations.flatMap((node) => (node.kind === "type" ? node.name.text : [])),
+  );
   const [names, formulas] = [new Names(unit), new Formulas()];
   const declared = relationsOf(model, sorts);
-  const sizes = new Sizes(model, declared.flatMap((relation) => relation.sorts));
+  const sizes = new Sizes(
+    model,
+    declared.flatMap((relation) => relation.sorts),
+  );
   const request = { job: base, checked: goals, seed, budget };
 
   const useful = await usefulAmong(historiesOf(model, sorts, names), formulas, { ...request, sizes: sizes.first() });
@@ -41,7 +51,17 @@ export async function prepare({ job: base, seed, effort }: LemmaSearchRequest, g
 
   const count = sampleCount * Math.min(maxSampleFactor, Math.max(1, effort));
   const samples = await sample({ ...request, job, relations, sizes: sizes.sampled(), count });
-  return { job, histories, relations, names, formulas, sizes, samples, quorums: new Quorums(formulas, samples), budget };
+  return {
+    job,
+    histories,
+    relations,
+    names,
+    formulas,
+    sizes,
+    samples,
+    quorums: new Quorums(formulas, samples),
+    budget,
+  };
 }
 
 async function usefulAmong(

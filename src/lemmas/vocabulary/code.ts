@@ -1,6 +1,15 @@
 /** Takes relations from a model's code: its definitions, and the comparisons that count or calculate. */
 import { spanText } from "../../base/source/index.ts";
-import { allCodeIn, type Code, canFail, type Define, type Expr, type Model, partsOf, type Type } from "../../language/ir/index.ts";
+import {
+  allCodeIn,
+  type Code,
+  canFail,
+  type Define,
+  type Expr,
+  type Model,
+  partsOf,
+  type Type,
+} from "../../language/ir/index.ts";
 import { condition, formulaOf, hole, joined, type Pattern, type Relation, type Sorts } from "../clauses/index.ts";
 import { ownerOf, qualified, relationsOfValue } from "./variables.ts";
 
@@ -81,7 +90,8 @@ function patternOf(whole: Expr, owner: Pattern, sorts: Sorts): Pattern | undefin
     const isFree = (one: Expr) => one.kind === "local" && !bound.includes(one.local.id);
     const sort = sorts.of(part.type);
     if (part.kind === "self" || isOwn) replace("self", owner, isOwn ? `.${part.variable.name}` : "");
-    else if (isFree(part) || (part.kind === "field" && isFree(part.record))) replace(spanText(part.span), sort && hole(sort));
+    else if (isFree(part) || (part.kind === "field" && isFree(part.record)))
+      replace(spanText(part.span), sort && hole(sort));
     else {
       const inner = "binders" in part ? [...bound, ...part.binders.map(({ local }) => local.id)] : bound;
       for (const one of partsOf(part)) visit(one, inner);
@@ -100,6 +110,9 @@ export function edited(whole: Expr, texts: ReadonlyMap<Expr, string>): string {
   const { start } = whole.span;
   return [...texts]
     .sort(([a], [b]) => b.span.start - a.span.start)
-    .reduce((text, [{ span }, by]) => text.slice(0, span.start - start) + by + text.slice(span.end - start), spanText(whole.span))
+    .reduce(
+      (text, [{ span }, by]) => text.slice(0, span.start - start) + by + text.slice(span.end - start),
+      spanText(whole.span),
+    )
     .replace(/\s*(\/\/.*)?\n\s*/g, " ");
 }

@@ -8,7 +8,16 @@
  *   and `round` give `hadNumber(n)`.
  */
 import { type Action, allCodeIn, type Model, type ProcessKind, type Variable } from "../../language/ir/index.ts";
-import { condition, hole, joined, type Names, type Pattern, type Relation, type Sort, type Sorts } from "../clauses/index.ts";
+import {
+  condition,
+  hole,
+  joined,
+  type Names,
+  type Pattern,
+  type Relation,
+  type Sort,
+  type Sorts,
+} from "../clauses/index.ts";
 import { edited, sentDefinesOf } from "./code.ts";
 import { ownerOf, relationsOfValue } from "./variables.ts";
 
@@ -76,7 +85,8 @@ function pastValuesOf(counter: Counter, model: Model, sorts: Sorts, names: Names
     const { name, body } = define;
     const parts = allCodeIn(body);
     const reads = parts.filter((code) => code.kind === "read");
-    const result = define.process === process && define.parameters.length === 0 && type.kind === "int" && sorts.of(type);
+    const result =
+      define.process === process && define.parameters.length === 0 && type.kind === "int" && sorts.of(type);
     const readsOnlyCounter = reads.length > 0 && reads.every(({ variable }) => variable === field);
     if (!result || !readsOnlyCounter || parts.some(({ kind }) => kind === "apply")) return [];
     const had = names.declare(`had${name[0]!.toUpperCase()}${name.slice(1)}`);
@@ -95,4 +105,5 @@ function pastValuesOf(counter: Counter, model: Model, sorts: Sorts, names: Names
 
 const derived = (relation: Relation): Relation => ({ ...relation, isDerived: true });
 
-const blockOf = ({ name }: ProcessKind, lines: readonly string[]): string => `process ${name} {\n${lines.join("\n")}\n}`;
+const blockOf = ({ name }: ProcessKind, lines: readonly string[]): string =>
+  `process ${name} {\n${lines.join("\n")}\n}`;

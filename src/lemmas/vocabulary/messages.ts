@@ -1,6 +1,15 @@
 /** Describes the messages in a model's networks as relations. */
 import { allCodeIn, type Message, type Model, type Type } from "../../language/ir/index.ts";
-import { combinations, fixed, holesOf, type Pattern, patternsOf, type Relation, relationOf, type Sorts } from "../clauses/index.ts";
+import {
+  combinations,
+  fixed,
+  holesOf,
+  type Pattern,
+  patternsOf,
+  type Relation,
+  relationOf,
+  type Sorts,
+} from "../clauses/index.ts";
 
 /** A message with many fields that have cases keeps the relations that name the fewest. */
 const maxRelations = 18;

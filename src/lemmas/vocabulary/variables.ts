@@ -1,6 +1,15 @@
 /** Describes the values of a model's variables as relations. */
 import type { ProcessKind, Type, Variable } from "../../language/ir/index.ts";
-import { condition, fixed, joined, type Pattern, patternsOf, type Relation, relationOf, type Sorts } from "../clauses/index.ts";
+import {
+  condition,
+  fixed,
+  joined,
+  type Pattern,
+  patternsOf,
+  type Relation,
+  relationOf,
+  type Sorts,
+} from "../clauses/index.ts";
 
 /** A member of the process type, or the empty text without one. Undefined if a lemma cannot quantify over the members. */
 export const ownerOf = (kind: ProcessKind | undefined, sorts: Sorts): Pattern | undefined =>
@@ -16,7 +25,12 @@ export function relationsOfVariable({ name, process, type, role }: Variable, sor
   if (!owner) return [];
   if (role === "up" || role === "paused") return [condition(about(owner, (text) => `${role}(${text})`))];
   if (role === "control" && type.kind === "variant")
-    return type.cases.map((step) => condition(about(owner, (text) => `${text} at ${step.name}`), "case"));
+    return type.cases.map((step) =>
+      condition(
+        about(owner, (text) => `${text} at ${step.name}`),
+        "case",
+      ),
+    );
   const place = about(owner, (text) => qualified(text, name));
   return role === "field" || role === "timer" ? relationsOfValue(place, type, sorts) : [];
 }
