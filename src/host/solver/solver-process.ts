@@ -51,9 +51,9 @@ const server = (module: string): string => `
   process.on("message", ({ script, session }) => loaded.then((z3) => {
     let context = sessions.get(session);
     if (script === undefined) return context && sessions.delete(session) && z3._Z3_del_context(context);
+    z3._Z3_global_param_reset_all();
+    z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", "${maxMegabytes}"]);
     if (!context) {
-      z3._Z3_global_param_reset_all();
-      z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", "${maxMegabytes}"]);
       const config = z3._Z3_mk_config();
       context = z3._Z3_mk_context(config);
       z3._Z3_del_config(config);

@@ -9,12 +9,11 @@ export type Answer =
   /** The nodes of the inputs that are on. Most of those that do not matter are off. */
   | { readonly inputs: readonly number[] };
 
-const opening = (seed: number) =>
-  `(set-option :produce-unsat-cores true)(set-option :auto_config false)(set-option :smt.relevancy 0)(set-option :smt.phase_selection 0)(set-option :smt.random_seed ${seed})${process.env.SATOPT ?? ""}(define-fun n0 () Bool false)`;
+/** Z3's SMT core is several times faster on these queries than its SAT core. It tries `false` first. */
+const optionsFor = (seed: number): string =>
+  `(set-option :auto_config false)(set-option :smt.relevancy 0)(set-option :smt.phase_selection 0)(set-option :smt.random_seed ${Math.abs(seed) % 2 ** 31})`;
 
 const textOf = (wire: Wire): string => (wire & 1 ? `(not n${wire >> 1})` : `n${wire >> 1}`);
-
-export const TIMES: Record<string, number> = {};
 
 export class Sat {
   readonly #circuit: Circuit;
@@ -24,14 +23,16 @@ export class Sat {
   readonly #inputs: number[] = [];
   /** The wires that have a constant which implies them. Only constants can be assumed. */
   readonly #switched = new Set<Wire>();
-  #pending: string[];
+  /** Each script repeats them, because options are global in Z3, and a proof may have changed them. */
+  readonly #options: string;
+  readonly #pending = ["(set-option :produce-unsat-cores true)(define-fun n0 () Bool false)"];
   #units = 0;
 
   constructor(circuit: Circuit, session: SolverSession, seed: number, budget: Budget) {
     this.#circuit = circuit;
     this.#session = session;
     this.#budget = budget;
-    this.#pending = [opening(Math.abs(seed) % 2 ** 31)];
+    this.#options = optionsFor(seed);
   }
 
   /** The answer is undefined if the solver has used `maxUnits`. Without `wantsValues`, `inputs` is empty. */
@@ -42,14 +43,12 @@ export class Sat {
       this.#define(wire >> 1);
       this.#pending.push(`(declare-const s${wire} Bool)(assert (=> s${wire} ${textOf(wire)}))`);
     }
-    const script = `${this.#pending.join("")}(set-option :rlimit ${maxUnits})(check-sat-assuming (${[...new Set(wires)].map((wire) => `s${wire}`).join(" ")}))(set-option :rlimit 0)(get-info :rlimit)`;
-    const kind = this.#pending.length > 0 ? "new" : "old";
-    this.#pending = [];
-    let t = performance.now();
-    const output = await this.#session.run(script);
+    const switches = [...new Set(wires)].map((wire) => `s${wire}`).join(" ");
+    const query = `(set-option :rlimit ${maxUnits})(check-sat-assuming (${switches}))(set-option :rlimit 0)`;
+    const output = await this.#session.run(
+      `${this.#options}${this.#pending.splice(0).join("")}${query}(get-info :rlimit)`,
+    );
     const [, answer, units] = /^(sat|unsat|unknown)\s+\(:rlimit (\d+)\)/.exec(output) ?? [];
-    TIMES[kind + answer] = (TIMES[kind + answer] ?? 0) + (performance.now() - t) / 1000;
-    TIMES[`${kind + answer}#`] = (TIMES[`${kind + answer}#`] ?? 0) + 1;
     if (!answer) throw new SolverError(output.trim().split("\n")[0] || "no answer");
     this.#budget.spend("query", 1);
     this.#budget.spend("query unit", Math.max(0, Number(units) - this.#units));
@@ -59,12 +58,10 @@ export class Sat {
     const numbersIn = async (command: string, pattern: RegExp) =>
       [...(await this.#session.run(command)).matchAll(pattern)].map(([, number]) => Number(number));
     if (answer === "unsat") return { core: new Set(await numbersIn("(get-unsat-core)", /s(\d+)/g)) };
-    if (wantsValues) this.#budget.spend("input", this.#inputs.length);
+    if (!wantsValues || this.#inputs.length === 0) return { inputs: [] };
+    this.#budget.spend("input", this.#inputs.length);
     const names = this.#inputs.map((node) => `n${node}`).join(" ");
-    t = performance.now();
-    const inputs = wantsValues && names ? await numbersIn(`(get-value (${names}))`, /\(n(\d+) true\)/g) : [];
-    TIMES.values = (TIMES.values ?? 0) + (performance.now() - t) / 1000;
-    return { inputs };
+    return { inputs: await numbersIn(`(get-value (${names}))`, /\(n(\d+) true\)/g) };
   }
 
   #define(node: number): void {

@@ -28,8 +28,6 @@ const prices = {
 
 const workBetweenPauses = 30e6;
 
-export const STATS: Record<string, number> = {};
-
 export class Budget {
   /** In seconds. */
   limit: number;
@@ -49,7 +47,6 @@ export class Budget {
 
   spend(kind: keyof typeof prices, count: number): void {
     this.#work += prices[kind] * count;
-    STATS[kind] = (STATS[kind] ?? 0) + (prices[kind] * count) / 1e9;
   }
 
   /** Throws `BudgetSpent` beyond the limit. Now and then it yields, so that an interrupt can end the search. */

@@ -28,7 +28,7 @@ const maxUnrelatedCost = 5;
  * variables is more general. Each step to a wider slice counts more than a literal.
  */
 const rankOf = ({ literals, variables, hasQuorum, hasFieldInPremise }: ClauseSize, width: number): number =>
-  2 * literals + variables + (hasQuorum ? Number(process.env.QW ?? 1) : 0) + (hasFieldInPremise ? 4 : 0) + 3 * width;
+  2 * literals + variables + (hasQuorum ? 1 : 0) + (hasFieldInPremise ? 4 : 0) + 3 * width;
 
 const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, at) => at);
 const costOf = ({ literals, variables }: ClauseSize): number => literals + variables;

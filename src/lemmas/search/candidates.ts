@@ -71,7 +71,7 @@ export class Candidates {
       const statement = needed.find((one) => isOpen(one, scope))!;
       const found = await scope.check(statement, [...this.believed]);
       if ("before" in found) {
-        if (!process.env.NORETIRE && (await this.#retire(statement, needed, goals))) continue;
+        if (await this.#retire(statement, needed, goals)) continue;
         return { statement, scope, counterexample: found };
       }
       const support = await this.#shrunk(statement, scope, found, needed);

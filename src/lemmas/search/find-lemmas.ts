@@ -10,7 +10,7 @@ import { Search } from "./search.ts";
 import { prepare } from "./workspace.ts";
 
 /** The budget for an `effort` of 1. */
-const defaultSeconds = Number(process.env.SECS ?? 60);
+const defaultSeconds = 60;
 
 export const findLemmas: LemmaSearch = (request, environment) =>
   withTerms(async () => {

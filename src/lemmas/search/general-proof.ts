@@ -1,7 +1,7 @@
 /** Tries the prover on a set of lemmas, to learn which one it cannot prove for all sizes. The result only guides the search. */
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { LemmaSearchEnvironment, LemmaSearchRequest } from "../../prover/index.ts";
-import { type InductionEnvironment, induce } from "../../prover/induction/index.ts";
+import { definednessOf, type InductionEnvironment, induce } from "../../prover/induction/index.ts";
 import type { Budget } from "../budget/index.ts";
 import type { Declarations } from "./declarations.ts";
 
@@ -36,17 +36,17 @@ export class GeneralProof {
     const { value: job, diagnostics } = base.withLemmas(found);
     if (!job) throw new Unsupported(`a lemma that does not compile (${diagnostics[0]!.message})`);
     const { model, available, uses } = job;
+    const claims = [...found.clauses.keys(), ...goals];
     const environment: InductionEnvironment = {
       solve: (script) => this.#solve(script),
       // The search looks for counterexamples in its own scopes.
       instantiate: () => undefined,
       onProgress: ({ done, total }) => this.#environment.show(`proving ${done} of ${total} candidates`),
       onQuery({ claim, step, isProved }) {
-        if (!isProved) throw new ProofFailure(claim, step);
+        if (!isProved) throw new ProofFailure(claims.find((name) => definednessOf(name) === claim) ?? claim, step);
       },
     };
     try {
-      const claims = [...found.clauses.keys(), ...goals];
       const result = await induce({ model, claims, available, uses, isQuick, seed, effort }, environment);
       const refused = result.claims.find(({ status }) => status === "unsupported");
       return refused && new ProofFailure(refused.name, "any state");

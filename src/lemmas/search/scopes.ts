@@ -73,7 +73,6 @@ export class Scopes {
 
   #open(values: Values): Scope {
     const { job, relations, seed, budget, openSession } = this.#source;
-    if (process.env.V) console.log((performance.now() / 1000).toFixed(1), "open", [...values].join(" "));
     return new Scope(values, job.instantiate(values, true)!, relations, { session: openSession(), seed, budget });
   }
 }

@@ -76,7 +76,6 @@ export class Search {
     const { limit } = budget;
     let end: "exhausted" | "budget" = "exhausted";
     for (const level of levels) {
-      if (process.env.V) console.log("level", JSON.stringify(level));
       budget.limit = level === levels.at(-1) ? limit : budget.spent + (limit - budget.spent) * levelShare;
       if (!(await withinBudget(() => this.#searchAt(level, usable)))) end = "budget";
       // The prover's longer attempts take a good part of the budget, so each level gets them only once.
@@ -113,16 +112,7 @@ export class Search {
     // More lemmas than necessary are better than none.
     await withinBudget(() => candidates.minimize(goals));
     const found = declarationsOf(goals, candidates, this.#workspace);
-    if (process.env.V) console.log((performance.now() / 1000).toFixed(1), found.declarations);
     const failure = await this.#prove(found, goals, true);
-    if (process.env.V)
-      console.log(
-        (performance.now() / 1000).toFixed(1),
-        this.#workspace.budget.spent.toFixed(1),
-        "proof",
-        failure?.claim,
-        failure?.step,
-      );
     if (!failure) return;
     const { claim, step } = failure;
     const sizes = this.#scopes.required.map(({ values }) => values);

@@ -4,7 +4,7 @@
  * admitted too, which refutes the lemma that the step breaks.
  */
 import type { Counterexample, Scope } from "../bounded/index.ts";
-import { type Clause, clauseText } from "../clauses/index.ts";
+import type { Clause } from "../clauses/index.ts";
 import { Learner, type Level } from "../learning/index.ts";
 import type { Candidates } from "./candidates.ts";
 import type { Workspace } from "./workspace.ts";
@@ -40,31 +40,21 @@ export class Strengthening {
   /** Returns a claim that no lemmas of this level make inductive, or undefined if all goals are inductive. */
   async run(goals: readonly string[]): Promise<{ readonly claim: string; readonly scope: Scope } | undefined> {
     const [candidates, learner] = [this.#candidates, this.#learner!];
-    const log = (text: string, statement: string | Clause) => {
-      if (!process.env.V) return;
-      const t = typeof statement === "object" ? clauseText(statement, this.#workspace.names) : undefined;
-      console.log(
-        `${(performance.now() / 1000).toFixed(1)} [${this.#workspace.budget.spent.toFixed(1)}] ${text} ${t ? `${t.premises.join(" ∧ ")} → ${t.conclusions.join(" ∨ ")}` : statement}`,
-      );
-    };
     for (;;) {
       this.#options.onProgress(candidates.believed.size);
       const open = await candidates.nextCounterexample(goals);
       if (!open) return undefined;
       const { statement, scope, counterexample } = open;
-      log("cti", statement);
       const lemma = counterexample.isInitial ? undefined : await this.#exclude(counterexample, scope);
-      if (lemma) log("  +", lemma);
-      if (lemma) candidates.believed.add(lemma);
-      if (typeof lemma === "object" && typeof statement === "string") this.learnedForClaims.push(lemma);
-      if (lemma) continue;
-      if (typeof statement === "string") return { claim: statement, scope };
-      const isRefuted = learner.admit({ table: scope.table, cells: counterexample.after() });
-      for (const one of candidates.believed) if (typeof one !== "string" && isRefuted(one)) log("  -", one);
-      candidates.drop([
-        statement,
-        ...[...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one)),
-      ]);
+      if (lemma) {
+        candidates.believed.add(lemma);
+        if (typeof lemma !== "string" && typeof statement === "string") this.learnedForClaims.push(lemma);
+      } else if (typeof statement === "string") return { claim: statement, scope };
+      else {
+        const isRefuted = learner.admit({ table: scope.table, cells: counterexample.after() });
+        const refuted = [...candidates.believed].filter((one) => typeof one !== "string" && isRefuted(one));
+        candidates.drop([statement, ...refuted]);
+      }
     }
   }
 

@@ -19,7 +19,7 @@ export interface Workspace {
   readonly budget: Budget;
 }
 
-const sampleCount = Number(process.env.SAMPLES ?? 50_000);
+const sampleCount = 50_000;
 const historySampleCount = 4000;
 /** More effort gives more samples too, up to this factor. */
 const maxSampleFactor = 4;

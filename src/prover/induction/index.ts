@@ -1,6 +1,6 @@
 /** Proves claims by induction, and explains a failure with a counterexample that the interpreter has confirmed. */
 
-export { type Claim, orderedClaimsOf, propertyOf, provableClaimsOf } from "./claims.ts";
+export { type Claim, definednessOf, orderedClaimsOf, provableClaimsOf } from "./claims.ts";
 export { initialStatesOf } from "./confirmation.ts";
 export { unlessUnsupported } from "./counterexamples.ts";
 export { induce } from "./induce.ts";
