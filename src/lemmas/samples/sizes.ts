@@ -46,7 +46,7 @@ export class Sizes {
       { numbers: 1 },
       { members: 1, voters: 3 },
       { members: 1, numbers: 1 },
-      { voters: 5, numbers: 1 },
+      this.#voters.length > 0 ? { voters: 5, numbers: 1 } : { members: 2 },
       { numbers: 2 },
       { members: -1, numbers: 3 },
     ]);

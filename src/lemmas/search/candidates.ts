@@ -14,7 +14,7 @@ interface Failure {
 }
 
 const costOf = (statement: Statement): number => (typeof statement === "string" ? 0 : weightOf(statement));
-export const dearestFirst = (statements: Iterable<Statement>): Statement[] =>
+export const dearestFirst = <T extends Statement>(statements: Iterable<T>): T[] =>
   [...statements].sort((a, b) => costOf(b) - costOf(a));
 
 export class Candidates {

@@ -28,8 +28,8 @@ function levelsFor(hasQuorums: boolean): readonly Level[] {
 
 /** The part of the remaining budget that a level may use, unless it is the last. */
 const levelShare = 2 / 3;
-/** After a failure: the further work for finding true lemmas to show, in seconds, and their number. */
-const [salvageSeconds, maxSalvaged] = [6, 12];
+/** After a failure: the further work for finding true lemmas to show, in seconds, their number, and their length. */
+const [salvageSeconds, maxSalvaged, maxSalvagedLiterals] = [6, 12, 3];
 
 export class Search {
   /** Proved for all sizes. */
@@ -117,7 +117,7 @@ export class Search {
     const { claim, step } = failure;
     const sizes = this.#scopes.required.map(({ values }) => values);
     if (found.clauses.size > 0) this.guess = { declarations: found.declarations, sizes, claim, step };
-    const failed = found.clauses.get(claim) ?? (candidates.believed.has(claim) ? [claim] : goals);
+    const failed: readonly Statement[] = found.clauses.get(claim) ?? (candidates.believed.has(claim) ? [claim] : goals);
     if (await this.#scopes.refute(failed, (one) => candidates.supportOf(one))) return;
     if (found.clauses.size > 0) this.#undecided ??= { found, goals };
     // The solver's trouble is more likely with a hypothesis that says that something exists.
@@ -141,7 +141,7 @@ export class Search {
     for (;;) {
       let kept: readonly Statement[] = this.#proved;
       for (const clause of dearestFirst(this.#strengthening.learnedForClaims).reverse()) {
-        const isInductive = await candidates.verify(clause);
+        const isInductive = clause.excluded.length <= maxSalvagedLiterals && (await candidates.verify(clause));
         if (isInductive && candidates.neededBy([...kept, clause]).length <= maxSalvaged + this.#proved.length)
           kept = [...kept, clause];
       }

@@ -1,4 +1,4 @@
-/** Takes relations from a model's code: its definitions, and the comparisons that count or calculate. */
+/** Takes relations from a model's code: its definitions, the indices of members, and comparisons that calculate. */
 import { spanText } from "../../base/source/index.ts";
 import {
   allCodeIn,
@@ -10,8 +10,17 @@ import {
   partsOf,
   type Type,
 } from "../../language/ir/index.ts";
-import { condition, formulaOf, hole, joined, type Pattern, type Relation, type Sorts } from "../clauses/index.ts";
-import { ownerOf, qualified, relationsOfValue } from "./variables.ts";
+import {
+  condition,
+  formulaOf,
+  hole,
+  joined,
+  type Pattern,
+  type Relation,
+  type Sort,
+  type Sorts,
+} from "../clauses/index.ts";
+import { functionOf, ownerOf, qualified, relationsOfValue } from "./variables.ts";
 
 /** The definitions whose values are sent, each with the type of the message's field. */
 export function sentDefinesOf({ actions }: Model): ReadonlyMap<Define, Type> {
@@ -46,6 +55,18 @@ export function relationsOfDefines(model: Model, sorts: Sorts): readonly Relatio
     if (!isSimple || (canFail(body) && !isNeighbour)) return [];
     const hasQuantifier = allCodeIn(body).some(({ kind }) => kind === "quantifier");
     return relationsOfValue(call, type, sorts).map((relation) => ({ ...relation, hasQuantifier }));
+  });
+}
+
+/** `index(p)`, if the code uses it, as a value of each of these ranges that has the same limit as the members. */
+export function relationsOfIndices({ actions }: Model, sorts: Sorts, ranges: readonly Sort[]): readonly Relation[] {
+  const indexed = allCodeIn(actions).flatMap((code) =>
+    code.kind === "builtin" && code.name === "index" ? (sorts.of(code.arguments[0]!.type) ?? []) : [],
+  );
+  return [...new Set(indexed)].flatMap((members) => {
+    const index = joined([hole(members)], ([member]) => `index(${member})`);
+    const matching = ranges.filter(({ parameters }) => `${parameters}` === `${members.parameters}`);
+    return matching.map((range) => functionOf(index, range));
   });
 }
 

@@ -1,7 +1,7 @@
 /** Collects the relations of a model. */
 import type { Model } from "../../language/ir/index.ts";
 import { closedFormulaOf, lowered, type Relation, type Sorts } from "../clauses/index.ts";
-import { relationsOfComparisons, relationsOfDefines } from "./code.ts";
+import { relationsOfComparisons, relationsOfDefines, relationsOfIndices } from "./code.ts";
 import { relationsOfMessage } from "./messages.ts";
 import { relationsOfVariable } from "./variables.ts";
 
@@ -9,10 +9,16 @@ import { relationsOfVariable } from "./variables.ts";
 const maxArity = 6;
 
 /** `model` is lowered for a proof. A relation is left out if a lemma cannot name it, as for a case with an ambiguous name. */
-export const relationsOf = (model: Model, sorts: Sorts): readonly Relation[] =>
-  [
+export function relationsOf(model: Model, sorts: Sorts): readonly Relation[] {
+  const stored = [
     ...model.variables.flatMap((variable) => relationsOfVariable(variable, sorts)),
     ...model.messages.flatMap((message) => relationsOfMessage(message, model, sorts)),
+  ];
+  const ranges = new Set(stored.flatMap((relation) => relation.sorts.filter(({ kind }) => kind === "number")));
+  return [
+    ...stored,
     ...relationsOfDefines(model, sorts),
+    ...relationsOfIndices(model, sorts, [...ranges]),
     ...relationsOfComparisons(model, sorts),
   ].filter((relation) => relation.sorts.length <= maxArity && lowered(model, closedFormulaOf(relation)));
+}

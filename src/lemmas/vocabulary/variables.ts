@@ -3,11 +3,13 @@ import type { ProcessKind, Type, Variable } from "../../language/ir/index.ts";
 import {
   condition,
   fixed,
+  hole,
   joined,
   type Pattern,
   patternsOf,
   type Relation,
   relationOf,
+  type Sort,
   type Sorts,
 } from "../clauses/index.ts";
 
@@ -37,6 +39,11 @@ export function relationsOfVariable({ name, process, type, role }: Variable, sor
 
 const equality = (kind: Relation["kind"], left: Pattern, right: Pattern): Relation =>
   relationOf(kind, [left, right], ([a, b], isTrue) => `${a} ${isTrue ? "=" : "≠"} ${b}`);
+
+export const functionOf = (term: Pattern, sort: Sort): Relation => ({
+  ...equality("function", term, hole(sort)),
+  term,
+});
 
 /** The relations that describe the value of the expression `place`. */
 export function relationsOfValue(place: Pattern, type: Type, sorts: Sorts): readonly Relation[] {
@@ -77,7 +84,8 @@ export function relationsOfValue(place: Pattern, type: Type, sorts: Sorts): read
     }
     default: {
       const patterns = patternsOf(type, sorts);
-      if (sorts.of(type)) return [{ ...equality("function", place, patterns[0]!), term: place }];
+      const sort = sorts.of(type);
+      if (sort) return [functionOf(place, sort)];
       if (patterns.length !== 2 || patterns.some(({ sorts }) => sorts.length > 0)) return patterns.map(matches);
       return [relationOf("case", [place], ([text], isTrue) => `${text} = ${patterns[Number(isTrue)]!.text([])}`)];
     }
