@@ -1,6 +1,6 @@
 /** Chooses names for new declarations and for bound variables. */
 import type { Declaration, Unit } from "../../language/syntax/index.ts";
-import { takenNamesOf } from "../../prover/index.ts";
+import { freeName, takenNamesOf } from "../../prover/index.ts";
 
 /** Without `l` and `o`, which look like digits. */
 const alphabet = "abcdefghijkmnpqrstuvwxyz";
@@ -26,8 +26,7 @@ export class Names {
 
   /** Takes this name for a declaration, with a number if it is taken already. */
   declare(wanted: string): string {
-    let name = wanted;
-    for (let count = 2; this.#taken.has(name); count++) name = `${wanted}${count}`;
+    const name = freeName(wanted, (one) => this.#taken.has(one));
     this.#taken.add(name);
     return name;
   }
