@@ -282,6 +282,12 @@ describe("the modules of src", () => {
     expect(imports.filter(({ from, to, external }) => !external && layerOf(to) > layerOf(from))).toEqual([]);
   });
 
+  it("keep the prover independent of the search for lemmas, which it must not trust", () => {
+    const ofProver = imports.filter(({ from, external }) => !external && layerOf(from) <= layers.indexOf("prover"));
+    expect(ofProver.filter(({ to }) => to.startsWith("prover/")).length).toBeGreaterThan(0);
+    expect(ofProver.filter(({ to }) => to.startsWith("lemmas/"))).toEqual([]);
+  });
+
   it("import only what the table allows", () => {
     const wrong = imports.filter(({ from, to, external }) => {
       const allowed = ["base/support", ...(allowedImports[moduleOf(from)] ?? [])];

@@ -3,7 +3,7 @@ import { cached } from "../../base/support/index.ts";
 import type { Lemmas } from "../../prover/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { type Clause, clauseText } from "../clauses/index.ts";
-import { type Candidates, dearestFirst } from "./candidates.ts";
+import { dearestFirst, type Supports } from "./supports.ts";
 import type { Workspace } from "./workspace.ts";
 
 export interface Declarations extends Lemmas {
@@ -19,12 +19,14 @@ interface Group {
   readonly conclusions: (readonly string[])[];
 }
 
+/** The lemmas are named by `stem` and a number. */
 export function declarationsOf(
   goals: readonly Statement[],
-  candidates: Candidates,
+  supports: Supports,
   { histories, names }: Workspace,
+  stem = "Lemma",
 ): Declarations {
-  const needed = candidates.neededBy(goals);
+  const needed = supports.neededBy(goals);
   const clauses = dearestFirst(needed)
     .filter((one) => typeof one !== "string")
     .reverse();
@@ -40,12 +42,12 @@ export function declarationsOf(
   let count = 0;
   for (const group of groups.values()) {
     do count++;
-    while (names.isTaken(`Lemma${count}`));
-    lemmas.set(`Lemma${count}`, group);
+    while (names.isTaken(`${stem}${count}`));
+    lemmas.set(`${stem}${count}`, group);
   }
   /** The names that these statements use, in the order of the text. */
   const usedBy = (statements: readonly Statement[]) => {
-    const used = statements.flatMap((one) => candidates.supportOf(one)).filter((one) => !statements.includes(one));
+    const used = statements.flatMap((one) => supports.of(one)).filter((one) => !statements.includes(one));
     return [
       ...new Set(used.filter((one) => typeof one === "string")),
       ...[...lemmas].flatMap(([name, group]) => (group.clauses.some((clause) => used.includes(clause)) ? name : [])),
@@ -57,7 +59,7 @@ export function declarationsOf(
   });
   const relations = new Set(clauses.flatMap(({ excluded }) => excluded.flatMap(({ atom }) => atom.relations)));
   const blocks = histories.filter((history) => history.relations.some((relation) => relations.has(relation)));
-  const claims = needed.filter((one) => typeof one === "string").filter((claim) => !candidates.isSettled(claim));
+  const claims = needed.filter((one) => typeof one === "string").filter((claim) => !supports.settled.has(claim));
   return {
     declarations: [...blocks.map(({ text }) => `${text}\n`), ...lines].join("\n"),
     uses: new Map(claims.map((claim) => [claim, usedBy([claim])])),

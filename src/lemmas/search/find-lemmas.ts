@@ -29,7 +29,7 @@ export const findLemmas: LemmaSearch = (request, environment) =>
     let search: Search | undefined;
     const result = (end: LemmaSearchResult["end"]): LemmaSearchResult => {
       const { lemmas, guess, suspects = [] } = search ?? {};
-      return { end, states, suspects, lemmas, guess: end === "found" ? undefined : guess };
+      return { end, states, suspects, lemmas, guess };
     };
     try {
       environment.show("sampling states");

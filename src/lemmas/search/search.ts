@@ -8,11 +8,12 @@ import type { Statement } from "../bounded/index.ts";
 import { BudgetSpent } from "../budget/index.ts";
 import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
 import type { Level } from "../learning/index.ts";
-import { Candidates, dearestFirst } from "./candidates.ts";
+import { Candidates } from "./candidates.ts";
 import { type Declarations, declarationsOf } from "./declarations.ts";
 import type { GeneralProof, ProofFailure } from "./general-proof.ts";
 import type { Scopes } from "./scopes.ts";
 import { Strengthening } from "./strengthening.ts";
+import { dearestFirst } from "./supports.ts";
 import type { Workspace } from "./workspace.ts";
 
 /** With majorities, most lemmas say that some process has sent a message. */
@@ -70,8 +71,10 @@ export class Search {
 
   /** `found`: all goals are proved. */
   async run(goals: readonly string[]): Promise<"found" | "exhausted" | "budget"> {
-    const { budget, relations } = this.#workspace;
-    const usable = goals.filter((goal) => this.#scopes.required[0]!.canEncode(goal));
+    const { budget, relations, job } = this.#workspace;
+    // A variant cannot add to the `using` of a lemma.
+    const isClosed = (goal: string) => job.model.properties.some(({ name, uses }) => name === goal && uses);
+    const usable = goals.filter((goal) => !isClosed(goal) && this.#scopes.required[0]!.canEncode(goal));
     const levels = levelsFor(relations.some(({ sorts }) => sorts.some(({ hasQuorums }) => hasQuorums)));
     const { limit } = budget;
     let end: "exhausted" | "budget" = "exhausted";
@@ -86,13 +89,13 @@ export class Search {
     }
     budget.limit = budget.spent + salvageSeconds;
     await withinBudget(() => this.#salvage(usable));
-    return end;
+    return this.#proved.length === goals.length ? "found" : end;
   }
 
   async #searchAt(level: Level, all: readonly string[]): Promise<void> {
     const candidates = this.#candidates;
     this.#strengthening.startLevel(level);
-    candidates.believeClaims();
+    candidates.believeClaims(all);
     for (
       let goals = all;
       goals.length > this.#proved.length;
@@ -111,45 +114,60 @@ export class Search {
     const candidates = this.#candidates;
     // More lemmas than necessary are better than none.
     await withinBudget(() => candidates.minimize(goals));
-    const found = declarationsOf(goals, candidates, this.#workspace);
+    const found = declarationsOf(goals, candidates.supports, this.#workspace);
     const failure = await this.#prove(found, goals, true);
     if (!failure) return;
-    const { claim, step } = failure;
-    const sizes = this.#scopes.required.map(({ values }) => values);
-    if (found.clauses.size > 0) this.guess = { declarations: found.declarations, sizes, claim, step };
+    const { claim } = failure;
+    if (found.clauses.size > 0) this.guess = this.#guessOf(goals, found, failure);
     const failed: readonly Statement[] = found.clauses.get(claim) ?? (candidates.believed.has(claim) ? [claim] : goals);
-    if (await this.#scopes.refute(failed, (one) => candidates.supportOf(one))) return;
+    if (await this.#scopes.refute(failed, (one) => candidates.supports.of(one))) return;
     if (found.clauses.size > 0) this.#undecided ??= { found, goals };
     // The solver's trouble is more likely with a hypothesis that says that something exists.
-    const involved = [...dearestFirst(failed), ...dearestFirst(failed.flatMap((one) => candidates.supportOf(one)))];
+    const involved = [...dearestFirst(failed), ...dearestFirst(failed.flatMap((one) => candidates.supports.of(one)))];
     const clauses = involved.filter((one) => typeof one !== "string");
     const culprit = clauses.find(({ excluded }) => excluded.some(isExistential)) ?? clauses[0];
     if (culprit) this.#banned.add(keyOfClause(culprit));
     candidates.drop(culprit ? [culprit] : failed);
   }
 
-  async #prove(found: Declarations, goals: readonly string[], isQuick: boolean): Promise<ProofFailure | undefined> {
-    const failure = await this.#proof.failureOf(found, goals, isQuick);
-    if (!failure) [this.lemmas, this.#proved] = [found, goals];
-    return failure;
+  /** Its lemmas have other names than the proved ones, beside which a report shows them. */
+  #guessOf(goals: readonly string[], found: Declarations, { claim, step }: ProofFailure): Guess {
+    const { declarations, clauses } = declarationsOf(goals, this.#candidates.supports, this.#workspace, "Guess");
+    const renamed = [...clauses.keys()][[...found.clauses.keys()].indexOf(claim)];
+    return { declarations, sizes: this.#scopes.required.map(({ values }) => values), claim: renamed ?? claim, step };
   }
 
-  /** Proves the simplest lemmas that exclude counterexamples to the open goals, so that the report shows a harder one. */
-  async #salvage(goals: readonly string[]): Promise<void> {
+  async #prove(found: Declarations, goals: readonly string[], isQuick: boolean): Promise<ProofFailure | undefined> {
+    const failure = await this.#proof.failureOf(found, goals, isQuick);
+    if (failure) return failure;
+    if (goals.length > this.#proved.length) this.guess = undefined;
+    [this.lemmas, this.#proved] = [found, goals];
+    return undefined;
+  }
+
+  /**
+   * Proves the goals that need no further lemma, and the simplest lemmas that exclude counterexamples to the others. The
+   * report then shows a counterexample that is closer to the missing idea.
+   */
+  async #salvage(all: readonly string[]): Promise<void> {
     const candidates = this.#candidates;
-    candidates.drop(goals.filter((goal) => !this.#proved.includes(goal)));
+    const simple = this.#strengthening.learnedForClaims.filter(
+      ({ excluded }) => excluded.length <= maxSalvagedLiterals,
+    );
+    candidates.believeClaims(all);
     for (;;) {
-      let kept: readonly Statement[] = this.#proved;
-      for (const clause of dearestFirst(this.#strengthening.learnedForClaims).reverse()) {
-        const isInductive = clause.excluded.length <= maxSalvagedLiterals && (await candidates.verify(clause));
-        if (isInductive && candidates.neededBy([...kept, clause]).length <= maxSalvaged + this.#proved.length)
-          kept = [...kept, clause];
-      }
-      if (kept.length === this.#proved.length) return;
-      const found = declarationsOf(kept, candidates, this.#workspace);
-      const failure = await this.#prove(found, this.#proved, true);
-      if (!failure || !found.clauses.has(failure.claim)) return;
-      candidates.drop(found.clauses.get(failure.claim)!);
+      const goals: string[] = [];
+      for (const goal of all) if (await candidates.verify(goal)) goals.push(goal);
+      const kept: Statement[] = [...goals];
+      const limit = candidates.supports.neededBy(goals).length + maxSalvaged;
+      for (const clause of dearestFirst(simple).reverse())
+        if ((await candidates.verify(clause)) && candidates.supports.neededBy([...kept, clause]).length <= limit)
+          kept.push(clause);
+      if (goals.length < this.#proved.length || kept.length === this.#proved.length) return;
+      const found = declarationsOf(kept, candidates.supports, this.#workspace);
+      const failure = await this.#prove(found, goals, true);
+      if (!failure) return;
+      candidates.drop(found.clauses.get(failure.claim) ?? (goals.includes(failure.claim) ? [failure.claim] : kept));
       await this.#workspace.budget.check();
     }
   }

@@ -7,6 +7,6 @@ export type * from "./lemma-search.ts";
 export { type ProofRequest, type ProofResult, proveJob } from "./prove-job.ts";
 export type { Search, Violation } from "./searches.ts";
 export { selectProofs } from "./selection.ts";
-export { freeName } from "./variant.ts";
 export type { ProverEnvironment } from "./supervision.ts";
+export { freeName } from "./variant.ts";
 export { formatDeclarations } from "./variant-text.ts";
