@@ -108,6 +108,7 @@ describe("a change", () => {
     ["test/clients/package-lock.json", ["explore", "package"]],
     ["test/integration/explore/fixture.mjs", ["explore", "package"]],
     ["src/prover/encoding/new.ts", ["prover", "package"]],
+    ["src/lemmas/search/new.ts", ["prover", "package"]],
     ["test/integration/prover/support.ts", ["prover", "package"]],
     [checkerTest, ["checker", "package"]],
     ["src/protocols/raft/server.ts", ["conformance", "protocols", "apps", "package"]],
