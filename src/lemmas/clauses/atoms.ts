@@ -44,7 +44,9 @@ export function atomsOver(
       if (used.length > 2 || new Set(used.map((one) => one.operands[0])).size > 1) continue;
       if (isFunction && used.length === 0) continue;
       found.push({ kind: "holds", relation, operands });
-      if (twice && used.length === 0) found.push({ kind: "twice", relation, operands });
+      // `copies` counts over the parts that its pattern omits, but not over a variable inside a part.
+      const isCountable = operands.every((one, at) => one || relation.omittable?.includes(at));
+      if (twice && used.length === 0 && isCountable) found.push({ kind: "twice", relation, operands });
     }
   }
   return found.map((formula) => formulas.atom(formula));
