@@ -30,7 +30,7 @@ export function solve(script: string): Promise<string> {
   return shared.solve(script);
 }
 
-function openSession() {
+export function openSession() {
   shared ??= openSolver();
   return shared.openSession();
 }
