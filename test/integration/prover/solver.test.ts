@@ -78,6 +78,22 @@ describe.each([
     await expect(solver.solve(unsat)).rejects.toThrow("the solver was stopped");
     await gone();
   });
+
+  it("keeps a session's assertions to itself, through undecided queries, until `cancel`", async () => {
+    const solver = open({ z3 });
+    const [session, other] = [solver.openSession(), solver.openSession()];
+    const limited = `(set-option :rlimit 1000)${endless}`;
+    await session.run("(declare-const x Int)(assert (= x 3))");
+    expect(await other.run("(declare-const x Bool)(assert (and x (not x)))(check-sat)")).toBe("unsat\n");
+    expect(await session.run(`(push)${limited}(set-option :rlimit 0)(pop)`)).toBe("unknown\n");
+    expect(await solver.solve(`${limited}(get-model)`)).toMatch(/^unknown\n/);
+    expect(await session.run("(check-sat)(get-value (x))")).toBe("sat\n((x 3))\n");
+    const busy = session.run(endless).catch((error) => error);
+    solver.cancel();
+    expect(await busy).toBeInstanceOf(SolverError);
+    await expect(other.run("(check-sat)")).rejects.toBeInstanceOf(SolverError);
+    expect(await solver.openSession().run(unsat)).toBe("unsat\n");
+  });
 });
 
 it("ends a busy packaged solver when its parent is killed", async () => {
