@@ -13,7 +13,7 @@ export class Circuit {
   readonly nodes: (readonly Wire[] | undefined)[] = [undefined];
   readonly #gates = new Map<string, Wire>();
   /** For each node, a bit for each group of inputs that it depends on. */
-  readonly #supports = new Map<number, bigint>([[0, 0n]]);
+  readonly #groups = new Map<number, bigint>([[0, 0n]]);
   readonly #budget: Budget;
 
   constructor(budget: Budget) {
@@ -21,7 +21,7 @@ export class Circuit {
   }
 
   input(group: bigint): Wire {
-    this.#supports.set(this.nodes.length, group);
+    this.#groups.set(this.nodes.length, group);
     return 2 * (this.nodes.push(undefined) - 1);
   }
 
@@ -64,15 +64,15 @@ export class Circuit {
   }
 
   /** The groups of the inputs that these wires depend on. */
-  supportOf(wires: readonly Wire[]): bigint {
-    const ofNode = (node: number) => cached(this.#supports, node, () => this.supportOf(this.nodes[node]!));
+  groupsOf(wires: readonly Wire[]): bigint {
+    const ofNode = (node: number) => cached(this.#groups, node, () => this.groupsOf(this.nodes[node]!));
     return wires.reduce((groups, wire) => groups | ofNode(wire >> 1), 0n);
   }
 
   /** A subset of the inputs that are on, with which `goal` is still on. It tries whole groups first. */
   fewerInputs(inputs: readonly number[], goal: readonly Wire[]): readonly number[] {
     let kept = inputs;
-    const groupOf = (node: number) => this.#supports.get(node);
+    const groupOf = (node: number) => this.#groups.get(node);
     const groups = [...new Set(inputs.map(groupOf))].map((group) => inputs.filter((node) => groupOf(node) === group));
     const attempt = (removed: readonly number[]): void => {
       const rest = kept.filter((node) => !removed.includes(node));

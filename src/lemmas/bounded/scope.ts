@@ -6,6 +6,7 @@ import { type Claim, orderedClaimsOf, unlessUnsupported } from "../../prover/ind
 import { type Budget, BudgetSpent } from "../budget/index.ts";
 import { type Cells, type Clause, type Environment, type Ground, type Relation, Table } from "../clauses/index.ts";
 import { Circuit, off, on, type Wire } from "./circuit.ts";
+import { Dependencies } from "./dependencies.ts";
 import { Sat } from "./sat.ts";
 import { type Move, Transitions } from "./transitions.ts";
 
@@ -32,7 +33,7 @@ type Side = "before" | "after";
 export class Scope {
   readonly values: Values;
   readonly table: Table;
-  readonly #relations: readonly Relation[];
+  readonly #dependencies: Dependencies;
   readonly #circuit: Circuit;
   readonly #transitions: Transitions;
   readonly #sat: Sat;
@@ -43,7 +44,6 @@ export class Scope {
   readonly #holds = new Map<Statement, Wire>();
   readonly #breaks = new Map<Statement, Wire>();
   readonly #failures = new Map<string, ReadonlyMap<Move, Wire>>();
-  readonly #supports = new Map<readonly Wire[], bigint>();
 
   constructor(
     values: Values,
@@ -53,16 +53,16 @@ export class Scope {
   ) {
     this.values = values;
     this.table = new Table(instance, relations);
-    this.#relations = relations;
     this.#circuit = new Circuit(solver.budget);
     this.#transitions = new Transitions(instance, this.#circuit, solver.budget);
+    this.#dependencies = new Dependencies(relations, this.#transitions, this.#circuit);
     this.#sat = new Sat(this.#circuit, solver.session, solver.seed, solver.budget);
     this.#claims = orderedClaimsOf(instance);
     for (const relation of this.table.offsets.keys())
       for (let left = this.table.cellCountOf(relation); left > 0; left--) this.#owners.push(relation);
   }
 
-  /** The hypotheses under which every step preserves the statement, or undefined if not even all of them suffice. */
+  /** Some of the hypotheses, under which every step preserves the statement. Undefined if the solver finds none. */
   async support(statement: Statement, hypotheses: readonly Statement[]): Promise<readonly Statement[] | undefined> {
     const answer = await this.#sat.check(this.#query(statement, hypotheses), false, maxUnits);
     return answer && "core" in answer ? this.#among(hypotheses, answer.core, statement) : undefined;
@@ -167,28 +167,10 @@ export class Scope {
   }
 
   #slicesOf(statement: Statement, move: Move): readonly (readonly Relation[])[] {
-    const transitions = this.#transitions;
-    const supportOf = (relation: Relation, state?: Move["state"]) =>
-      this.#supportOf(state ? transitions.cellsIn(state, relation) : transitions.before(relation));
     const own = typeof statement === "string" ? [] : statement.excluded.flatMap(({ atom }) => atom.relations);
     const failure = typeof statement === "string" ? this.#failuresOf(statement).get(move)! : off;
-    const read = this.#circuit.supportOf([move.isEnabled, failure, this.#wireOf(statement)]);
-    const first = own.reduce((groups, relation) => groups | supportOf(relation, move.state), read);
-    const within = (groups: bigint) =>
-      this.#relations.filter((one) => one.isDerived || supportOf(one) === 0n || (supportOf(one) & groups) !== 0n);
-    let [second, third] = [first, first];
-    for (const relation of within(first))
-      for (const { state, isEnabled, place } of transitions.moves) {
-        if (transitions.cellsIn(state, relation) === transitions.before(relation) || typeof place === "string")
-          continue;
-        second |= supportOf(relation, state);
-        third |= supportOf(relation, state) | this.#circuit.supportOf([isEnabled]);
-      }
-    return [first, second, third].map(within);
-  }
-
-  #supportOf(wires: readonly Wire[]): bigint {
-    return cached(this.#supports, wires, () => this.#circuit.supportOf(wires));
+    const results = own.flatMap((relation) => this.#transitions.cellsIn(move.state, relation));
+    return this.#dependencies.slicesOf([move.isEnabled, failure, this.#wireOf(statement), ...results]);
   }
 }
 

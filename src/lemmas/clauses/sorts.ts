@@ -33,8 +33,6 @@ export interface Sort {
   readonly parameters: readonly string[];
 }
 
-/** A range that no parameter can shrink is left out if it has more values. */
-const maxFixedValues = 9;
 const maxConstants = 4;
 
 /** The typed form of an expression in the scope of the model. Undefined if it does not compile. */
@@ -90,7 +88,7 @@ export class Sorts {
       const bounds = this.#model.sizes!.boundsOf(type.kind === "process" ? type.kinds[0]! : type);
       const parameters = [...new Set(parametersIn(bounds?.high ?? 0))].sort();
       const count = cardinality(type);
-      if ((parameters.length === 0 && count > maxFixedValues) || !itemTypeOf(this.#model, name)) return false;
+      if (!itemTypeOf(this.#model, name)) return false;
       const isOwn = (other: Type) =>
         other.kind === "process"
           ? other.kinds.some((one) => one.name === name)

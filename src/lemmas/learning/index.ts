@@ -1,5 +1,5 @@
 /** Learns clauses that separate a counterexample to induction from the reachable states. */
 
 export { Learner } from "./learner.ts";
+export { type Level, levelsFor } from "./levels.ts";
 export { Quorums } from "./quorums.ts";
-export type { Level } from "./template.ts";

@@ -4,9 +4,10 @@ import type { Budget } from "../budget/index.ts";
 import { type Clause, combinations, type Formulas, type Relation, weightOf } from "../clauses/index.ts";
 import { Block, joinPlanOf, type Samples } from "../samples/index.ts";
 import { Evidence, type Snapshot } from "./evidence.ts";
+import type { ClauseSize, Level } from "./levels.ts";
 import type { Quorums } from "./quorums.ts";
 import { Slice } from "./slice.ts";
-import type { ClauseSize, Level, Template } from "./template.ts";
+import type { Template } from "./template.ts";
 
 export interface LearnerOptions {
   readonly level: Level;

@@ -2,8 +2,9 @@
 import { cached } from "../../base/support/index.ts";
 import { atomsOver, type Clause, combinations, type Formulas, type Relation, type Variable } from "../clauses/index.ts";
 import type { Snapshot } from "./evidence.ts";
+import type { ClauseSize } from "./levels.ts";
 import type { Quorums } from "./quorums.ts";
-import { type ClauseSize, type Learning, Template } from "./template.ts";
+import { type Learning, Template } from "./template.ts";
 
 const maxVariablesPerSort = 3;
 const maxCandidates = 12;

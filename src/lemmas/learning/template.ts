@@ -1,38 +1,10 @@
 /** The clauses over one list of variables, with what the samples have shown about them so far. */
 import type { Budget } from "../budget/index.ts";
-import {
-  type Atom,
-  type Clause,
-  combinations,
-  type Environment,
-  hiddenSortsOf,
-  isTrueIn,
-  type Sort,
-  type Variable,
-} from "../clauses/index.ts";
+import { type Atom, type Clause, combinations, type Environment, isTrueIn, type Variable } from "../clauses/index.ts";
 import { lowestBit } from "../samples/index.ts";
 import type { Evidence, Snapshot, Violation } from "./evidence.ts";
 import { hasBit, hit } from "./hitting-set.ts";
-
-/** The kinds of clause that a search may learn. */
-export interface Level {
-  /** Limits the number of variables plus the number of literals. */
-  readonly cost: number;
-  readonly variables: number;
-  readonly literals: number;
-  /** What a conclusion may leave unnamed. Such lemmas are weak, and the solver often fails to prove them. */
-  readonly existentials: "none" | "senders" | "any";
-  readonly hasOffsets: boolean;
-}
-
-export interface ClauseSize {
-  readonly literals: number;
-  readonly variables: number;
-  /** Whether one of the literals is about a majority. */
-  readonly hasQuorum: boolean;
-  /** Whether a premise may have a field as an operand. Most such clauses are special cases of one with a variable. */
-  readonly hasFieldInPremise: boolean;
-}
+import { type ClauseSize, hasField, isAboutQuorum, isAnchorOf, isRare, type Level, mayConclude } from "./levels.ts";
 
 export interface Learning {
   readonly level: Level;
@@ -44,37 +16,6 @@ export interface Learning {
 const maxBranches = 3000;
 /** Up to this many rare atoms are treated like common ones. */
 const maxPromoted = 40;
-
-const isAboutQuorum = ({ formula }: Atom): boolean => "variable" in formula;
-
-const hasField = ({ formula }: Atom): boolean =>
-  "relation" in formula && formula.operands.some((one) => one?.kind === "apply");
-
-/** Rare atoms are numerous and mostly false, so a clause has at most one of them as a conclusion. */
-function isRare(atom: Atom): boolean {
-  const { formula } = atom;
-  if (!("relation" in formula)) return isAboutQuorum(atom);
-  const given = formula.operands.filter((one) => one !== undefined);
-  return hasField(atom) || (formula.relation.kind === "message" ? given.length > 1 : hiddenSortsOf(atom).length > 0);
-}
-
-/** A value that is only ordered would give a lemma such as "x is the greatest", which holds by counting if at all. */
-const isAnchorOf = (variable: Variable, { formula, variables }: Atom): boolean =>
-  variables.includes(variable) &&
-  (variable.sort.kind === "process" ||
-    !("left" in formula) ||
-    formula.kind === "=" ||
-    ![formula.left, formula.right].includes(variable));
-
-function mayConclude(atom: Atom, existentials: Level["existentials"]): boolean {
-  const { formula } = atom;
-  if (formula.kind === "twice" || existentials === "any") return formula.kind !== "twice";
-  if ("body" in formula) return mayConclude(formula.body, existentials);
-  if (formula.kind !== "holds") return true;
-  const { kind, omitsField } = formula.relation;
-  const mayHide = (sort: Sort) => existentials === "senders" && kind === "message" && sort.kind === "process";
-  return !omitsField && hiddenSortsOf(atom).every(mayHide);
-}
 
 /** The ascending lists of `count` numbers below `limit`. */
 const subsets = (limit: number, count: number): number[][] =>
@@ -117,7 +58,7 @@ export class Template {
     learning.budget.spend("atom", 100 * atoms.length);
   }
 
-  /** The distinct rows of a state, for distinct values of the variables. */
+  /** The rows of a state, one for each choice of distinct values for the variables. */
   rowsOf(state: Snapshot): readonly Int32Array[] {
     const sorts = [...new Set(this.#variables.map(({ sort }) => sort))];
     const choices = sorts.map((sort) =>

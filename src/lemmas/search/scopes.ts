@@ -1,6 +1,5 @@
 /** Opens the instances in which the search checks induction. A further one is added only when a proof fails without it. */
 import { cached } from "../../base/support/index.ts";
-import { Unsupported } from "../../prover/encoding/index.ts";
 import type { ProofJob, SolverSession, Values } from "../../prover/index.ts";
 import { keyOf, unlessUnsupported } from "../../prover/induction/index.ts";
 import { Scope, type Statement } from "../bounded/index.ts";
@@ -32,8 +31,7 @@ export class Scopes {
   constructor(source: ScopeSource) {
     this.#source = source;
     const [start, longer] = source.sizes.first();
-    const table = this.#tableAt(start!);
-    if (!table) throw new Unsupported("a model that does not compile at a small size");
+    const table = this.#tableAt(start!)!;
     const ranges = source.relations.flatMap(({ sorts }) => sorts.filter(({ kind }) => kind === "number"));
     const isShort = ranges.some((sort) => table.sizeOf(sort) < minRangeLength);
     const values = isShort && longer && this.#fits(longer, maxFirstCells) ? longer : start!;

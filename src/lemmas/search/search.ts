@@ -7,7 +7,7 @@ import { provableClaimsOf } from "../../prover/induction/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { BudgetSpent } from "../budget/index.ts";
 import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
-import type { Level } from "../learning/index.ts";
+import { type Level, levelsFor } from "../learning/index.ts";
 import { Candidates } from "./candidates.ts";
 import { type Declarations, declarationsOf } from "./declarations.ts";
 import type { GeneralProof, ProofFailure } from "./general-proof.ts";
@@ -15,17 +15,6 @@ import type { Scopes } from "./scopes.ts";
 import { Strengthening } from "./strengthening.ts";
 import { dearestFirst } from "./supports.ts";
 import type { Workspace } from "./workspace.ts";
-
-/** With majorities, most lemmas say that some process has sent a message. */
-function levelsFor(hasQuorums: boolean): readonly Level[] {
-  const first = { existentials: hasQuorums ? "senders" : "none", hasOffsets: false } as const;
-  return [
-    { cost: 8, variables: 4, literals: 4, ...first },
-    { cost: 8, variables: 3, literals: 6, ...first },
-    { cost: 7, variables: 4, literals: 4, existentials: "any", hasOffsets: true },
-    { cost: 10, variables: 5, literals: 6, existentials: "any", hasOffsets: true },
-  ];
-}
 
 /** The part of the remaining budget that a level may use, unless it is the last. */
 const levelShare = 2 / 3;
