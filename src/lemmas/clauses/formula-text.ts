@@ -114,7 +114,11 @@ export class FormulaWriter {
       ? (isOption(left) ? [left, right] : [right, left]).map((term) => optionOf(term) || `Some(${this.#term(term)})`)
       : [this.#term(left), this.#term(right)];
     const [a, b] = [sides[0], kind === "≤ 1 +" ? `${sides[1]} + 1` : sides[1]];
-    if (kind === "=" || kind === "same") return { guards, yes: `${a} = ${b}`, no: `${a} ≠ ${b}` };
+    if (kind === "=" || kind === "same") {
+      const positionOf = (text: string | undefined) => this.#universal.findIndex(({ name }) => name === text);
+      const [first, second] = positionOf(b) >= 0 && positionOf(b) < positionOf(a) ? [b, a] : [a, b];
+      return { guards, yes: `${first} = ${second}`, no: `${first} ≠ ${second}` };
+    }
     return kind === "<"
       ? { guards, yes: `${a} < ${b}`, no: `${b} ≤ ${a}` }
       : { guards, yes: `${a} ≤ ${b}`, no: `${b} < ${a}` };
