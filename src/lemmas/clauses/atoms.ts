@@ -12,6 +12,10 @@ export const sortOf = (term: Exclude<Term, { kind: "number" }>): Sort =>
 export const isPartial = (term: Term): boolean =>
   term.kind === "apply" && (term.relation.guards.length > 0 || !!term.relation.option);
 
+/** Whether an operand is open that the text cannot simply omit. */
+export const needsQuantifier = ({ omittable }: Relation, operands: readonly (Term | undefined)[]): boolean =>
+  operands.some((one, at) => !one && !omittable?.includes(at));
+
 /** With `hasOffsets`, the atoms include `x ≤ y + 1`. */
 export function atomsOver(
   relations: readonly Relation[],
@@ -45,8 +49,8 @@ export function atomsOver(
       if (isFunction && used.length === 0) continue;
       found.push({ kind: "holds", relation, operands });
       // `copies` counts over the parts that its pattern omits, but not over a variable inside a part.
-      const isCountable = operands.every((one, at) => one || relation.omittable?.includes(at));
-      if (twice && used.length === 0 && isCountable) found.push({ kind: "twice", relation, operands });
+      if (twice && used.length === 0 && !needsQuantifier(relation, operands))
+        found.push({ kind: "twice", relation, operands });
     }
   }
   return found.map((formula) => formulas.atom(formula));

@@ -1,6 +1,6 @@
 /** The language of the search: relations, the clauses over them, their meaning in one instance, and their text. */
 
-export { atomsOver, hiddenSortsOf, isExistential } from "./atoms.ts";
+export { atomsOver, hiddenSortsOf, isExistential, needsQuantifier } from "./atoms.ts";
 export { clauseText } from "./clause-text.ts";
 export * from "./formulas.ts";
 export { Names } from "./names.ts";

@@ -9,6 +9,7 @@ import {
   atomsOver,
   type Formulas,
   type Literal,
+  needsQuantifier,
   type Relation,
   type Sort,
   slotsPerSort,
@@ -33,9 +34,7 @@ export class Quorums {
       (atom) => atom.variables.includes(member) && atom.relations.length === 1 && atom.formula.kind !== "twice",
     );
     const about = single.filter(
-      ({ formula }) =>
-        formula.kind !== "holds" ||
-        formula.operands.every((one, at) => one || formula.relation.omittable?.includes(at)),
+      ({ formula }) => formula.kind !== "holds" || !needsQuantifier(formula.relation, formula.operands),
     );
     const isFact = ({ formula }: Atom) => formula.kind === "holds" && formula.relation.kind !== "case";
     const stable = about
@@ -65,9 +64,7 @@ export class Quorums {
         const variable = formulas.variable(other, slotsPerSort - 1);
         const operands = formula.operands.with(at, variable);
         const event = formulas.atom({ ...formula, operands });
-        const isEvent =
-          operands.every((one, position) => one || formula.relation.omittable?.includes(position)) &&
-          this.#grows({ atom: event, isTrue: true });
+        const isEvent = !needsQuantifier(formula.relation, operands) && this.#grows({ atom: event, isTrue: true });
         return isEvent ? [formulas.atom({ kind: "some", variable, body: quorumOf(event) })] : [];
       });
     });
