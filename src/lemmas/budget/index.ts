@@ -1,6 +1,6 @@
 /**
  * Limits the search by the work that it has done, and not by time, so that a result repeats on every machine. Each kind
- * of work has a fixed price, which is about its time in nanoseconds on a laptop.
+ * of work has a fixed price, which is about its time in nanoseconds.
  */
 
 export class BudgetSpent extends Error {}
@@ -47,6 +47,21 @@ export class Budget {
 
   spend(kind: keyof typeof prices, count: number): void {
     this.#work += prices[kind] * count;
+  }
+
+  /** Runs `work` with another limit. Returns whether it has ended before that. */
+  async within(limit: number, work: () => Promise<void>): Promise<boolean> {
+    const outer = this.limit;
+    this.limit = limit;
+    try {
+      await work();
+      return true;
+    } catch (problem) {
+      if (problem instanceof BudgetSpent) return false;
+      throw problem;
+    } finally {
+      this.limit = outer;
+    }
   }
 
   /** Throws `BudgetSpent` beyond the limit. Now and then it yields, so that an interrupt can end the search. */

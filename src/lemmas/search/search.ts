@@ -5,7 +5,6 @@
 import type { Guess, LemmaSearchRequest, Values } from "../../prover/index.ts";
 import { provableClaimsOf } from "../../prover/induction/index.ts";
 import type { Statement } from "../bounded/index.ts";
-import { BudgetSpent } from "../budget/index.ts";
 import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
 import { type Level, levelsFor } from "../learning/index.ts";
 import { Candidates } from "./candidates.ts";
@@ -18,6 +17,8 @@ import type { Workspace } from "./workspace.ts";
 
 /** The part of the remaining budget that a level may use, unless it is the last. */
 const levelShare = 2 / 3;
+/** How far beyond its limit a level may go in order to remove needless lemmas, in seconds. */
+const minimizeSeconds = 10;
 /** After a failure: the further work for finding true lemmas to show, in seconds, their number, and their length. */
 const [salvageSeconds, maxSalvaged, maxSalvagedLiterals] = [6, 12, 3];
 
@@ -65,19 +66,18 @@ export class Search {
     const isClosed = (goal: string) => job.model.properties.some(({ name, uses }) => name === goal && uses);
     const usable = goals.filter((goal) => !isClosed(goal) && this.#scopes.required[0]!.canEncode(goal));
     const levels = levelsFor(relations.some(({ sorts }) => sorts.some(({ hasQuorums }) => hasQuorums)));
-    const { limit } = budget;
     let end: "exhausted" | "budget" = "exhausted";
     for (const level of levels) {
-      budget.limit = level === levels.at(-1) ? limit : budget.spent + (limit - budget.spent) * levelShare;
-      if (!(await withinBudget(() => this.#searchAt(level, usable)))) end = "budget";
+      const share = level === levels.at(-1) ? 1 : levelShare;
+      const limit = budget.spent + (budget.limit - budget.spent) * share;
+      if (!(await budget.within(limit, () => this.#searchAt(level, usable)))) end = "budget";
       // The prover's longer attempts take a good part of the budget, so each level gets them only once.
       const { found, goals: covered = [] } = this.#undecided ?? {};
       if (found && covered.length > this.#proved.length) await this.#prove(found, covered, false);
       this.#undecided = undefined;
       if (this.#proved.length === usable.length) return usable.length === goals.length ? "found" : "exhausted";
     }
-    budget.limit = budget.spent + salvageSeconds;
-    await withinBudget(() => this.#salvage(usable));
+    await budget.within(budget.spent + salvageSeconds, () => this.#salvage(usable));
     return this.#proved.length === goals.length ? "found" : end;
   }
 
@@ -100,9 +100,9 @@ export class Search {
 
   /** Proves the goals for all sizes, or else changes the scopes or the candidates so that the next attempt differs. */
   async #generalize(goals: readonly string[]): Promise<void> {
-    const candidates = this.#candidates;
-    // More lemmas than necessary are better than none.
-    await withinBudget(() => candidates.minimize(goals));
+    const [candidates, { budget }] = [this.#candidates, this.#workspace];
+    // If this does not end in time, more lemmas than necessary are better than none.
+    await budget.within(budget.limit + minimizeSeconds, () => candidates.minimize(goals));
     const found = declarationsOf(goals, candidates.supports, this.#workspace);
     const failure = await this.#prove(found, goals, true);
     if (!failure) return;
@@ -159,16 +159,5 @@ export class Search {
       candidates.drop(found.clauses.get(failure.claim) ?? (goals.includes(failure.claim) ? [failure.claim] : kept));
       await this.#workspace.budget.check();
     }
-  }
-}
-
-/** Returns whether the work has ended before the budget did. */
-async function withinBudget(work: () => Promise<void>): Promise<boolean> {
-  try {
-    await work();
-    return true;
-  } catch (problem) {
-    if (problem instanceof BudgetSpent) return false;
-    throw problem;
   }
 }
