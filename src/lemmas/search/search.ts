@@ -61,10 +61,8 @@ export class Search {
 
   /** `found`: all goals are proved. */
   async run(goals: readonly string[]): Promise<"found" | "exhausted" | "budget"> {
-    const { budget, relations, job } = this.#workspace;
-    // A variant cannot add to the `using` of a lemma.
-    const isClosed = (goal: string) => job.model.properties.some(({ name, uses }) => name === goal && uses);
-    const usable = goals.filter((goal) => !isClosed(goal) && this.#scopes.required[0]!.canEncode(goal));
+    const { budget, relations } = this.#workspace;
+    const usable = goals.filter((goal) => this.#scopes.required[0]!.canEncode(goal));
     const levels = levelsFor(relations.some(({ sorts }) => sorts.some(({ hasQuorums }) => hasQuorums)));
     let end: "exhausted" | "budget" = "exhausted";
     for (const level of levels) {

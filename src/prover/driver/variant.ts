@@ -79,13 +79,11 @@ function parsed(path: string, text: string): Phase<File> {
 }
 
 /** The job's `using` lists with the new ones, as far as a `proof` declaration can state them. */
-function expressibleUses({ provable, model, uses }: ProofJob, lemmas: Lemmas): VariantParts["uses"] {
+function expressibleUses({ provable, uses }: ProofJob, lemmas: Lemmas): VariantParts["uses"] {
   const kindOf = (name: string) => provable.find((claim) => claim.name === name)?.kind ?? "lemma";
   const isUsable = (name: string) => !["refinement", "loop invariant", "no model error"].includes(kindOf(name));
-  const takesList = (name: string) =>
-    kindOf(name) !== "loop invariant" && !model.properties.some((one) => one.name === name && one.uses);
   const lists = [...new Map([...uses, ...lemmas.uses])].map(([name, list]) => [name, list.filter(isUsable)] as const);
-  return new Map(lists.filter(([name, list]) => takesList(name) && list.length > 0));
+  return new Map(lists.filter(([name, list]) => kindOf(name) !== "loop invariant" && list.length > 0));
 }
 
 function linked(job: ProofJob, origin: Origin, parts: VariantParts): Phase<VariantFile> {

@@ -91,6 +91,7 @@ describe("a variant", () => {
     expect(Object.fromEntries(extend(proofJob(own), lemma, uses).value!.uses)).toEqual({
       Calm: ["Found"],
       Plain: ["Found"],
+      Listed: ["Found"],
       noModelError: ["Calm"],
     });
   });

@@ -1,5 +1,5 @@
 /** Validates `proof` declarations, and the names after `using` and `proves`. */
-import { closest, didYouMean } from "../../../base/source/index.ts";
+import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Name, ProofDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
 import type { Context } from "../names/context.ts";
@@ -55,12 +55,21 @@ export function checkProofs(
         context.report("duplicate-name", node.name.span, `the proof \`${node.name.text}\` is declared twice`);
       seen.add(node.name.text);
       applySettings(context, adjustable, node.settings);
-      checkClauses(context, kinds, claims, node);
+      checkClauses(
+        context,
+        kinds,
+        claims.properties.filter(({ span }) => isWithin(span, unit.span)),
+        node,
+      );
     }
   }
 }
 
-function checkClauses(context: Context, kinds: Kinds, claims: Claims, { clauses }: ProofDeclaration): void {
+const isWithin = (part: Span, whole: Span): boolean =>
+  part.source === whole.source && part.start >= whole.start && part.end <= whole.end;
+
+/** `own` are the properties that the model does not inherit. A proof may replace the `using` of any other. */
+function checkClauses(context: Context, kinds: Kinds, own: Claims["properties"], { clauses }: ProofDeclaration): void {
   const seen = new Set<string>();
   for (const { names, uses, span } of clauses) {
     checkNames(context, kinds, "proves", names);
@@ -72,7 +81,7 @@ function checkClauses(context: Context, kinds: Kinds, claims: Claims, { clauses 
     for (const { text, span } of names) {
       if (seen.has(text)) context.report("duplicate-name", span, `this proof names \`${text}\` twice`);
       seen.add(text);
-      const lemma = uses && claims.properties.find((property) => property.name === text && property.uses);
+      const lemma = uses && own.find((property) => property.name === text && property.uses);
       if (lemma)
         context.report("property-form", span, `the lemma \`${text}\` already has its own \`using\``, {
           hint: "remove one of the two lists",

@@ -50,6 +50,12 @@ invariant Exclusive: ∀ p, q ∈ Node: p ≠ q → p.used ∩ q.used = {}`);
     expect(lemmaSearch?.variant).toMatch(/proves Agreement using .*\bOnce\b/);
   });
 
+  it("completes a handwritten lemma whose `using` is too short", async () => {
+    const once = "∀ n ∈ Node, v, w ∈ Value: (n, v) ∈ votes ∧ (n, w) ∈ votes → v = w";
+    const { exit, lemmaSearch } = await search(`${consensus}lemma Trivial: True\nlemma Once using Trivial: ${once}`);
+    expect([exit, lemmaSearch?.variant]).toEqual([0, expect.stringMatching(/proves Once using Lemma\d/)]);
+  });
+
   it("adds a ghost for the vote in each term", async () => {
     const { exit, lemmaSearch } = await search(`model Terms
 param Nodes = 2
