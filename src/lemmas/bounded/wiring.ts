@@ -20,7 +20,9 @@ type Cases = ReadonlyMap<number, Wire>;
 
 /** The numbers of copies of a message, or of an item in a bag. */
 const counts = { low: 0, high: 2 };
-const maxCases = 200;
+/** A wider integer takes only its first values. That can hide a counterexample, which the proof for all sizes then finds. */
+const maxInputValues = 24;
+const maxCases = 1000;
 
 /** The encoder's functions for the operations that it does not leave to the solver's arithmetic. */
 const operations: Readonly<Record<string, ArithmeticOperator>> = { product: "*", quotient: "div", remainder: "mod" };
@@ -110,7 +112,7 @@ export class Wiring {
     for (const [value, is] of selector)
       for (const [result, wire] of is === off ? [] : resultOf(value))
         cached(ways, result, () => []).push(this.#circuit.all([is, wire]));
-    if (ways.size > maxCases) throw new Unsupported("an integer with this many values");
+    if (ways.size > maxCases) throw new Unsupported(`an expression that can have more than ${maxCases} values`);
     return new Map([...ways].map(([result, wires]) => [result, ways.size === 1 ? on : this.#circuit.any(wires)]));
   }
 
@@ -125,9 +127,12 @@ export class Wiring {
 
   #leaf(symbol: FunctionSymbol): Cases {
     const { low, high } = symbol.sort === Bool ? { low: 0, high: 1 } : (symbol.range ?? counts);
-    if (high - low >= maxCases) throw new Unsupported("an integer with this many values");
     const group = cached(this.#groups, symbol, () => 1n << BigInt(this.#groups.size));
-    return new Map(this.#circuit.oneOf(Math.max(1, high - low + 1), group).map((wire, at) => [low + at, wire]));
+    return new Map(
+      this.#circuit
+        .oneOf(Math.max(1, Math.min(maxInputValues, high - low + 1)), group)
+        .map((wire, at) => [low + at, wire]),
+    );
   }
 }
 

@@ -33,6 +33,7 @@ export interface Sort {
   readonly parameters: readonly string[];
 }
 
+const maxValues = 12;
 const maxConstants = 4;
 
 /** The typed form of an expression in the scope of the model. Undefined if it does not compile. */
@@ -50,13 +51,15 @@ export function itemTypeOf(model: Model, text: string): Type | undefined {
 
 export class Sorts {
   readonly #model: Model;
+  readonly #instance: Model | undefined;
   readonly #code: readonly Code[];
   readonly #known = new Map<string, Sort | false>();
   /** The names of declared ranges, by the text of their bounds. */
   readonly #aliases = new Map<string, string>();
 
-  /** `model` is lowered for a proof, and `typeNames` are the names of its `type` declarations. */
-  constructor(model: Model, typeNames: readonly string[]) {
+  /** `model` is lowered for a proof, and `typeNames` are the names of its `type` declarations. A type that is large in `instance` gets no sort. */
+  constructor(model: Model, typeNames: readonly string[], instance?: Model) {
+    this.#instance = instance;
     this.#model = model;
     this.#code = allCodeIn([model.actions, model.properties.map(({ formula }) => formula)]);
     for (const name of typeNames.toReversed()) {
@@ -88,7 +91,8 @@ export class Sorts {
       const bounds = this.#model.sizes!.boundsOf(type.kind === "process" ? type.kinds[0]! : type);
       const parameters = [...new Set(parametersIn(bounds?.high ?? 0))].sort();
       const count = cardinality(type);
-      if (!itemTypeOf(this.#model, name)) return false;
+      const named = itemTypeOf(this.#instance ?? this.#model, name);
+      if (!named || (this.#instance && cardinality(named) > maxValues)) return false;
       const isOwn = (other: Type) =>
         other.kind === "process"
           ? other.kinds.some((one) => one.name === name)

@@ -2,7 +2,7 @@
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { LemmaSearchRequest, ProofJob } from "../../prover/index.ts";
 import type { Budget } from "../budget/index.ts";
-import { Formulas, Names, type Relation, Sorts, Table } from "../clauses/index.ts";
+import { Formulas, Names, type Relation, Sorts } from "../clauses/index.ts";
 import { Quorums } from "../learning/index.ts";
 import { changesOf, type SampleRequest, type Samples, Sizes, sample } from "../samples/index.ts";
 import { type History, historiesOf, relationsOf } from "../vocabulary/index.ts";
@@ -20,8 +20,6 @@ export interface Workspace {
   readonly budget: Budget;
 }
 
-/** Lemmas say nothing about a sort with more values at the smallest size that the search starts from. */
-const maxSortSize = 12;
 const sampleCount = 50_000;
 const historySampleCount = 4000;
 /** More effort gives more samples too, up to this factor. */
@@ -34,31 +32,19 @@ export async function prepare(
   budget: Budget,
 ): Promise<Workspace> {
   const { model, unit } = base;
-  const sorts = new Sorts(
-    model,
-    unit.declarations.flatMap((node) => (node.kind === "type" ? node.name.text : [])),
-  );
-  const [names, formulas] = [new Names(unit), new Formulas()];
-  const all = relationsOf(model, sorts);
-  const sizes = new Sizes(
-    model,
-    all.flatMap((relation) => relation.sorts),
-  );
+  const typeNames = unit.declarations.flatMap((node) => (node.kind === "type" ? node.name.text : []));
+  const allSorts = relationsOf(model, new Sorts(model, typeNames)).flatMap((relation) => relation.sorts);
+  const sizes = new Sizes(model, allSorts);
   const start = base.instantiate(sizes.first()[0]!, true);
   if (!start) throw new Unsupported("a model that does not compile at a small size");
-  const table = new Table(start, []);
-  const isSmall = (relation: Relation) => relation.sorts.every((sort) => table.sizeOf(sort) <= maxSortSize);
-  const declared = all.filter(isSmall);
-  const possible = historiesOf(model, sorts, names).filter(({ conditions, relations }) =>
-    [...conditions, ...relations].every(isSmall),
-  );
+  const [sorts, names, formulas] = [new Sorts(model, typeNames, start), new Names(unit), new Formulas()];
   const request = { job: base, checked: goals, seed, budget };
 
-  const useful = await usefulAmong(possible, formulas, { ...request, sizes: sizes.first() });
+  const useful = await usefulAmong(historiesOf(model, sorts, names), formulas, { ...request, sizes: sizes.first() });
   const declarations = useful.map(({ text }) => text).join("\n");
   const extended = useful.length > 0 ? base.withLemmas({ declarations, uses: new Map() }).value : undefined;
   const [job, histories] = extended ? [extended, useful] : [base, []];
-  const relations = [...declared, ...histories.flatMap((history) => history.relations)];
+  const relations = [...relationsOf(model, sorts), ...histories.flatMap((history) => history.relations)];
 
   const count = sampleCount * Math.min(maxSampleFactor, Math.max(1, effort));
   const samples = await sample({ ...request, job, relations, sizes: sizes.sampled(), count });

@@ -56,6 +56,22 @@ invariant Exclusive: ∀ p, q ∈ Node: p ≠ q → p.used ∩ q.used = {}`);
     expect([exit, lemmaSearch?.variant]).toEqual([0, expect.stringMatching(/proves Once using Lemma\d/)]);
   });
 
+  it("ignores a wide counter, also in a message", async () => {
+    const { exit } = await search(`model Counted
+param Workers = 2
+message Enter { hits: 0..40 } from Worker to Worker
+network set
+state free: Bool = True
+state hits: 0..1000 = 0
+process Worker as w[1..Workers] {
+  durable busy: Bool = False
+  action ask when free ∧ hits < 1000 { free := False; hits += 1; send Enter { hits: min(hits, 40) } to self }
+  on Enter { busy := True }
+}
+invariant Exclusive: ∀ p, q ∈ Worker: p.busy ∧ q.busy → p = q`);
+    expect(exit).toBe(0);
+  });
+
   it("adds a ghost for the vote in each term", async () => {
     const { exit, lemmaSearch } = await search(`model Terms
 param Nodes = 2
