@@ -29,7 +29,13 @@ export async function findAndProve(
 ): Promise<Outcome> {
   try {
     const { lemmas, end, obstacle, guess, suspects, states } = await search();
-    return { end, obstacle, guess, suspects, states, ...(lemmas && (await prove(job, lemmas, first, induce))) };
+    const found = { end, obstacle, guess, suspects, states };
+    if (!lemmas) return found;
+    // Only a proof without lists also claims the properties that the model gains after the proof is saved.
+    const claimsAll = end === "found" && job.uses.size === 0 && job.requested.length === job.provable.length;
+    const unlisted = claimsAll && (await prove(job, { ...lemmas, uses: new Map() }, first, induce));
+    const isFinal = unlisted && (unlisted.file || lemmas.uses.size === 0);
+    return { ...found, ...(isFinal ? unlisted : await prove(job, lemmas, first, induce)) };
   } catch (error) {
     if (!(error instanceof SolverError)) throw error;
     return { ...stoppedSearch, failure: `the solver failed: ${error.message}` };

@@ -51,7 +51,7 @@ export function variantText(job: ProofJob, parts: VariantParts): string {
     declarations,
     "",
     `proof default { ${fixed.map((setting) => settingText(setting)).join(", ")} }`,
-    ...clauses.map((clause) => `  proves ${clause}`),
+    ...(uses.size === 0 && claims.length === job.provable.length ? [] : clauses).map((clause) => `  proves ${clause}`),
     "",
     `check default { ${checkSettings(job).join(", ")} } ${checked.length > 0 ? `checks ${checked.join(", ")}` : ""} expect holds`,
     "",

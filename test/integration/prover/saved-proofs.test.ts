@@ -42,6 +42,12 @@ describe("saving", () => {
     expect([again.exit, again.text]).toEqual([0, expect.stringContaining("any number of crashes")]);
   });
 
+  it("writes a file that also claims a property that the model gains later", async () => {
+    const { files } = await run([["a.spec", tickets]], "prove", "a.spec", "--save");
+    files.set("a.spec", `${tickets}invariant Never: next = 1`);
+    expect(await run(files, "prove", "a-proof.spec", "--no-search")).toMatchObject({ exit: 12 });
+  });
+
   it("gives each model a free name, and repeats no file", async () => {
     const texts = { "a.spec": `${tickets}model Other from Tickets`, "a-proof.spec": "mine" };
     const { text, files } = await run(Object.entries(texts), "prove", "a.spec", "--save", "--json");
