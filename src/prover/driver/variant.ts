@@ -121,7 +121,7 @@ function alike(job: ProofJob, variant: Phase<ProofJob>): Phase<ProofJob> {
 function savedText(job: ProofJob, origin: Origin, parts: VariantParts, proved: readonly string[]): Phase<string> {
   const { library } = origin;
   if (library.load(library.resolve(useOf(job.path), job.path))?.file !== library.load(job.path)?.file)
-    return refused("`use` can name only a file whose name ends with `.spec`");
+    return refused("`use` cannot name the model's file; give it a plain name that ends with `.spec`");
   // A proof claims all lemmas and loop invariants, also those that it inherits.
   const open = namesOf(job.provable.filter(isAuxiliary)).filter((name) => !proved.includes(name));
   if (open.length > 0) return refused(`it would also claim ${open.join(", ")}, which this proof leaves out`);

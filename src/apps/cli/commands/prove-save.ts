@@ -12,7 +12,7 @@ interface Saving {
   readonly error?: Diagnostic;
 }
 
-export function saveProof({ job, lemmaSearch }: ProofResult, isProved: boolean, host: Host): Saving {
+export function saveProof({ job, lemmaSearch, searches }: ProofResult, isProved: boolean, host: Host): Saving {
   if (!isProved || !lemmaSearch?.file)
     return { note: `nothing to save: ${job.name} ${isProved ? "needs no further lemmas" : "is not proved"}` };
   const { value: text, diagnostics } = lemmaSearch.file;
@@ -24,7 +24,8 @@ export function saveProof({ job, lemmaSearch }: ProofResult, isProved: boolean, 
     const path = `${job.path.replace(/\.spec$/, "")}-proof${number > 1 ? `-${number}` : ""}.spec`;
     if (host.kind(path) === undefined) {
       const { failure } = host.write(path, text, { isNew: true });
-      if (failure === undefined) return { path, note: `saved the proof as ${path}` };
+      const warning = searches[0]?.fillsNetwork ? "; its `check` needs a larger network, or smaller sizes" : "";
+      if (failure === undefined) return { path, note: `saved the proof as ${path}${warning}` };
       return { error: { rule: "unreadable-file", message: `cannot write \`${path}\`: ${failure}` } };
     }
     const existing = readSource(host, path);
