@@ -3,7 +3,6 @@
  * proof for all sizes. If that fails, the search adds a size at which the failed lemma is not inductive, or else bans it.
  */
 import type { Guess, LemmaSearchRequest, Values } from "../../prover/index.ts";
-import { provableClaimsOf } from "../../prover/induction/index.ts";
 import type { Statement } from "../bounded/index.ts";
 import { type Clause, isExistential, keyOfClause } from "../clauses/index.ts";
 import { type Level, levelsFor } from "../learning/index.ts";
@@ -50,11 +49,10 @@ export class Search {
     this.#scopes = scopes;
     this.#proof = proof;
     this.#candidates = new Candidates(request.claims, scopes.required);
-    const { model, available } = request.job;
-    const spare = provableClaimsOf(model)
-      .filter(({ name, kind }) => kind === "lemma" || (kind === "invariant" && available.includes(name)))
-      .map(({ name }) => name)
-      .filter((name) => !request.claims.some((claim) => claim.name === name));
+    const { provable, available } = request.job;
+    const spare = provable
+      .filter(({ name, kind }) => kind === "lemma" || available.includes(name))
+      .filter(({ name }) => !request.claims.some((claim) => claim.name === name));
     const isBanned = (clause: Clause) => this.#banned.has(keyOfClause(clause));
     this.#strengthening = new Strengthening(workspace, this.#candidates, { spare, isBanned, onProgress });
   }

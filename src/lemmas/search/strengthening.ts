@@ -3,6 +3,7 @@
  * either gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then be
  * admitted too, which refutes the lemma that the step breaks.
  */
+import type { Claim } from "../../prover/index.ts";
 import type { Counterexample, Scope } from "../bounded/index.ts";
 import type { Clause } from "../clauses/index.ts";
 import { Learner, type Level } from "../learning/index.ts";
@@ -10,8 +11,8 @@ import type { Candidates } from "./candidates.ts";
 import type { Workspace } from "./workspace.ts";
 
 interface Options {
-  /** The model's invariants that are not claimed. One is used if no clause can replace it. */
-  readonly spare: readonly string[];
+  /** The model's lemmas and invariants that are not claimed. A lemma is preferred to a new clause, and an invariant is not. */
+  readonly spare: readonly Claim[];
   isBanned(clause: Clause): boolean;
   onProgress(candidates: number): void;
 }
@@ -22,7 +23,7 @@ export class Strengthening {
   readonly #workspace: Workspace;
   readonly #candidates: Candidates;
   readonly #options: Options;
-  #spare = new Set<string>();
+  #spare = new Set<Claim>();
   #learner: Learner | undefined;
 
   constructor(workspace: Workspace, candidates: Candidates, options: Options) {
@@ -59,9 +60,11 @@ export class Strengthening {
   }
 
   async #exclude({ before, slices, violates }: Counterexample, { table }: Scope): Promise<Clause | string | undefined> {
-    const clause = await this.#learner!.exclude({ table, cells: before }, slices);
-    const claim = clause ? undefined : [...this.#spare].find(violates);
-    if (claim) this.#spare.delete(claim);
-    return clause ?? claim;
+    const take = (kind: Claim["kind"]): string | undefined => {
+      const claim = [...this.#spare].find((one) => one.kind === kind && violates(one.name));
+      if (claim) this.#spare.delete(claim);
+      return claim?.name;
+    };
+    return take("lemma") ?? (await this.#learner!.exclude({ table, cells: before }, slices)) ?? take("invariant");
   }
 }

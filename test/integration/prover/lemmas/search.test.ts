@@ -45,7 +45,7 @@ invariant Exclusive: ∀ p, q ∈ Node: p ≠ q → p.used ∩ q.used = {}`);
 
   it("keeps a handwritten lemma, and uses it", async () => {
     const once = "lemma Once: ∀ n ∈ Node, v, w ∈ Value: (n, v) ∈ votes ∧ (n, w) ∈ votes → v = w";
-    const { exit, statuses, lemmaSearch } = await search(`${consensus}${once}`, { only: ["Agreement", "Once"] });
+    const { exit, statuses, lemmaSearch } = await search(`${consensus}${once}`, { only: ["Agreement"] });
     expect([exit, statuses.Once]).toEqual([0, "proved"]);
     expect(lemmaSearch?.variant).toMatch(/proves Agreement using .*\bOnce\b/);
   });
