@@ -23,7 +23,7 @@ const prices = {
   input: 30_000,
   /** A query for all sizes, and one unit of its limit if it fails. */
   proof: 20_000_000,
-  "proof unit": 1200,
+  "proof unit": 2500,
 };
 
 const workBetweenPauses = 30e6;

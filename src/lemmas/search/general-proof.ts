@@ -63,7 +63,7 @@ export class GeneralProof {
     this.#solved.add(script);
     this.#budget.spend("proof", 1);
     // Without MBQI, a query that has no proof usually ends long before its limit.
-    const limit = Number(/:rlimit (\d+)/.exec(script)![1]) / (script.includes("mbqi false") ? 5 : 1);
+    const limit = Number(/:rlimit (\d+)/.exec(script)![1]) / (script.includes("mbqi false") ? 3 : 1);
     if (!output.startsWith("unsat")) this.#budget.spend("proof unit", limit);
     return output;
   }

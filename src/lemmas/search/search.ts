@@ -69,7 +69,8 @@ export class Search {
       if (!(await budget.within(limit, () => this.#searchAt(level, usable)))) end = "budget";
       // The prover's longer attempts take a good part of the budget, so each level gets them only once.
       const { found, goals: covered = [] } = this.#undecided ?? {};
-      if (found && covered.length > this.#proved.length) await this.#prove(found, covered, false);
+      if (found && covered.length > this.#proved.length && budget.spent < budget.limit)
+        await this.#prove(found, covered, false);
       this.#undecided = undefined;
       if (this.#proved.length === usable.length) return usable.length === goals.length ? "found" : "exhausted";
     }
