@@ -19,7 +19,9 @@ export interface Counterexample {
   readonly isInitial: boolean;
   readonly before: Cells;
   after(): Cells;
-  /** Growing sets of relations: those that decide whether the step breaks the statement, then those that they depend on. */
+  /**
+   * Growing sets of relations: those that decide whether the step breaks the statement, then those that they depend on.
+   */
   readonly slices: readonly (readonly Relation[])[];
   /** Whether one of the model's invariants is false in the state. */
   violates(claim: string): boolean;
@@ -174,7 +176,9 @@ export class Scope {
   }
 }
 
-/** Whether the variables of each symmetric sort use its values in order, as in (0, 1, 0), but not (1, 0, 1) or (0, 2). */
+/**
+ * Whether the variables of each symmetric sort use its values in order, as in (0, 1, 0), but not (1, 0, 1) or (0, 2).
+ */
 function isCanonical(variables: Clause["variables"], environment: Environment): boolean {
   const used: number[] = [];
   return variables.every(({ sort, slot }) => {

@@ -1,4 +1,6 @@
-/** One step of an instance as a circuit: a state, a choice of action, and the cells of the table before and after it. */
+/**
+ * One step of an instance as a circuit: a state, a choice of action, and the cells of the table before and after it.
+ */
 import { cached } from "../../base/support/index.ts";
 import { type Action, allCodeIn, type Expr, type Model } from "../../language/ir/index.ts";
 import {

@@ -1,6 +1,6 @@
 /**
- * Turns the prover's formulas for an instance into a circuit. They have no quantifiers, and each integer has few values,
- * so it becomes one wire for each value. A SAT solver decides the result much faster than an SMT solver would.
+ * Turns the prover's formulas for an instance into a circuit. They have no quantifiers, and each integer has few
+ * values, so it becomes one wire for each value. A SAT solver decides the result much faster than an SMT solver would.
  */
 import { cached } from "../../base/support/index.ts";
 import { Unsupported } from "../../prover/encoding/index.ts";
@@ -20,7 +20,10 @@ type Cases = ReadonlyMap<number, Wire>;
 
 /** The numbers of copies of a message, or of an item in a bag. */
 const counts = { low: 0, high: 2 };
-/** A wider integer takes only its first values. That can hide a counterexample, which the proof for all sizes then finds. */
+/**
+ * A wider integer takes only its first values. That can hide a counterexample, which the proof for all sizes then
+ * finds.
+ */
 const maxInputValues = 24;
 const maxCases = 1000;
 

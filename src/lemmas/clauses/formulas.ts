@@ -1,4 +1,6 @@
-/** The formulas from which lemmas are built. A lemma is a clause: it says that some literals are never true together. */
+/**
+ * The formulas from which lemmas are built. A lemma is a clause: it says that some literals are never true together.
+ */
 import { cached } from "../../base/support/index.ts";
 import type { Relation } from "./relation.ts";
 import type { Sort } from "./sorts.ts";

@@ -32,8 +32,8 @@ export class Names {
   }
 
   /**
-   * Returns a function that names the variables of one formula. Each gets one of the `preferred` letters, the initial of
-   * its type, or a letter close to that: `v, w ∈ Value` and `n, m ∈ Number`.
+   * Returns a function that names the variables of one formula. Each gets one of the `preferred` letters, the initial
+   * of its type, or a letter close to that: `v, w ∈ Value` and `n, m ∈ Number`.
    */
   variables(): (type: { readonly name: string }, preferred?: string) => string {
     const used = new Set(this.#visible);

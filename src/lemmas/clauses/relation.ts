@@ -1,6 +1,6 @@
 /**
- * A relation over sorts describes a part of a model's state, such as `p ∈ q.votes` or `sent(Vote { term: t } from p)`. It
- * is only text. The compiled engine evaluates it in samples, and the prover's encoder in queries.
+ * A relation over sorts describes a part of a model's state, such as `p ∈ q.votes` or `sent(Vote { term: t } from p)`.
+ * It is only text. The compiled engine evaluates it in samples, and the prover's encoder in queries.
  */
 import { joined, type Pattern } from "./patterns.ts";
 import type { Sort } from "./sorts.ts";

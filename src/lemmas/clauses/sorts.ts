@@ -57,7 +57,10 @@ export class Sorts {
   /** The names of declared ranges, by the text of their bounds. */
   readonly #aliases = new Map<string, string>();
 
-  /** `model` is lowered for a proof, and `typeNames` are the names of its `type` declarations. A type that is large in `instance` gets no sort. */
+  /**
+   * `model` is lowered for a proof, and `typeNames` are the names of its `type` declarations. A type that is large in
+   * `instance` gets no sort.
+   */
   constructor(model: Model, typeNames: readonly string[], instance?: Model) {
     this.#instance = instance;
     this.#model = model;
@@ -69,7 +72,10 @@ export class Sorts {
     }
   }
 
-  /** Undefined unless the type is a declared range, a type of members, or one process type that is declared with a range. */
+  /**
+   * Undefined unless the type is a declared range, a type of members, or one process type that is declared with a
+   * range.
+   */
   of(type: Type): Sort | undefined {
     if (type.kind === "process") return type.kinds.length === 1 ? this.ofProcess(type.kinds[0]!) : undefined;
     if (type.kind === "symmetric") return this.#add(type.name, "member", type, type.ordered);

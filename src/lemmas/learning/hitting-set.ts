@@ -1,6 +1,6 @@
 /**
- * Finds a few atoms in which one row of truth values differs from every other row. This is the hitting-set problem: each
- * other row must be hit in an atom where it differs, so the search branches on the row with the fewest such atoms.
+ * Finds a few atoms in which one row of truth values differs from every other row. This is the hitting-set problem:
+ * each other row must be hit in an atom where it differs, so the search branches on the row with the fewest such atoms.
  *
  * Rows are bit sets over atoms. They are incomplete: the caller tests each solution, and supplies a row that it misses.
  */

@@ -1,7 +1,7 @@
 /**
- * Lists the atoms about majorities. A majority says something lasting only if its members stay members, so the condition
- * is a fact about a member, or has the form "this has not happened, and no longer can", as in
- * `m < a.promised ∧ ¬sent(Accepted { number: m } from a)`.
+ * Lists the atoms about majorities. A majority says something lasting only if its members stay members, so the
+ * condition is a fact about a member, or has the form "this has not happened, and no longer can", as in `m < a.promised
+ * ∧ ¬sent(Accepted { number: m } from a)`.
  */
 import { cached } from "../../base/support/index.ts";
 import {

@@ -41,7 +41,10 @@ export interface Samples {
 
 /** An instance with more cells is too slow to sample. */
 const maxCells = 30_000;
-/** An instance with large states gets fewer samples, so that it has at most this many cells for each one that is requested. */
+/**
+ * An instance with large states gets fewer samples, so that it has at most this many cells for each one that is
+ * requested.
+ */
 const cellsPerSample = 300;
 const blocksWithPredecessors = 2;
 

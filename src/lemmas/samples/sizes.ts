@@ -37,7 +37,10 @@ export class Sizes {
     return this.#grown([{}, { numbers: 1 }]);
   }
 
-  /** Smallest first. Majorities of three or four have coincidences that majorities of five lack, and so have short ranges. */
+  /**
+   * Smallest first. Majorities of three or four have coincidences that majorities of five lack, and so have short
+   * ranges.
+   */
   sampled(): readonly Values[] {
     return this.#grown([
       { members: toOne, numbers: toOne },

@@ -1,7 +1,7 @@
 /**
  * Collects reachable states with short random walks of the compiled engine. Variety matters more than speed: states are
- * grouped by how often each action led to them, and again by a summary of their contents. Most walks resume from a random
- * group, so rare states get their share.
+ * grouped by how often each action led to them, and again by a summary of their contents. Most walks resume from a
+ * random group, so rare states get their share.
  */
 import { cached } from "../../base/support/index.ts";
 import { toPlain } from "../../checker/driver/index.ts";

@@ -1,4 +1,7 @@
-/** Tries the prover on a set of lemmas, to learn which one it cannot prove for all sizes. The result only guides the search. */
+/**
+ * Tries the prover on a set of lemmas, to learn which one it cannot prove for all sizes. The result only guides the
+ * search.
+ */
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { LemmaSearchEnvironment, LemmaSearchRequest } from "../../prover/index.ts";
 import { definednessOf, type InductionEnvironment, induce } from "../../prover/induction/index.ts";

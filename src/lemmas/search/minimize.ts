@@ -46,7 +46,9 @@ export async function* minimized(
     }
 }
 
-/** The supports among `rest`, after removing each lemma that is then not inductive. Undefined if a goal or claim is not. */
+/**
+ * The supports among `rest`, after removing each lemma that is then not inductive. Undefined if a goal or claim is not.
+ */
 async function within(
   start: Supports,
   rest: Set<Statement>,

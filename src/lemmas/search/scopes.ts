@@ -1,4 +1,6 @@
-/** Opens the instances in which the search checks induction. A further one is added only when a proof fails without it. */
+/**
+ * Opens the instances in which the search checks induction. A further one is added only when a proof fails without it.
+ */
 import { cached } from "../../base/support/index.ts";
 import type { ProofJob, SolverSession, Values } from "../../prover/index.ts";
 import { keyOf, unlessUnsupported } from "../../prover/induction/index.ts";

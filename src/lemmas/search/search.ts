@@ -1,6 +1,7 @@
 /**
  * For each level of clauses, strengthens the open claims until they are inductive at small sizes, and then tries their
- * proof for all sizes. If that fails, the search adds a size at which the failed lemma is not inductive, or else bans it.
+ * proof for all sizes. If that fails, the search adds a size at which the failed lemma is not inductive, or else bans
+ * it.
  */
 import type { Guess, LemmaSearchRequest, Values } from "../../prover/index.ts";
 import type { Statement } from "../bounded/index.ts";
@@ -132,8 +133,8 @@ export class Search {
   }
 
   /**
-   * Proves the goals that need no further lemma, and the simplest lemmas that exclude counterexamples to the others. The
-   * report then shows a counterexample that is closer to the missing idea.
+   * Proves the goals that need no further lemma, and the simplest lemmas that exclude counterexamples to the others.
+   * The report then shows a counterexample that is closer to the missing idea.
    */
   async #salvage(all: readonly string[]): Promise<void> {
     const candidates = this.#candidates;

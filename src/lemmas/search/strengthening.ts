@@ -1,7 +1,7 @@
 /**
  * Adds lemmas until some goals, and all that they need, are inductive in every scope. Each counterexample to induction
- * either gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then be
- * admitted too, which refutes the lemma that the step breaks.
+ * either gives a new lemma, or shows that no lemma of this level excludes its state. The state after the step must then
+ * be admitted too, which refutes the lemma that the step breaks.
  */
 import type { Claim } from "../../prover/index.ts";
 import type { Counterexample, Scope } from "../bounded/index.ts";
@@ -11,7 +11,10 @@ import type { Candidates } from "./candidates.ts";
 import type { Workspace } from "./workspace.ts";
 
 interface Options {
-  /** The model's lemmas and invariants that are not claimed. A lemma is preferred to a new clause, and an invariant is not. */
+  /**
+   * The model's lemmas and invariants that are not claimed. A lemma is preferred to a new clause, and an invariant is
+   * not.
+   */
   readonly spare: readonly Claim[];
   isBanned(clause: Clause): boolean;
   onProgress(candidates: number): void;

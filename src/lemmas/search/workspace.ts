@@ -1,4 +1,6 @@
-/** Prepares a search: derives the relations, adds the histories that are of use to the model, and samples its states. */
+/**
+ * Prepares a search: derives the relations, adds the histories that are of use to the model, and samples its states.
+ */
 import { Unsupported } from "../../prover/encoding/index.ts";
 import type { LemmaSearchRequest, ProofJob } from "../../prover/index.ts";
 import type { Budget } from "../budget/index.ts";

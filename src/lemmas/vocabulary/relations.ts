@@ -8,7 +8,10 @@ import { relationsOfVariable } from "./variables.ts";
 /** A relation with more arguments has too many tuples. */
 const maxArity = 6;
 
-/** `model` is lowered for a proof. A relation is left out if a lemma cannot name it, as for a case with an ambiguous name. */
+/**
+ * `model` is lowered for a proof. A relation is left out if a lemma cannot name it, as for a case with an ambiguous
+ * name.
+ */
 export function relationsOf(model: Model, sorts: Sorts): readonly Relation[] {
   const stored = [
     ...model.variables.flatMap((variable) => relationsOfVariable(variable, sorts)),

@@ -13,7 +13,9 @@ import {
   type Sorts,
 } from "../clauses/index.ts";
 
-/** A member of the process type, or the empty text without one. Undefined if a lemma cannot quantify over the members. */
+/**
+ * A member of the process type, or the empty text without one. Undefined if a lemma cannot quantify over the members.
+ */
 export const ownerOf = (kind: ProcessKind | undefined, sorts: Sorts): Pattern | undefined =>
   kind ? patternsOf({ kind: "process", kinds: [kind] }, sorts)[0] : fixed("");
 
