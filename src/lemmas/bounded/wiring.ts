@@ -1,6 +1,6 @@
 /**
  * Turns the prover's formulas for an instance into a circuit. They have no quantifiers, and each integer has few
- * values, so it becomes one wire for each value. A SAT solver decides the result much faster than an SMT solver would.
+ * values, so it becomes one wire for each value. The solver then needs no arithmetic, and a state is a set of inputs.
  */
 import { cached } from "../../base/support/index.ts";
 import { Unsupported } from "../../prover/encoding/index.ts";
