@@ -21,7 +21,7 @@ import {
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
-import { MessageViews, onlyEnvelopeOf } from "./message-views.ts";
+import { type LoggedMessage, MessageViews, onlyEnvelopeOf } from "./message-views.ts";
 import type { Guessing } from "./model/guesses.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
@@ -185,6 +185,18 @@ export class Matcher {
     };
   }
 
+  /** A forged message with an omitted field is enumerated within its types, so a logged field may need a larger bound. */
+  *#outOfRangeFields({ message, fields }: LoggedMessage, { sequence }: ParsedEvent, self: string): Generator<Refusal> {
+    const action = sequence.flat().find(({ receives }) => receives?.message === message);
+    for (const [at, { name, type }] of message.fields.entries()) {
+      const value = fields[at];
+      const failure = value === undefined ? undefined : this.machine.rangeError(type, value, name, message.span);
+      if (!action || !failure) continue;
+      const label = { action, self, parameters: [], picks: [], forged: true };
+      yield { label, reason: failure.message, span: failure.span, values: [], failure };
+    }
+  }
+
   #explain(
     parsed: ParsedEvent,
     self: string,
@@ -209,6 +221,7 @@ export class Matcher {
     let nearest: Matches["nearest"];
     const isForgedMessage = pattern !== undefined && isForged(this.#model, state, pattern);
     const forgery = isForgedMessage && parsed.received ? this.views.envelope(parsed.received) : undefined;
+    if (isForgedMessage && !forgery) refusals.push(...this.#outOfRangeFields(pattern, parsed, self));
     const isReceived = (envelope: Envelope) => (!pattern || pattern.fits(envelope)) && received(envelope);
     const isOneAction = parsed.sequence.length === 1 && !parsed.followUps;
     const observe = (): Observation => ({

@@ -2,9 +2,10 @@
 
 import type { EventLine, Json } from "../../../base/log/index.ts";
 import { cached, isRecord } from "../../../base/support/index.ts";
-import type { Action, Model } from "../../../language/ir/index.ts";
+import type { Action, Message, Model } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
 import { actionNamesOf, type Mapping, suggest } from "../model/mapping.ts";
+import type { ReceivedMessage } from "./received-message.ts";
 
 /** An error in the mapping that shows only when it is applied to a line. */
 export class MappingError extends Error {
@@ -18,7 +19,22 @@ export class MappingError extends Error {
 }
 
 /** What an event says about the model: everything except its key and its place in the order. */
-export type EventContent = Pick<EventLine, "args" | "set"> & { readonly action: string; readonly node?: string };
+export interface EventContent extends Pick<EventLine, "args" | "set"> {
+  readonly action: string;
+  readonly node?: string;
+  readonly received?: ReceivedMessage;
+}
+
+/** What the model declares about the actions that a logged action stands for. */
+interface Signature {
+  readonly actions: readonly Action[];
+  readonly parameters: readonly string[];
+  /** The message that they receive, unless they receive none or several. */
+  readonly message: Message | undefined;
+  /** The names in `args` that stand for its fields, and for its sender. */
+  readonly fields: readonly string[];
+  readonly senders: readonly string[];
+}
 
 export interface ValidEvent {
   /** Undefined if the whole log describes one instance of the model. */
@@ -30,14 +46,13 @@ export interface ValidEvent {
   readonly id: string | undefined;
 }
 
-const fields = ["key", "time", "version", "action", "args", "set", "node", "id"];
+const eventFields = ["key", "time", "version", "action", "args", "set", "node", "from", "id"];
 const renamedHint = "check that the line has the field that `read` takes it from";
 
 export class EventReader {
   readonly #model: Model;
   readonly #mapping: Mapping;
-  readonly #actions = new Map<string, readonly Action[]>();
-  readonly #parameters = new Map<string, readonly string[]>();
+  readonly #signatures = new Map<string, Signature>();
   readonly #variables: readonly string[];
 
   constructor(model: Model, mapping: Mapping) {
@@ -54,21 +69,25 @@ export class EventReader {
     }
     if (!isRecord(event)) throw invalid("the result of `read`", event, "an event, a list of events or undefined");
     for (const name in event)
-      if (!fields.includes(name)) throw new MappingError(`an event has no field \`${name}\``, suggest(name, fields));
+      if (!eventFields.includes(name))
+        throw new MappingError(`an event has no field \`${name}\``, suggest(name, eventFields));
     const { action } = event;
     if (typeof action !== "string")
       throw invalid("`action`", action, "the name of an action", "return undefined for a line that is not an event");
-    const actions = cached(this.#actions, action, () => this.#actionsNamed(action));
+    const signature = cached(this.#signatures, action, () => this.#signatureOf(action));
+    const { actions, parameters, message, fields, senders } = signature;
     if (actions.length === 0) return undefined;
-    const parameters = cached(this.#parameters, action, () =>
-      actions.flatMap((one) => one.parameters.map(({ local }) => local.name)),
-    );
     // An undefined field would match anything, so a field that the service has renamed would silently weaken the check.
     if (parameters.length > 0) requireDefined(event, "args");
     if (actions.some(({ process }) => process)) requireDefined(event, "node");
+    if (message) requireDefined(event, "from");
+    else if (event.from != null)
+      throw new MappingError(`\`${action}\` is not the handler of one message, so it has no \`from\``);
     requireDefined(event, "set");
     requireDefined(event, "version");
-    const args = namedValues("args", event.args, parameters, `\`${action}\` has no parameter`);
+    const args = message
+      ? namedValues("args", event.args, [...parameters, ...fields, ...senders], `${message.name} has no field`)
+      : namedValues("args", event.args, parameters, `\`${action}\` has no parameter`);
     const set = namedValues("set", event.set, this.#variables, "the model has no variable");
     const version = event.version === undefined ? undefined : versionOf(event.version);
     const time = "time" in event ? timeOf(event.time) : undefined;
@@ -79,11 +98,47 @@ export class EventReader {
       );
     return {
       key: "key" in event ? identifierOf("`key`", event.key) : undefined,
-      content: contentOf({ action, args, set, node: this.#nodeOf(event.node, actions) }),
+      content: contentOf({
+        action,
+        args: message && args ? only(args, parameters) : args,
+        set,
+        node: this.#nodeOf(event.node, actions),
+        received: message && this.#receivedOf(message, signature, event.from, args),
+      }),
       time,
       version,
       id: event.id == null ? undefined : identifierOf("`id`", event.id),
     };
+  }
+
+  #signatureOf(logged: string): Signature {
+    const actions = this.#actionsNamed(logged);
+    const parameters = actions.flatMap((one) => one.parameters.map(({ local }) => local.name));
+    const handlers = actionNamesOf(this.#mapping, logged).flatMap(
+      (name) => actions.find((one) => one.name === name)?.receives ?? [],
+    );
+    const message = handlers.length === 1 ? handlers[0]!.message : undefined;
+    const fields = message?.fields.flatMap(({ name, isGenerated }) => (isGenerated ? [] : name)) ?? [];
+    const senders = actions
+      .flatMap(({ receives }) => receives?.sender.name ?? [])
+      .filter((name) => !fields.includes(name) && !parameters.includes(name));
+    return { actions, parameters, message, fields, senders: [...new Set(senders)] };
+  }
+
+  /** Undefined if the event says nothing about its message. */
+  #receivedOf(message: Message, signature: Signature, from: unknown, args: Named = {}): ReceivedMessage | undefined {
+    const members = message.from.kinds.flatMap((kind) => kind.members);
+    const given = Object.entries(only(args, signature.senders)).map(([name, value]) => ({
+      field: `args.${name}`,
+      value,
+    }));
+    if (from !== undefined) given.push({ field: "from", value: from });
+    const [sender, ...others] = given.map(({ field, value }) => this.#processOf(field, value, members));
+    if (others.some((other) => other !== sender))
+      throw new MappingError("this event names two senders", "keep only `from`");
+    const fields = only(args, signature.fields) as ReceivedMessage["fields"];
+    if (sender === undefined && Object.keys(fields).length === 0) return undefined;
+    return { message: message.name, from: sender, fields };
   }
 
   #actionsNamed(logged: string): readonly Action[] {
@@ -99,13 +154,23 @@ export class EventReader {
   /** The node matters only for the action of a process. */
   #nodeOf(node: unknown, actions: readonly Action[]): string | undefined {
     if (node == null || !actions.some(({ process }) => process)) return undefined;
-    const name = identifierOf("`node`", node);
     const members = actions.flatMap(({ process }) => process?.members ?? []);
+    return this.#processOf("node", node, members);
+  }
+
+  /** Returns the log's name of a process, which must stand for one of `members`. */
+  #processOf(field: string, value: unknown, members: readonly string[]): string {
+    const name = identifierOf(`\`${field}\``, value);
     if (members.includes(this.#mapping.nodes?.[name] ?? name)) return name;
-    const hint = "translate it with `nodes` in the mapping, or omit `node` to allow any process";
-    throw invalid("`node`", node, `one of ${[...new Set(members)].join(", ")}`, hint);
+    const hint = `translate it with \`nodes\` in the mapping, or omit \`${field}\` to allow any process`;
+    throw invalid(`\`${field}\``, value, `one of ${[...new Set(members)].join(", ")}`, hint);
   }
 }
+
+type Named = Readonly<Record<string, unknown>>;
+
+const only = (values: Named, names: readonly string[]): Named =>
+  Object.fromEntries(names.filter((name) => Object.hasOwn(values, name)).map((name) => [name, values[name]]));
 
 function invalid(subject: string, value: unknown, expected: string, hint?: string): MappingError {
   const isData = typeof value === "string" || (typeof value === "object" && !(value instanceof Date));
@@ -113,7 +178,7 @@ function invalid(subject: string, value: unknown, expected: string, hint?: strin
   return new MappingError(`${subject} is ${shown.slice(0, 80)}; expected ${expected}`, hint);
 }
 
-function requireDefined(event: Readonly<Record<string, unknown>>, field: string): void {
+function requireDefined(event: Named, field: string): void {
   if (field in event && event[field] == null)
     throw invalid(`\`${field}\``, event[field], "a value", `${renamedHint}, or leave \`${field}\` out of this event`);
 }
@@ -121,7 +186,7 @@ function requireDefined(event: Readonly<Record<string, unknown>>, field: string)
 const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
 
 /** Validates `args` or `set`, which is an object or a Map, and returns it as JSON data. */
-function namedValues(field: string, given: unknown, known: readonly string[], problem: string): object | undefined {
+function namedValues(field: string, given: unknown, known: readonly string[], problem: string): Named | undefined {
   if (given == null) return undefined;
   const tag = tagOf(given);
   if (tag !== "Object" && tag !== "Map") throw invalid(`\`${field}\``, given, "an object with a value for each name");

@@ -11,6 +11,7 @@ import type { SearchNode } from "../search-node.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
 import type { KeyEvent } from "./keyed-log.ts";
+import { lacksMessage, missingMessageText } from "./received-message.ts";
 
 export interface Cause {
   readonly kind: "rejected" | "invariant" | "assertion";
@@ -27,6 +28,8 @@ export interface KeyFailure {
   readonly blocked: BlockedEvent;
   /** Set if the model can take the event, but only by violating a property. */
   readonly violation: Violation | undefined;
+  /** Set if the message that the event received is not in flight. It says which messages are. */
+  readonly missing?: string;
   readonly cause: Cause;
   /** The logged value that each member of a symmetric type stands for. */
   readonly loggedNames: ReadonlyMap<string, string>;
@@ -37,8 +40,32 @@ export function failureOf(search: KeySearch): KeyFailure {
   const { model, order, allowance, result } = search;
   const from = result.stuck[0]!;
   const event = order.events[order.next(from.within, allowance.slack)[0]!]!;
-  const candidates = model.itemsOf(event.content).map((item) => {
-    const blocked = explainBlocked(model, from, item.event.node, item);
+  const items = model.itemsOf(event.content);
+  const { matcher } = model.moves.context;
+  const possible = items.filter((item) => model.partial.has(from.state) || !lacksMessage(matcher, item, from.state));
+  if (possible.length === 0) {
+    const { node, action } = items[0]!.event;
+    const source = model.machine.model.actions.find(({ name }) => name === action)?.span;
+    const blocked = { node, item: items[0]!, refusals: [], mismatches: [] };
+    const missing = missingMessageText(matcher, items, from.state);
+    const cause: Cause = {
+      kind: "rejected",
+      text: `\`${action}\` receives a message that is not in flight`,
+      span: source,
+    };
+    return {
+      search,
+      from,
+      event,
+      blocked,
+      violation: undefined,
+      missing,
+      cause,
+      loggedNames: model.values.loggedNames(),
+    };
+  }
+  const candidates = possible.map((item) => {
+    const { nearest, ...blocked } = explainBlocked(model, from, item.event.node, item);
     const [explanation] = model.match(from, item, false).explanations;
     const violation = explanation && model.violationAlong(from.state, explanation.steps);
     return { blocked, violation, cause: causeOf(item, blocked, violation) };

@@ -12,7 +12,7 @@ import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
 import type { Matches } from "../matcher.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
-import { actionNamesOf } from "../model/mapping.ts";
+import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
@@ -20,6 +20,7 @@ import type { SearchNode } from "../search-node.ts";
 import type { ValueReader } from "../values.ts";
 import type { EventContent } from "./event-reader.ts";
 import { PartialStates } from "./partial-states.ts";
+import { viewsOf } from "./received-message.ts";
 
 export type KeySettings = Pick<ConformanceRequest, "mapping" | "limits" | "checkpoint">;
 export type EventItem = Extract<Item, { readonly kind: "event" }>;
@@ -93,13 +94,19 @@ export class KeyModel {
     if (violated) throw new NoInitialState(undefined, `${violated.property.name} is violated before any event`);
   }
 
-  /** Returns an event in the matcher's form, once for each process that may have performed it. */
+  /** Returns an event in the matcher's form, once for each process that may have performed it or sent its message. */
   itemsOf(content: string): readonly EventItem[] {
     if (this.#items.size > maxCachedItems) this.#items.clear();
     return cached(this.#items, content, () => {
-      const { action, args, set, node } = JSON.parse(content) as EventContent;
+      const { action, args, set, node, received } = JSON.parse(content) as EventContent;
       const nodes = node === undefined ? this.#performersOf(action) : [node];
-      return nodes.map((node) => ({ kind: "event", line: 0, event: { node, i: 1, action, args, set } }));
+      const events = nodes.flatMap((node): readonly EventItem["event"][] => {
+        const event = { node, i: 1, action, args, set };
+        if (!received) return [event];
+        const views = viewsOf(this.machine.model, this.settings.mapping, received, node);
+        return views.map((view) => ({ ...event, msg: { received: view } }));
+      });
+      return events.map((event) => ({ kind: "event", line: 0, event }));
     });
   }
 
@@ -147,7 +154,7 @@ export class KeyModel {
     const members = new Set<string>();
     for (const { name, process } of this.machine.model.actions)
       if (process && names.includes(name)) for (const member of process.members) members.add(member);
-    return members.size > 0 ? [...members] : [""];
+    return members.size > 0 ? [...members].map((one) => loggedNameOf(this.settings.mapping.nodes, one)) : [""];
   }
 
   #violationIn(state: State, before?: State): Violation | undefined {

@@ -110,14 +110,21 @@ export class PartialStates {
     const { actions } = this.#machine.model;
     const isEnabled = (state: State, one: Action) => this.unloggedSteps(state, one).length > 0;
     const opening = actions.filter((one) => this.#initial.some((state) => isEnabled(state, one)));
-    if (!opening.includes(action)) return "anywhere";
+    if (action.receives || !opening.includes(action)) return "anywhere";
     for (const required of requiredValuesOf(action))
       if (actions.every((one) => neverRestores(one, required)) && opening.every((one) => alwaysReplaces(one, required)))
         return "first";
 
     const stepsFrom = (state: State) => actions.flatMap((one) => this.unloggedSteps(state, one));
     this.#reachable ??= this.#reach(this.#initial, stepsFrom);
-    const later = this.#reachable.filter((state) => !this.#initial.includes(state));
+    // A step that only sends a message leaves the initial state too.
+    const senders = opening.filter((one) => summaryOf(one).sends.length > 0);
+    const later = [
+      ...this.#reachable.filter((state) => !this.#initial.includes(state)),
+      ...this.#initial
+        .flatMap((state) => senders.flatMap((one) => this.unloggedSteps(state, one)))
+        .map(({ target }) => target),
+    ];
     if (later.some((state) => isEnabled(state, action))) return "anywhere";
     return later.flatMap(stepsFrom).some(({ target }) => isEnabled(target, action)) ? "initial" : "first";
   }

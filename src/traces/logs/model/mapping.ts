@@ -22,12 +22,14 @@ export interface LogEvent {
   readonly version?: number | string | bigint;
   /** The name of an action of the model. */
   readonly action: string;
-  /** The action's arguments, by name. An omitted argument may have any value. */
+  /** The action's arguments, or the fields of the message that a handler received. An omitted one may have any value. */
   readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
   readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** For the action of a process, the process that performed it (default: any). */
   readonly node?: string;
+  /** For a handler, the process that sent the message (default: any). */
+  readonly from?: string;
   /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
   readonly id?: string | number | bigint;
 }
@@ -154,6 +156,12 @@ export function actionNamesOf({ events }: Mapping, logged: string): readonly str
   const mapped = (events && Object.hasOwn(events, logged) ? events[logged] : undefined) ?? logged;
   if (isIgnored(mapped)) return [];
   return typeof mapped === "string" ? [mapped] : mapped;
+}
+
+/** Returns a name that `translations` turns into the model's `name`. */
+export function loggedNameOf(translations: Mapping["nodes"] = {}, name: string): string {
+  if (!Object.hasOwn(translations, name)) return name;
+  return Object.keys(translations).find((logged) => translations[logged] === name) ?? name;
 }
 
 /** Returns a hint for a name that is not among the known ones. */

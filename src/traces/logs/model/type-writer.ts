@@ -38,11 +38,14 @@ export interface LogEvent {
   /** The entity's version after the event. */
   readonly version?: number | string | bigint;
   readonly action: Action;
+  /** The action's arguments, or the fields of the message that a handler received. */
   readonly args?: Readonly<Record<string, unknown>>;
   /** The values of variables after the event. */
   readonly set?: Readonly<Partial<Record<Variable, unknown>>>;
   /** The process that performed the action. */
   readonly node?: string;
+  /** For a handler, the process that sent the message. */
+  readonly from?: string;
   /** Identifies the event within its key. */
   readonly id?: string | number | bigint;
 }

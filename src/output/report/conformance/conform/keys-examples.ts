@@ -74,9 +74,10 @@ export function exampleSteps(
   { example: { failure } }: FailureGroup,
 ): readonly ExampleStep[] {
   const stepOf = (event: typeof failure.event): ExampleStep => {
-    const { action, args = {} } = JSON.parse(event.content) as EventContent;
-    const values = Object.entries(args).map(([name, value]) => `${name}: ${showJson(value)}`);
-    const call = values.length === 0 ? action : `${action}(${values.join(", ")})`;
+    const { action, args, received } = JSON.parse(event.content) as EventContent;
+    const values = Object.entries({ ...received?.fields, ...args }).map(([name, one]) => `${name}: ${showJson(one)}`);
+    const sender = received?.from === undefined ? "" : ` from ${received.from}`;
+    const call = (values.length === 0 ? action : `${action}(${values.join(", ")})`) + sender;
     return { action: call, file: event.file.path, line: event.line, text: conformance.texts.get(event) ?? "" };
   };
   const before = movesBefore(failure).map(({ event, steps }) =>
@@ -96,6 +97,7 @@ export function exampleReasons({ example: { failure } }: FailureGroup, width: nu
   const { search, blocked, violation, loggedNames } = failure;
   const { machine } = search.model;
   const withNames = (lines: readonly string[]) => [...lines, ...loggedNameLines(lines, loggedNames)];
+  if (failure.missing) return withNames(wrap(failure.missing, width - 4).map((line) => `    ${line}`));
   if (!violation) {
     const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2).map(withoutCondition);
     return withNames(reasonLines({ ...blocked, refusals, mismatches: blocked.mismatches.slice(0, 1) }, machine, width));
