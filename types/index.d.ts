@@ -1791,12 +1791,14 @@ export interface LogEvent {
   readonly version?: number | string | bigint;
   /** The name of an action of the model. */
   readonly action: string;
-  /** The action's arguments, by name. An omitted argument may have any value. */
+  /** The action's arguments, or the fields of the message that a handler received. An omitted one may have any value. */
   readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
   readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** For the action of a process, the process that performed it (default: any). */
   readonly node?: string;
+  /** For a handler, the process that sent the message (default: any). */
+  readonly from?: string;
   /** Identifies the event within its key, so that a repeat is recognised even if its line differs. */
   readonly id?: string | number | bigint;
 }
