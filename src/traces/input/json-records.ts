@@ -1,10 +1,11 @@
 /**
  * Finds the JSON objects in a source: one per line, indented, concatenated, in arrays, after prefixes or mixed with
  * other output. The format decides which objects are records. Every line is entered in the ledger, and a line that
- * could be a damaged record is reported, never skipped.
+ * could be a damaged record is reported, never skipped. If an object turns out not to be JSON, the lines after it are
+ * read again, as if it had not begun.
  */
 import type { Json } from "../../base/log/index.ts";
-import { BracketScanner } from "./brackets.ts";
+import { BracketScanner, matchesAt } from "./brackets.ts";
 import { stripColours, stripDecoration } from "./decoration.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
@@ -49,7 +50,12 @@ export function* readJson<T>(open: ByteSource, format: JsonFormat<T>, ledger: Le
 /** An object whose closing bracket is on a later line. */
 interface OpenRecord {
   readonly scanner: BracketScanner;
-  readonly lines: Line[];
+  /** The first line, from the object's brace on. */
+  readonly first: Line;
+  /** The indentation of that line. */
+  readonly indent: number;
+  /** The later lines that are not blank. `raw` has the line's decoration. */
+  readonly others: { readonly raw: Line; readonly text: string }[];
   /** True if the object begins after other text on its line. */
   readonly embedded: boolean;
   length: number;
@@ -62,18 +68,23 @@ const arrayStart = /\[[\s[]*(?:[{\]]|$)/y;
 const objectStart = /\{\s*(?:["}]|$)/y;
 /** Matches an object field as Node or Python prints it. */
 const unquotedField = /^\s*(?:[\w$]+|'[^']*'): /;
-
-function matchesAt(pattern: RegExp, text: string, at: number): boolean {
-  pattern.lastIndex = at;
-  return pattern.test(text);
-}
+/** In a format with text lines: the start of an array of objects, and a later line of it. */
+const objectArrayStart = /^\s*\[[\s[]*(?:\{\s*(?:["}]|$)|(?:\]\s*)?$)/;
+const arrayPart = /^[\s,[\]]*(?:\{\s*(?:["}]|$)|$)/;
+/** Lines of an indented object, which may be cut: one with a field or a string, and one with another value. */
+const fieldLine = /^\s*"[^"]*(?:"\s*:|$)/;
+const literalLine = /^\s+[\w.-]+$/;
+/** Of the unclosed objects inside a damaged one, only the innermost are scanned again, so that reading takes linear time. */
+const maxRescanned = 16;
 
 class RecordReader<T> {
   readonly #format: JsonFormat<T>;
   readonly #ledger: Ledger;
   #record: OpenRecord | undefined;
   /** The outermost array that is open. Arrays inside it are flattened. */
-  #array: { readonly line: number; depth: number; isEmpty: boolean } | undefined;
+  #array: { readonly line: number; depth: number; isEmpty: boolean; isDamaged?: true } | undefined;
+  /** Lines that are about to be read again, and on which an object begins that is never closed. */
+  readonly #unclosed = new Set<number>();
   /** True once a record has been found after a logger's prefix. */
   #hasPrefixes = false;
   #lastLine = 0;
@@ -103,21 +114,18 @@ class RecordReader<T> {
   *read(raw: Line): Generator<JsonEntry<T>> {
     const line = { ...raw, text: stripDecoration(raw.text) };
     const { number, text, problem } = line;
-    if (this.#format.interpretText && this.#isText(line)) {
-      const plain = stripColours(raw.text);
-      this.#ledger.use(number);
-      yield {
-        line: number,
-        text: plain,
-        value: this.#format.interpretText(plain),
-        embedded: false,
-        loggedAt: undefined,
-      };
-    } else if (problem !== undefined && (line.illegible || this.#record || this.#array || this.#isSuspect(text))) {
-      yield* this.#abandon();
-      if (line.terminated || line.illegible) yield this.#damaged(line, problem);
-      else yield this.#notJson(line);
-    } else if (this.#record) yield* this.#continueRecord(this.#record, line);
+    const hasText = this.#format.interpretText !== undefined;
+    if (this.#record && problem === undefined) yield* this.#continueRecord(this.#record, raw, text);
+    else if (this.#record) {
+      while (this.#record) yield* this.#abandon();
+      this.#skipBlanksBefore(number);
+      if (hasText) yield* this.#readAgain(raw);
+      else yield this.#misencoded(line, problem!);
+    } else if (hasText && this.#isText(line)) {
+      if (this.#array) yield* this.#unclosedArray(`is not closed before the text at line ${number}`);
+      yield this.#textEntry(number, stripColours(raw.text));
+    } else if (problem !== undefined && (line.illegible || this.#array || this.#isSuspect(text)))
+      yield this.#misencoded(line, problem);
     else if (!line.terminated && this.#endsInPrefix(raw.text, text))
       yield { ...this.#damaged(raw, "the file was cut off in the prefix of this line"), truncated: true };
     else if (text.trim() === "") this.#ledger.skip(skipReasons.blank, number);
@@ -125,19 +133,35 @@ class RecordReader<T> {
   }
 
   *finish(): Generator<JsonEntry<T>> {
-    if (this.#record) yield* this.#abandon(true);
-    else if (this.#array) {
-      const problem = `the array that begins at line ${this.#array.line} is not closed: the file was cut off`;
-      this.#ledger.reject(this.#lastLine);
-      yield { line: this.#lastLine, text: "", problem, truncated: true };
-    }
+    const last = this.#lastLine;
+    while (this.#record) yield* this.#abandon(true);
+    this.#skipBlanksBefore(last + 1);
+    if (!this.#array) return;
+    if (this.#format.interpretText) return yield* this.#unclosedArray("is not closed: the file was cut off", true);
+    const problem = `the array that begins at line ${this.#array.line} is not closed: the file was cut off`;
+    this.#ledger.reject(last);
+    yield { line: last, text: "", problem, truncated: true };
   }
 
   /** Whether a line is text for `interpretText`. Many text lines begin with `[`, so only the first may open an array. */
   #isText({ number, text, illegible }: Line): boolean {
     const start = text.search(/\S/);
-    if (this.#record || this.#array || illegible || start < 0) return false;
-    return !matchesAt(objectStart, text, start) && !(number === 1 && matchesAt(arrayStart, text, start));
+    if (illegible || start < 0 || matchesAt(objectStart, text, start)) return false;
+    return !(this.#array ? arrayPart.test(text) : number === 1 && objectArrayStart.test(text));
+  }
+
+  #textEntry(line: number, text: string): JsonEntry<T> {
+    this.#ledger.use(line);
+    return { line, text, value: this.#format.interpretText!(text), embedded: false, loggedAt: undefined };
+  }
+
+  /** Blames an array in a format with text lines on its first line, unless a damaged line in it is the cause. */
+  *#unclosedArray(problem: string, isAtEnd = false): Generator<JsonEntry<T>> {
+    const array = this.#array!;
+    if (array.isDamaged) return;
+    array.isDamaged = true;
+    const entry = { line: array.line, text: "", problem: `the array that begins here ${problem}` };
+    yield isAtEnd ? { ...entry, truncated: true } : entry;
   }
 
   /** Reads the records and array brackets of a line from `start` on. */
@@ -180,12 +204,14 @@ class RecordReader<T> {
     const { text, number } = line;
     const embedded = prefix < at;
     if (this.#array) this.#array.isEmpty = false;
-    const scanner = new BracketScanner(number);
+    const hasText = this.#format.interpretText !== undefined;
+    const scanner = new BracketScanner(number, hasText);
     const end = scanner.scan(text, at);
     const source = text.slice(at, typeof end === "number" ? end : undefined);
-    if (source.length > inputLimits.recordLength) throw recordTooLong(number);
-    if (end === "open" && (!embedded || source.trim() === "{")) {
-      this.#record = { scanner, lines: [{ ...line, text: source }], embedded, length: source.length };
+    if (source.length > inputLimits.recordLength && !(hasText && end === "broken")) throw recordTooLong(number);
+    if (end === "open" && (!embedded || source.trim() === "{") && !this.#unclosed.delete(number)) {
+      const first = { ...line, text: source };
+      this.#record = { scanner, first, indent: text.search(/\S/), others: [], embedded, length: source.length };
       return undefined;
     }
     const parsed = typeof end === "number" ? parseJson(source) : { problem: "is not JSON" };
@@ -206,12 +232,13 @@ class RecordReader<T> {
     return this.#format.resembles(text.slice(at, brace)) ? undefined : brace;
   }
 
-  /** Handles the rest of a line that is not a record: skips it, or reports it if it could be a damaged record. */
+  /** Handles the rest of a line that is not a record: passes it on, skips it, or reports it as a damaged record. */
   *#readText(line: Line, at: number, isWholeLine: boolean): Generator<JsonEntry<T>> {
     const rest = line.text.slice(at);
     if (rest.startsWith("[")) new BracketScanner(line.number).scan(rest, 0);
-    if (this.#array?.isEmpty) this.#array = undefined;
+    if (this.#array?.isEmpty && !this.#format.interpretText) this.#array = undefined;
     if (this.#array) yield this.#damaged(line, "expected a JSON object or the `]` that closes the array");
+    else if (this.#format.interpretText && (isWholeLine || /\w/.test(rest))) yield this.#textEntry(line.number, rest);
     else if (
       this.#format.resembles(rest) ||
       (!isWholeLine && /^["\]}:]/.test(rest) && this.#format.resembles(line.text))
@@ -235,60 +262,72 @@ class RecordReader<T> {
     return text.includes("{") || this.#format.resembles(text);
   }
 
-  *#continueRecord(record: OpenRecord, line: Line): Generator<JsonEntry<T>> {
-    const { lines } = record;
-    const first = lines[0] as Line;
-    const isOtherNotation = record.embedded ? !/^\s*"/.test(line.text) : unquotedField.test(line.text);
-    if (isOtherNotation && lines.length === 1 && first.text.trim() === "{") {
+  *#continueRecord(record: OpenRecord, raw: Line, text: string): Generator<JsonEntry<T>> {
+    const { first, others } = record;
+    const isOtherNotation = record.embedded ? !/^\s*"/.test(text) : unquotedField.test(text);
+    if (isOtherNotation && others.length === 0 && first.text.trim() === "{") {
       this.#record = undefined;
       yield* this.#readText(first, 0, true);
-      return yield* this.#readFrom(line, 0);
+      return yield* this.#readAgain(raw);
     }
-    const end = record.scanner.scan(line.text, 0);
-    record.length += 1 + (typeof end === "number" ? end : line.text.length);
-    if (record.length > inputLimits.recordLength) throw recordTooLong(first.number);
-    if (typeof end !== "number") {
-      if (line.text !== "") lines.push(line);
-      if (end === "broken") yield* this.#abandon(!line.terminated && !line.text.startsWith("{"));
+    const end = record.scanner.scan(text, 0, raw.number);
+    if (end === "broken") {
+      const isCut = !raw.terminated && (fieldLine.test(text) || literalLine.test(text));
+      if (isCut) others.push({ raw, text });
+      yield* this.#abandon(isCut);
+      if (!isCut) yield* this.#readAgain(raw);
       return;
     }
-    const source = [...lines.map(({ text }) => text), line.text.slice(0, end)].join("\n");
+    record.length += 1 + (end === "open" ? text.length : end);
+    if (record.length > inputLimits.recordLength) throw recordTooLong(first.number);
+    if (end === "open") {
+      if (text.trim() !== "") others.push({ raw, text });
+      return;
+    }
+    this.#record = undefined;
+    const source = [first.text, ...others.map(({ text }) => text), text.slice(0, end)].join("\n");
     const parsed = parseJson(source);
-    if ("problem" in parsed) {
-      lines.push(line);
-      return yield* this.#abandon();
-    }
-    this.#record = undefined;
-    const entry = this.#entry(parsed, source, first.number, line.number, record.embedded);
+    const entry =
+      "problem" in parsed
+        ? this.#damaged(first, `the object that begins here ${parsed.problem}`, raw.number)
+        : this.#entry(parsed, source, first.number, raw.number, record.embedded);
     if (entry) yield entry;
-    yield* this.#readFrom(line, end);
+    yield* this.#readFrom({ ...raw, text }, end);
   }
 
-  /** Reports the open record as damaged. If it was one torn line of JSON Lines, the whole lines after it are still read. */
+  /** Reports the open record as damaged, and reads the lines again that are not evidently part of it. */
   *#abandon(isAtEnd = false): Generator<JsonEntry<T>> {
-    const [first, ...others] = this.#record?.lines ?? [];
-    if (!first) return;
+    const { scanner, first, indent, others } = this.#record!;
     this.#record = undefined;
-    const lastLine = this.#lastLine;
-    const next = others.findIndex(({ text }) => text.startsWith("{"));
-    const isTruncated = isAtEnd && next < 0;
+    // Any text may be an event, so there the layout must show that the record has several lines.
+    const hasOwnLines = !this.#format.interpretText || fieldLine.test(others[0]?.text ?? "");
+    const next = others.findIndex(({ text }) => !hasOwnLines || /^\s*\{/.test(text.slice(0, indent + 1)));
+    const later = next < 0 ? [] : others.slice(next);
+    const last = others[others.length - later.length - 1]?.raw.number;
+    const isTruncated = isAtEnd && later.length === 0;
     if (isTruncated) this.#array = undefined;
-    if (next === 0 || others.length === 0) yield this.#notJson({ ...first, terminated: !isTruncated });
-    else if (isTruncated)
-      yield { ...this.#damaged(first, "the file ends in the middle of the object that begins here"), truncated: true };
-    else yield this.#damaged(first, "the object that begins here is not JSON");
-    for (const [at, line] of others.entries()) {
-      this.#rejectUpTo(line.number - 1);
-      const whole = next >= 0 && at >= next ? this.wholeLine(line) : undefined;
-      if (typeof whole === "object") yield whole;
-    }
-    this.#lastLine = lastLine;
-    this.#rejectUpTo(lastLine);
+    if (last === undefined) yield this.#notJson({ ...first, terminated: !isTruncated });
+    else if (!isTruncated) yield this.#damaged(first, "the object that begins here is not JSON", last);
+    else
+      yield {
+        ...this.#damaged(first, "the file ends in the middle of the object that begins here", last),
+        truncated: true,
+      };
+    for (const line of scanner.openLines.slice(0, -maxRescanned))
+      if (line > (last ?? first.number)) this.#unclosed.add(line);
+    for (const { raw } of later) yield* this.#readAgain(raw);
   }
 
-  /** Marks all lines up to `last` that are not yet in the ledger as damaged. */
-  #rejectUpTo(last: number): void {
-    if (last > this.#ledger.lines) this.#ledger.reject(this.#ledger.lines + 1, last);
+  *#readAgain(line: Line): Generator<JsonEntry<T>> {
+    this.#skipBlanksBefore(line.number);
+    const whole = this.wholeLine(line);
+    if (whole === undefined) yield* this.read(line);
+    else if (whole !== "skipped") yield whole;
+  }
+
+  /** Enters the blank lines that an abandoned record did not keep. */
+  #skipBlanksBefore(line: number): void {
+    while (!this.#record && this.#ledger.lines + 1 < line) this.#ledger.skip(skipReasons.blank, this.#ledger.lines + 1);
   }
 
   #entry(parsed: ParsedJson, text: string, line: number, last: number, embedded: boolean) {
@@ -316,8 +355,13 @@ class RecordReader<T> {
     };
   }
 
-  #damaged({ number, text }: Line, problem: string) {
-    this.#ledger.reject(number);
+  #misencoded(line: Line, problem: string): JsonEntry<T> {
+    return line.terminated || line.illegible ? this.#damaged(line, problem) : this.#notJson(line);
+  }
+
+  #damaged({ number, text }: Line, problem: string, last = number) {
+    this.#ledger.reject(number, last);
+    if (this.#array) this.#array.isDamaged = true;
     return { line: number, text, problem, malformed: true as const };
   }
 }

@@ -52,7 +52,7 @@ export class KeyedLog {
   /** Undefined if there are no events. */
   hasKeys: boolean | undefined;
   lines = 0;
-  /** The number of records and text lines that have events. */
+  /** The number of lines that have events. Like `skipped`, it counts a line once for each record on it. */
   used = 0;
   events = 0;
   damaged = 0;
@@ -83,10 +83,12 @@ export class KeyedLog {
         if (found.line === line || found.line !== ledger.lines) this.#irregular.add(file);
         ({ line, text } = found);
         entry += 1;
-        if ("value" in found) this.#addLine(found.value, text, file, line, entry);
-        else if (found.truncated && this.#mapping.window !== undefined) this.#skip("(cut off)", path, line);
+        // An unclosed array has no text, and is reported after the lines that follow its bracket.
+        const lines = text === "" ? 1 : ledger.lines - line + 1;
+        if ("value" in found) this.#addLine(found.value, text, file, line, entry, lines);
+        else if (found.truncated && this.#mapping.window !== undefined) this.#skip("(cut off)", path, line, lines);
         else {
-          this.damaged += 1;
+          this.damaged += lines;
           this.firstDamaged ??= { file: path, line, problem: found.problem };
         }
       }
@@ -116,7 +118,7 @@ export class KeyedLog {
     return new Map(events.map((event) => [event, textsIn(event.file).get(event.entry) ?? ""]));
   }
 
-  #addLine(value: LogLine, text: string, file: LogFile, line: number, entry: number): void {
+  #addLine(value: LogLine, text: string, file: LogFile, line: number, entry: number, lines: number): void {
     let part = 0;
     for (const given of this.#apply(value, text, file.path, line)) {
       const event = given ? this.#reader.read(given) : undefined;
@@ -129,8 +131,8 @@ export class KeyedLog {
       this.#addEvent(event.key, { content, time, version, file, line, entry, identity, isUnique });
       part += 1;
     }
-    if (part > 0) this.used += 1;
-    else this.#skip(messageOf(value), file.path, line);
+    if (part > 0) this.used += lines;
+    else this.#skip(messageOf(value), file.path, line, lines);
   }
 
   #apply(value: LogLine, text: string, file: string, line: number): readonly unknown[] {
