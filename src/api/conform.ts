@@ -3,7 +3,13 @@
 import { fileURLToPath } from "node:url";
 import { isRecord } from "../base/support/index.ts";
 import { parseSettings, Supervisor, settingTexts } from "../checker/driver/index.ts";
-import { type KeyFailures, type KeyTotals, type LogReport, logSummary } from "../output/report/conformance/index.ts";
+import {
+  type AssumedFaultItem,
+  type KeyFailures,
+  type KeyTotals,
+  type LogReport,
+  logSummary,
+} from "../output/report/conformance/index.ts";
 import {
   allHold,
   type CheckItem,
@@ -41,6 +47,8 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
+  /** Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`. */
+  readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -49,8 +57,8 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
 export interface ConformResult {
   readonly model: string;
   /**
-   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant or assertion fails. `unknown`:
-   * a limit was reached, or there was nothing to check. `damaged`: a log in Lockstep's format is partly unreadable.
+   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant, assertion or deadline fails. `unknown`:
+   * a limit was reached, there was nothing to check, or `strict` forbids an assumption. `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
   readonly events: number;
@@ -63,6 +71,10 @@ export interface ConformResult {
   readonly unchecked: readonly { readonly reason: string; readonly keys: readonly string[] }[];
   /** The conforming keys that have not reached a `terminal` state. */
   readonly unfinished: readonly string[];
+  /** The faults that the log needs, although no line shows them. The mapping's `loggedFaults` excludes them. */
+  readonly assumedFaults: readonly AssumedFaultItem[];
+  /** The keys that conform only in another order than that of their times and lines. See the mapping's `ordered`. */
+  readonly reorderedKeys: readonly string[];
   /** The keys that conform only if their identical lines are copies. The mapping's `repeats: false` makes them fail. */
   readonly assumedCopies: readonly string[];
   /** The conforming keys in which different lines have the same version, as after a lost update. */
@@ -137,6 +149,7 @@ function resultOf(report: LogReport): ConformResult {
   const json = summary.json() as Pick<ConformResult, "model" | "verdict"> & Partial<ConformResult>;
   const { model, verdict, events = 0, keys, failures = [], undecided = [], unchecked = [] } = json;
   const { unfinished = [], assumedCopies = [], sharedVersions = [], neverTaken = [] } = json;
+  const { assumedFaults = [], reorderedKeys = [] } = json;
   return {
     model,
     verdict,
@@ -146,6 +159,8 @@ function resultOf(report: LogReport): ConformResult {
     undecided,
     unchecked,
     unfinished,
+    assumedFaults,
+    reorderedKeys,
     assumedCopies,
     sharedVersions,
     neverTaken,

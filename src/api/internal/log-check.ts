@@ -19,6 +19,7 @@ export interface LogOptions {
   readonly gap?: number;
   readonly work?: number;
   readonly advise?: boolean;
+  readonly strict?: boolean;
   readonly movesToKeep?: number | undefined;
 }
 
@@ -64,7 +65,7 @@ export async function checkLogs(
   host: InputHost,
 ): Promise<LogReport | Refused> {
   const { mapping } = model;
-  const { maxTime, maxStates, work, gap = defaultLimits.gap, advise = false, movesToKeep } = options;
+  const { maxTime, maxStates, work, gap = defaultLimits.gap, advise = false, strict, movesToKeep } = options;
   const paths = logs.map((log) => (typeof log === "string" ? log : log.path));
   const misuse = usageError(model, paths, options);
   if (misuse) return { kind: "refused", diagnostics: [{ rule: "usage", ...misuse }] };
@@ -100,8 +101,8 @@ export async function checkLogs(
     const outcome = mapping.read
       ? conformKeys({ ...request, files })
       : conform({ ...request, path, open, advise, seekRemedies: true, clock: () => watch.seconds, movesToKeep });
-    if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime };
-    if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime };
+    if (outcome.kind === "held") return { ...outcome, kind: "log", path, mapping, maxTime, strict };
+    if (outcome.kind === "keys") return { ...outcome, paths, mapping, maxTime, strict };
     return outcome.kind === "stopped" ? { ...outcome, model: name, paths, maxTime } : outcome;
   } finally {
     for (const file of files) file.close?.();

@@ -9,6 +9,11 @@ export const conform = {
     mapping: { library: types.record("a mapping, such as `{ read, lag }`") },
     set: { ...shared.set, help: "set a parameter that is missing from the log's header" },
     fault: { ...shared.fault, help: "allow a fault that may have occurred, e.g. restart.total=2" },
+    strict: {
+      flag: "--strict",
+      library: types.boolean,
+      help: "exit 15 if the log conforms only with an unlogged fault, a reordering, or a lost or copied line",
+    },
   }),
   ...group("Limits", {
     maxStates: {

@@ -23,7 +23,7 @@ import { actionNamesOf } from "./model/mapping.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { PathCheck } from "./path-check.ts";
-import { type ConformanceRequest, prepareSearch } from "./prepare-search.ts";
+import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
 import { describeOrRaise, Refitter } from "./refitter.ts";
 import { explainRejection, type Rejection } from "./rejection.ts";
@@ -116,7 +116,8 @@ function decide(round: Round): ConformanceOutcome {
   const finished = searchWithGuesses(round);
   const { attempt } = finished;
   progress.decided = finished;
-  if (attempt.result.verdict !== "accepted") {
+  if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
+  else {
     progress.phase = "explanation";
     request.checkpoint?.();
     progress.rejection = explainRejection(attempt);
@@ -129,11 +130,28 @@ function decide(round: Round): ConformanceOutcome {
     if (attempt.result.verdict === "rejected" && request.seekRemedies)
       findRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
   }
-  return { kind: "held", conformance: progress.conformance(finished) };
+  return { kind: "held", conformance: progress.conformance(progress.decided) };
 }
 
 /** A repeated search only has to get further than the first. It may take twice as many search nodes, plus these. */
 const extraSearchNodes = 1000;
+
+const withRepeatLimit = (request: ConformanceRequest, { result }: LogSearch): ConformanceRequest => ({
+  ...request,
+  limits: { ...request.limits, places: 2 * result.places + extraSearchNodes },
+});
+
+/** The search assumes a fault at a dead end before it revises an earlier choice, so its path may have needless faults. */
+function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): FinishedPass {
+  const { request, fitted } = round;
+  const { path } = accepted.pass;
+  if (path.report().faults.length === 0 || path.hasViolation || accepted.attempt.result.choices === 0) return accepted;
+  const other = searchAndCheck(
+    { ...round, request: withRepeatLimit(request, accepted.attempt) },
+    { ...fitted, budgets: new Map() },
+  );
+  return other.attempt.result.verdict === "accepted" && !other.pass.path.hasViolation ? other : accepted;
+}
 
 /** Describes the limit that caused a rejection, if any. Throws `OutOfBounds` if a parameter may still raise it. */
 function limitBehind(
@@ -142,11 +160,10 @@ function limitBehind(
   rejection: Rejection,
 ): string | undefined {
   const { attempt } = finished;
-  const limits = { ...request.limits, places: 2 * attempt.result.places + extraSearchNodes };
   // If the check is stopped here, the rejection is not yet certain.
   progress.decided = { ...finished, attempt: { ...attempt, result: { ...attempt.result, verdict: "unknown" } } };
   const limit = fixedLimitOf(attempt, rejection, fitted.bounding, (lean) =>
-    prepareSearch({ ...request, limits }, survey, { ...fitted, lean }, genuineErrors, {}).run(),
+    prepareSearch(withRepeatLimit(request, attempt), survey, { ...fitted, lean }, genuineErrors, {}).run(),
   );
   progress.decided = finished;
   return limit && describeOrRaise(limit, genuineErrors);

@@ -1,12 +1,13 @@
 /** Trace validation: checks the log of a running system against a model. */
 
 export { actionName, faultActionKinds, labelText, refusalLines, untakenActionNames } from "./action-text.ts";
+export type { AssumedFault } from "./assumed-faults.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";
 export type { Item } from "./log/items.ts";
 export { spanOfLine } from "./log/log-errors.ts";
-export { allLoggedVariables } from "./log/logged.ts";
+export { allLoggedVariables, isAlwaysLogged } from "./log/logged.ts";
 export { boundingParameters, fittedParameters } from "./model/bounds.ts";
 export { allowOmittingAddedKeys, defaultEntries } from "./model/default-entries.ts";
 export {
@@ -19,7 +20,7 @@ export {
 } from "./model/enumerated-limits.ts";
 export { extendedMembers } from "./model/further-members.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
-export { isIgnored, type LogEvent, type Mapping, readMapping } from "./model/mapping.ts";
+export { isIgnored, type LogEvent, loggedNameOf, type Mapping, readMapping, requiresFinish } from "./model/mapping.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { withWidenedChoices } from "./model/widened-choices.ts";
 export { isSizedBy, withWidenedTypes } from "./model/widened-types.ts";

@@ -348,8 +348,8 @@ export class Moves {
    * Returns the search nodes reached by one unlogged step. If `node` is given and silent steps send nothing, the steps
    * of other nodes are omitted.
    */
-  silent(searchNode: SearchNode, node?: number): readonly SearchNode[] {
-    const { actions, atMost, faults, inGaps } = this.context.silent;
+  silent(searchNode: SearchNode, node?: number, allowed = this.context.silent): readonly SearchNode[] {
+    const { actions, atMost, faults, inGaps } = allowed;
     const self =
       node === undefined || this.#silentSends ? undefined : this.context.matcher.member(this.#nodes[node] ?? "");
     const found: SearchNode[] = [];
@@ -367,9 +367,12 @@ export class Moves {
           (!fault || !inGaps.has(action.kind) || this.#isInOpenGap(searchNode, label.self)),
       );
       if (steps.length === 0) continue;
-      if (fault && this.#isBudgetSpent(searchNode, action.kind)) {
+      const budget = fault ? faults.get(action.kind) : undefined;
+      if (budget !== undefined && searchNode.faults.get(action.kind, 0) >= budget) {
         const where = inGaps.has(action.kind) ? "inside gaps" : "without being logged";
-        this.limits.add(`${action.kind} may happen at most ${times(faults.get(action.kind) ?? 0)} ${where}`);
+        this.limits.add(
+          `${action.kind} may happen at most ${times(budget)} ${where}; --fault ${action.kind}.total=N allows more`,
+        );
         continue;
       }
       if (!fault && searchNode.silent >= atMost) {
@@ -389,7 +392,8 @@ export class Moves {
           number,
           false,
         );
-        const used = fault ? searchNode.faults.update(action.kind, 0, (count) => count + 1) : searchNode.faults;
+        const used =
+          budget === undefined ? searchNode.faults : searchNode.faults.update(action.kind, 0, (count) => count + 1);
         found.push({ ...after, silent: searchNode.silent + (fault ? 0 : 1), faults: used });
       }
     }
@@ -414,11 +418,6 @@ export class Moves {
   #isInOpenGap(searchNode: SearchNode, self: string | undefined): boolean {
     const item = this.next(searchNode, this.#nodes.indexOf(this.#nodeOf.get(self ?? "") ?? ""));
     return item?.kind === "gap" && item.to === undefined;
-  }
-
-  #isBudgetSpent(searchNode: SearchNode, kind: string): boolean {
-    const budget = this.context.silent.faults.get(kind);
-    return budget !== undefined && searchNode.faults.get(kind, 0) >= budget;
   }
 
   /** Returns the steps of an action that the log omits. */

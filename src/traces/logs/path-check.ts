@@ -16,9 +16,11 @@ import {
 } from "../../checker/interpreter/index.ts";
 import type { Action, Property, Variable } from "../../language/ir/index.ts";
 import { largePicksOf, type ObservingMachine } from "../matching/index.ts";
+import { type AssumedFault, AssumedFaults } from "./assumed-faults.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { isSameEnvelope } from "./implementation-steps.ts";
 import { limitedMachine } from "./limited-machine.ts";
+import type { Item } from "./log/items.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { unchangedActions } from "./model/lean-model.ts";
 import { checkBoundsOfProperty, initialStatesInBounds, isBoundsError, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -52,6 +54,8 @@ export interface PathReport {
   readonly isComplete: boolean;
   /** The number of log gaps along the path. */
   readonly gaps: number;
+  /** The faults along the path that no line shows. */
+  readonly faults: readonly AssumedFault<Item>[];
   readonly invariants: readonly InvariantReport[];
   /** The first violation. */
   readonly broken?: InvariantEnd & { readonly property: Property };
@@ -102,6 +106,7 @@ export class PathCheck {
   #searchNode: SearchNode | undefined;
   #isComplete = false;
   #gaps = 0;
+  readonly #faults = new AssumedFaults<Item>();
   #broken: PathReport["broken"];
   #failed: PathReport["failed"];
 
@@ -144,6 +149,7 @@ export class PathCheck {
   }
 
   follow(searchNode: SearchNode): void {
+    this.#faults.follow(searchNode, searchNode.via?.item);
     if (searchNode.via?.kind === "gap" && searchNode.via.steps.length === 0) this.#gaps += 1;
     for (const step of searchNode.via?.steps ?? []) this.#take(step, searchNode);
   }
@@ -167,6 +173,7 @@ export class PathCheck {
       states,
       isComplete,
       gaps,
+      faults: this.#faults.all,
       invariants: this.#tracked.map(({ property, states, work, ending }) => ({
         property,
         states,

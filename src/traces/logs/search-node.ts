@@ -28,7 +28,7 @@ export interface SearchNode {
   readonly within: readonly number[];
   /** The number of silent steps since the last event. */
   readonly silent: number;
-  /** The number of unlogged faults assumed, by kind. */
+  /** The number of unlogged faults assumed, for each kind that has a budget. */
   readonly faults: ImmutableMap<string, number>;
   /** For each in-flight message, the sequence numbers of the sender's events that sent it. */
   readonly sends: ImmutableMap<string, List<number>>;

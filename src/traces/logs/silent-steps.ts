@@ -40,6 +40,8 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
     // Restarting a crashed node does not count as another fault.
     if (kind === "crash" && !faults.has("restart")) faults.set("restart", undefined);
   }
+  if (mapping.loggedFaults === true) faults.clear();
+  else for (const kind of mapping.loggedFaults || []) faults.delete(kind);
   const inGaps = new Set([...faults.keys()].filter((kind) => isLoggedOutsideGaps(kind, survey)));
   return {
     actions,
@@ -48,6 +50,16 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
     inGaps,
   };
 }
+
+/** Whether a silent step is a fault, as opposed to a clock tick or an action that the mapping declares as silent. */
+export const isAssumedFault = ({ kind }: Action): boolean => isFault(kind) || kind === "drift";
+
+/** Removes every fault from the steps that may happen without a log line. */
+export const withoutFaults = (silent: SilentSteps): SilentSteps => ({
+  ...silent,
+  actions: silent.actions.filter((action) => !isAssumedFault(action)),
+  faults: new Map(),
+});
 
 const isFault = (kind: Action["kind"]): boolean =>
   kind === "crash" ||

@@ -126,6 +126,18 @@ const verdictRules = {
     explanation:
       "No behaviour of the model explains this line of the log. Fix the code that wrote the line, or the model if the code is right.",
   },
+  unfinished: {
+    exit: exitCodes.safety,
+    title: "A key in a log does not finish",
+    explanation:
+      "A key is not in a `terminal` state by the mapping's `deadline`, or at the end of a log that the mapping declares `complete`. Look for what should have followed its last line.",
+  },
+  assumed: {
+    exit: exitCodes.warning,
+    title: "A log conforms only with an assumption",
+    explanation:
+      "The log conforms only with a fault that no line shows, in another order, or with a lost or copied line. That is a failure under `--strict`. If the assumption cannot be true, exclude it in the mapping with `loggedFaults`, `ordered` or `repeats`, to see the violation that it hides.",
+  },
   "rejected-code": {
     exit: exitCodes.safety,
     title: "The code does not conform to the model",

@@ -35,11 +35,13 @@ export {
   searchesResult,
   searchesText,
 } from "./compare/searches.ts";
+export type { AssumedFaultItem } from "./conform/assumptions.ts";
 export { keysChecks, keysVerdict } from "./conform/keys-checks.ts";
 export {
   exampleHints,
   exampleReasons,
   exampleSteps,
+  furthestTitle,
   groupTitle,
   type KeysReport,
   type KeyTotals,

@@ -5,6 +5,7 @@ import {
   exampleHints,
   exampleReasons,
   exampleSteps,
+  furthestTitle,
   groupTitle,
   type KeysReport,
   keysChecks,
@@ -35,25 +36,28 @@ export function keysData(report: KeysReport): ResultData {
     notes: [...undecided.map((text) => ({ text, tone: "open" as const })), ...notes.map((text) => ({ text }))],
     warnings: warnings.map((message) => ({ message })),
     asked: checks.map(checkData),
-    runs: results.failures.map((group) => exampleRun(report, group)),
+    runs: [
+      ...results.failures.map((group) => exampleRun(report, group, groupTitle(report, group), "bad")),
+      ...results.furthestFailures.map((group) => exampleRun(report, group, furthestTitle(report, group), "open")),
+    ],
   };
 }
 
-function exampleRun(report: KeysReport, group: FailureGroup): RunData {
+function exampleRun(report: KeysReport, group: FailureGroup, title: string, tone: RunData["tone"]): RunData {
   const { key, failure } = group.example;
   const { search, from, blocked, event } = failure;
   const { machine } = search.model;
   const [first, ...rest] = search.pathTo(from);
   const taken = rest.flatMap(({ via }) => via!.steps.map((step) => ({ step, line: (via as KeyMove).event?.line })));
   const trace = { model: machine.model, initial: first!.state, steps: taken.map(({ step }) => step) };
-  const { data } = liveTrace(trace, machine, groupTitle(report, group));
+  const { data } = liveTrace(trace, machine, title);
   const logged = exampleSteps(report, group);
   const place = group.cause.span && lineRange(group.cause.span);
   const failing: StepData = {
     ...emptyStep,
-    label: String(event.line),
+    label: failure.overdue?.isAtEnd ? "–" : String(event.line),
     process: search.model.moves.context.matcher.member(blocked.node) || "–",
-    action: logged.at(-1)!.action,
+    action: failure.overdue?.isAtEnd ? "the log ends" : logged.at(-1)!.action,
     fails: true,
     places: blocked.source ? [lineRange(blocked.source)] : [],
     state: data.steps.at(-1)!.state,
@@ -63,7 +67,7 @@ function exampleRun(report: KeysReport, group: FailureGroup): RunData {
   return {
     ...data,
     kind: "finding",
-    tone: "bad",
+    tone,
     place,
     extent: `${report.conformance.log.hasKeys ? `key ${key}, ` : ""}steps labelled by log line`,
     steps: [

@@ -14,12 +14,12 @@ import type { ConformanceRequest } from "../prepare-search.ts";
 import { Refitter } from "../refitter.ts";
 import { TooFewMembers } from "../values.ts";
 import { asSorted, EventOrder } from "./event-order.ts";
+import { assumptionsOf } from "./key-assumptions.ts";
 import type { KeyFailure } from "./key-failure.ts";
 import { emptySurvey, KeyModel, type KeySettings } from "./key-model.ts";
 import type { KeyMove } from "./key-moves.ts";
 import { type Conforming, KeyResults } from "./key-results.ts";
-import { smallestLag } from "./key-search.ts";
-import { needsCopies, remediesOf, verdictOfKey } from "./key-verdict.ts";
+import { remediesOf, slackOf, verdictOfKey } from "./key-verdict.ts";
 import { type KeyEvent, KeyedLog } from "./keyed-log.ts";
 import type { LogFile } from "./log-lines.ts";
 
@@ -76,6 +76,9 @@ class Refused extends Error {
 /** The limits of the table of event sequences that are known to conform: entries, and characters in each. */
 const [maxSharedSequences, maxSharedLength] = [100_000, 400];
 
+const timeSpanOf = (events: readonly KeyEvent[]): number =>
+  Math.max(...events.map(({ time }) => time!)) - Math.min(...events.map(({ time }) => time!));
+
 const isOutgrown = (problem: unknown): problem is OutOfBounds | TooFewMembers =>
   problem instanceof OutOfBounds || problem instanceof TooFewMembers;
 
@@ -123,7 +126,7 @@ class KeysCheck {
     if (stop?.phase === "reading") return { kind: "stopped", stop, diagnostics: [], isContradictory: false };
     const [log, results] = [this.#log, this.#results];
     results.finish();
-    const shown = results.failures.flatMap(({ example: { failure } }) =>
+    const shown = [...results.failures, ...results.furthestFailures].flatMap(({ example: { failure } }) =>
       [...movesBefore(failure), failure].flatMap(({ event }) => event ?? []),
     );
     let texts: ReadonlyMap<KeyEvent, string> = new Map();
@@ -195,7 +198,12 @@ class KeysCheck {
     const results = this.#results;
     const { events } = order;
     const length = events.reduce((sum, { content }) => sum + content.length, 0);
-    const isShareable = length <= maxSharedLength && order.possibleCopies.size === 0 && order.isSortedValid;
+    const { deadline } = this.#request.mapping;
+    const isShareable =
+      length <= maxSharedLength &&
+      order.possibleCopies.size === 0 &&
+      order.isSortedValid &&
+      (deadline === undefined || timeSpanOf(events) <= deadline);
     const sequence = isShareable ? events.map(({ content }) => content).join() : "";
     let conforming = this.#shared.get(sequence);
     if (!conforming) {
@@ -204,18 +212,18 @@ class KeysCheck {
         results.add(key, verdict);
         return;
       }
-      const { search } = verdict;
-      const { reordered } = results;
-      const lag = smallestLag(search, reordered.lag);
-      if (needsCopies(search)) results.assumedCopies.push(key);
-      if (lag > 0) Object.assign(reordered, { keys: reordered.keys + 1, lag: Math.max(reordered.lag, lag) });
-      conforming = {
-        actions: search.actions.slice(),
-        isUnfinished: this.#model.isUnfinished(search.result.last!.state),
-      };
-      if (isShareable && search.allowance.slack === asSorted && this.#shared.size < maxSharedSequences)
+      const assumptions = assumptionsOf(verdict.search, slackOf(this.#model, order), results.neededLag);
+      const { search } = assumptions;
+      results.addAssumptions(key, assumptions);
+      const isUnfinished = this.#model.isUnfinished(search.result.last!.state);
+      conforming = { actions: search.actions.slice(), isUnfinished };
+      const isPlain = search.allowance.slack === asSorted && search.faults.length === 0;
+      // Whether a key is overdue depends on its times, which are not part of the sequence.
+      const mayBeOverdue = deadline !== undefined && isUnfinished;
+      if (isShareable && isPlain && !mayBeOverdue && this.#shared.size < maxSharedSequences)
         this.#shared.set(sequence, conforming);
     }
+    if (order.invertsLines) results.sortedByTime.push(key);
     results.addConforming(key, conforming);
     if (order.hasSharedVersion) results.sharedVersions.push(key);
     for (let index = 1; index < events.length; index++) results.missingVersions += order.missingBefore(index, 0);

@@ -2,11 +2,22 @@
  * The orders in which the events of one key may have happened. Events are sorted by rank: their version if all have
  * one, or else their time, or else their line. An event may overtake those whose rank is lower by at most the *slack*.
  * For times, the slack is the mapping's `lag`: with a lag of 100, a line at 250 may precede one at 150 but not at 149.
+ *
+ * No event overtakes an earlier one of its *sequence*: the lines that the mapping declares as `ordered`, or else the
+ * events of one line. A time that goes backwards within a sequence counts as the latest time before it. Sequences
+ * without times and versions all have rank 0, so they may interleave in any way.
  */
 import type { KeyEvent } from "./keyed-log.ts";
 
 /** The slack that allows only the sorted order, even among equal ranks. */
 export const asSorted = -1;
+
+/** How far an order may depart from the sorted one. */
+export interface Freedom {
+  readonly slack: number;
+  /** Whether lines of one file keep their order even if their ranks are equal. It applies with a slack of 0. */
+  readonly keepsLines?: boolean;
+}
 
 /**
  * A set of events that were taken: the index of the first event that was not, followed by the greater indexes that
@@ -21,38 +32,78 @@ export function withTaken(taken: Taken, index: number): Taken {
   return run === taken.length ? [index + run] : [index + run, ...taken.slice(run)];
 }
 
+/** The lines whose order is known, or is at least a fact of the log: a declared sequence, or else a file. */
+const writerOf = ({ sequence, file }: KeyEvent) => sequence ?? file;
+
+/** Returns the events whose time goes backwards within their sequence, each with the latest time before it. */
+function raisedTimesOf(logged: readonly KeyEvent[]): ReadonlyMap<KeyEvent, number> {
+  const raised = new Map<KeyEvent, number>();
+  const latest = new Map<KeyEvent["sequence"], number>();
+  for (const event of logged) {
+    const time = latest.get(event.sequence) ?? -Infinity;
+    if (event.time! >= time) latest.set(event.sequence, event.time!);
+    else raised.set(event, time);
+  }
+  return raised;
+}
+
 export class EventOrder {
   readonly by: "version" | "time" | "entry";
   /** The events by rank, without the certain copies. */
   readonly events: readonly KeyEvent[];
   /** The events whose line is identical to an earlier one. Each is either a copy or a second event. */
   readonly possibleCopies = new Set<KeyEvent>();
+  /** Whether the times put two lines of one file in the opposite order, without `ordered`. */
+  readonly invertsLines: boolean;
+  /** The ranks that differ from the event's own time. */
+  readonly #raised: ReadonlyMap<KeyEvent, number> | undefined;
+  /** For each index, that of the previous event in its sequence, or -1. */
+  readonly #previous: readonly number[];
+  /** The index of the last event of each declared sequence. */
+  #lastIndexes: readonly number[] = [];
+  /** For each index, the lowest version from there on. */
+  #lowestVersions: readonly number[] | undefined;
 
+  /** `logged` is in the order of the files and their lines. */
   constructor(logged: readonly KeyEvent[]) {
-    const hasTimes = logged[0]?.time !== undefined;
-    this.by = logged.every(({ version }) => version !== undefined) ? "version" : hasTimes ? "time" : "entry";
+    const { time, sequence } = logged[0]!;
+    const hasVersions = logged.every(({ version }) => version !== undefined);
+    this.by = hasVersions ? "version" : time !== undefined ? "time" : "entry";
     const seen = new Set<number>();
+    const isFirst = ({ identity }: KeyEvent) => identity === undefined || seen.size < seen.add(identity).size;
+    this.#raised = this.by === "time" && sequence !== undefined ? raisedTimesOf(logged) : undefined;
     this.events = logged
-      .toSorted((one, other) => this.rankOf(one) - this.rankOf(other))
+      .toSorted(
+        (one, other) => this.rankOf(one) - this.rankOf(other) || (this.by === "entry" ? one.entry - other.entry : 0),
+      )
       .filter((event) => {
-        if (event.identity === undefined || seen.size < seen.add(event.identity).size) return true;
+        if (isFirst(event)) return true;
         if (!event.isUnique) this.possibleCopies.add(event);
         return !event.isUnique;
       });
+    this.#previous =
+      sequence === undefined
+        ? this.events.map((_, index) => (this.#continuesLine(index) ? index - 1 : -1))
+        : this.#linkSequences(logged);
+    this.invertsLines =
+      this.by === "time" &&
+      sequence === undefined &&
+      logged.some((event, at) => event.file === logged[at - 1]?.file && event.time! < logged[at - 1]!.time!);
   }
 
   rankOf(event: KeyEvent): number {
-    return event[this.by]!;
+    if (this.by === "entry" && event.sequence !== undefined) return 0;
+    return this.#raised?.get(event) ?? event[this.by]!;
   }
 
-  /** Whether the sorted order is a possible one. It is not if times order the events and some versions disagree. */
+  /** Whether the sorted order is a possible one. It is not if some versions disagree with the times or the sequences. */
   get isSortedValid(): boolean {
     let highest = -Infinity;
-    for (const { version = highest } of this.events) {
+    return this.events.every(({ version = highest }, index) => {
       if (version < highest) return false;
       highest = version;
-    }
-    return true;
+      return this.#previous[index]! < index;
+    });
   }
 
   /** Whether two different lines have the same version, as they do after a lost update. */
@@ -64,48 +115,89 @@ export class EventOrder {
     );
   }
 
-  /** Whether an event has a lower version than one that it is too late to overtake. */
-  contradictsVersions(slack: number): boolean {
+  /** Whether events of different files or sequences have the same rank, so that the logs do not say which came first. */
+  get hasTies(): boolean {
     const { events } = this;
-    let [passed, highest] = [0, -Infinity];
-    return events.some((event) => {
-      for (; this.rankOf(events[passed]!) + slack < this.rankOf(event); passed++)
-        highest = Math.max(highest, events[passed]!.version ?? highest);
-      return (event.version ?? highest) < highest;
+    return events.some((event, at) => {
+      const before = events[at - 1];
+      return before && this.rankOf(before) === this.rankOf(event) && writerOf(before) !== writerOf(event);
     });
+  }
+
+  /** Whether no order at all respects the versions, the sequences and the slack together. */
+  isContradictory(slack: number): boolean {
+    if (this.isSortedValid) return false;
+    for (let taken: Taken = [0]; taken[0]! < this.events.length; ) {
+      const [index] = this.next(taken, { slack });
+      if (index === undefined) return true;
+      taken = withTaken(taken, index);
+    }
+    return false;
   }
 
   /**
    * Returns the indexes of the events that may come next. Of several interchangeable events only the first is listed,
    * because taking it leaves the others at least as much freedom.
    */
-  next(taken: Taken, slack: number): readonly number[] {
+  next(taken: Taken, { slack, keepsLines }: Freedom): readonly number[] {
     const { events } = this;
     const first = taken[0]!;
+    if (first === events.length) return [];
     if (slack === asSorted) return [first];
     const latest = this.rankOf(events[first]!) + slack;
-    const open: number[] = [];
-    let lowestVersion = Infinity;
-    for (let index = first, at = 1; index < events.length && this.rankOf(events[index]!) <= latest; index++) {
-      if (taken[at] === index) at += 1;
-      else open.push(index);
+    const open = new Set<number>();
+    // The scan may stop at the last sequence's next event, unless a later event can have a lower version.
+    const mayStop = this.#lastIndexes.length > 0 && this.#lowestVersionFrom(first) === Infinity;
+    let unseen = mayStop
+      ? this.#lastIndexes.filter((last) => last === first || (last > first && !taken.includes(last))).length
+      : Infinity;
+    let end = first;
+    for (let at = 1; unseen > 0 && end < events.length && this.rankOf(events[end]!) <= latest; end++) {
+      if (taken[at] === end) at += 1;
+      else if (!open.add(end).has(this.#previous[end]!)) unseen -= 1;
     }
-    // The events of one line happened in the order in which `read` returned them.
-    const heads = open.filter((index, at) => open[at - 1] !== index - 1 || !this.#continuesLine(index));
-    for (const index of heads) lowestVersion = Math.min(lowestVersion, events[index]!.version ?? Infinity);
+    let lowestVersion = this.#lowestVersionFrom(end);
+    for (const index of open) lowestVersion = Math.min(lowestVersion, events[index]!.version ?? Infinity);
+    const writers = new Set<unknown>();
     const kinds = new Set<string>();
-    return heads.filter((index) => {
+    return [...open].filter((index) => {
       const event = events[index]!;
-      if ((event.version ?? lowestVersion) > lowestVersion) return false;
-      const kind = `${this.possibleCopies.has(event)} ${event.version} ${event.content}`;
-      return this.#continuesLine(index + 1) || kinds.size < kinds.add(kind).size;
+      const previous = this.#previous[index]!;
+      if (keepsLines && writers.size === writers.add(writerOf(event)).size) return false;
+      if (open.has(previous) || previous >= end || (event.version ?? lowestVersion) > lowestVersion) return false;
+      if (keepsLines || event.sequence !== undefined || this.#continuesLine(index + 1)) return true;
+      return kinds.size < kinds.add(`${this.possibleCopies.has(event)} ${event.version} ${event.content}`).size;
     });
   }
 
   /** The number of versions that are missing before an event. `lowest` is the version with which a key begins. */
   missingBefore(index: number, lowest: number): number {
-    if (this.by !== "version") return 0;
-    return Math.max(0, this.events[index]!.version! - (this.events[index - 1]?.version ?? lowest - 1) - 1);
+    const event = this.events[index];
+    if (this.by !== "version" || !event) return 0;
+    return Math.max(0, event.version! - (this.events[index - 1]?.version ?? lowest - 1) - 1);
+  }
+
+  #linkSequences(logged: readonly KeyEvent[]): readonly number[] {
+    const indexes = new Map(this.events.map((event, index) => [event, index]));
+    const previous = this.events.map(() => -1);
+    const last = new Map<KeyEvent["sequence"], number>();
+    for (const event of logged) {
+      const index = indexes.get(event);
+      if (index === undefined) continue;
+      previous[index] = last.get(event.sequence) ?? -1;
+      last.set(event.sequence, index);
+    }
+    this.#lastIndexes = [...last.values()];
+    return previous;
+  }
+
+  #lowestVersionFrom(index: number): number {
+    let lowest = Infinity;
+    this.#lowestVersions ??= this.events
+      .toReversed()
+      .map(({ version = Infinity }) => (lowest = Math.min(lowest, version)))
+      .reverse();
+    return this.#lowestVersions[index] ?? Infinity;
   }
 
   #continuesLine(index: number): boolean {

@@ -8,13 +8,14 @@ import type { LogSearch } from "../prepare-search.ts";
 import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
 import type { SearchNode } from "../search-node.ts";
+import { isLate, unfinishedSinceOf } from "./deadline.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
 import type { KeyEvent } from "./keyed-log.ts";
 import { lacksMessage, missingMessageText } from "./received-message.ts";
 
 export interface Cause {
-  readonly kind: "rejected" | "invariant" | "assertion";
+  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
   /** A description without the values of any one key: "`ship` is not enabled: status = Paid is false". */
   readonly text: string;
   readonly span: Span | undefined;
@@ -27,9 +28,14 @@ export interface KeyFailure {
   readonly event: KeyEvent;
   readonly blocked: BlockedEvent;
   /** Set if the model can take the event, but only by violating a property. */
-  readonly violation: Violation | undefined;
+  readonly violation?: Violation | undefined;
   /** Set if the message that the event received is not in flight. It says which messages are. */
   readonly missing?: string;
+  /**
+   * Set if the key does not finish in time. `event` is then its first late event, or else its last, which `from` includes.
+   * `duration` is how many milliseconds the key is known to have been unfinished.
+   */
+  readonly overdue?: { readonly duration: number | undefined; readonly isAtEnd: boolean };
   readonly cause: Cause;
   /** The logged value that each member of a symmetric type stands for. */
   readonly loggedNames: ReadonlyMap<string, string>;
@@ -39,29 +45,46 @@ export interface KeyFailure {
 export function failureOf(search: KeySearch): KeyFailure {
   const { model, order, allowance, result } = search;
   const from = result.stuck[0]!;
-  const event = order.events[order.next(from.within, allowance.slack)[0]!]!;
+  const [index] = order.next(from.within, allowance);
+  const event = order.events[index ?? order.events.length - 1]!;
+  const isOverdue = index === undefined || isLate(model, from, event.time);
+  const reason = isOverdue ? overdueReason(search, from, event) : blockedReason(model, from, event);
+  return { search, from, event, ...reason, loggedNames: model.values.loggedNames() };
+}
+
+type Reason = Omit<KeyFailure, "search" | "from" | "event" | "loggedNames">;
+
+const withoutRefusals = (item: EventItem): BlockedEvent => ({
+  node: item.event.node,
+  item,
+  refusals: [],
+  mismatches: [],
+});
+
+function overdueReason({ model, order, allowance }: KeySearch, from: SearchNode, event: KeyEvent): Reason {
+  const { deadline } = model.settings.mapping;
+  const isAtEnd = from.explained === order.events.length;
+  const until = isAtEnd ? allowance.logEnd : event.time;
+  const since = unfinishedSinceOf(from);
+  const text = `not finished ${isLate(model, from, until) ? `within the \`deadline\` of ${deadline} ms` : "at the end of a `complete` log"}`;
+  return {
+    blocked: withoutRefusals(model.itemsOf(event.content)[0]!),
+    overdue: { duration: since === undefined ? undefined : until! - since, isAtEnd },
+    cause: { kind: "unfinished", text, span: model.machine.model.terminal[0]!.span },
+  };
+}
+
+function blockedReason(model: KeyModel, from: SearchNode, event: KeyEvent): Reason {
   const items = model.itemsOf(event.content);
   const { matcher } = model.moves.context;
   const possible = items.filter((item) => model.partial.has(from.state) || !lacksMessage(matcher, item, from.state));
   if (possible.length === 0) {
-    const { node, action } = items[0]!.event;
-    const source = model.machine.model.actions.find(({ name }) => name === action)?.span;
-    const blocked = { node, item: items[0]!, refusals: [], mismatches: [] };
-    const missing = missingMessageText(matcher, items, from.state);
-    const cause: Cause = {
-      kind: "rejected",
-      text: `\`${action}\` receives a message that is not in flight`,
-      span: source,
-    };
+    const { action } = items[0]!.event;
+    const span = model.machine.model.actions.find(({ name }) => name === action)?.span;
     return {
-      search,
-      from,
-      event,
-      blocked,
-      violation: undefined,
-      missing,
-      cause,
-      loggedNames: model.values.loggedNames(),
+      blocked: withoutRefusals(items[0]!),
+      missing: missingMessageText(matcher, items, from.state),
+      cause: { kind: "rejected", text: `\`${action}\` receives a message that is not in flight`, span },
     };
   }
   const candidates = possible.map((item) => {
@@ -70,8 +93,7 @@ export function failureOf(search: KeySearch): KeyFailure {
     const violation = explanation && model.violationAlong(from.state, explanation.steps);
     return { blocked, violation, cause: causeOf(item, blocked, violation) };
   });
-  const chosen = candidates.find(({ cause }) => cause.kind !== "rejected") ?? candidates[0]!;
-  return { search, from, event, ...chosen, loggedNames: model.values.loggedNames() };
+  return candidates.find(({ cause }) => cause.kind !== "rejected") ?? candidates[0]!;
 }
 
 function causeOf({ event }: EventItem, blocked: BlockedEvent, violation: Violation | undefined): Cause {
@@ -116,7 +138,7 @@ export function limitBehind({ search, from, blocked }: KeyFailure): string | und
   const { model, order, allowance } = search;
   const { fitted, settings, genuineErrors } = model;
   const prefixes = [{ from, blocked: [blocked], onward: [], explained: from.explained, reached: [], held: [] }];
-  const isDetermined = allowance.hasUnknownStart || order.events.every(({ content }) => model.isDetermined(content));
+  const isDetermined = allowance.partialStart || order.events.every(({ content }) => model.isDetermined(content));
   const searchWith = (whole: Model) =>
     asLogSearch(new KeySearch(new KeyModel({ ...fitted, whole }, settings, genuineErrors), order, allowance));
   const limit = fixedLimitOf(asLogSearch(search), { prefixes }, fitted.bounding, isDetermined ? undefined : searchWith);

@@ -8,15 +8,18 @@ import { cached } from "../../../base/support/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { eachStatement, type Property } from "../../../language/ir/index.ts";
 import { Ledger } from "../../input/index.ts";
+import { readsBeyondVariables } from "../../matching/index.ts";
 import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
 import type { Matches } from "../matcher.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
+import { withoutFaultCounters, withRetainedMessages } from "../model/lean-model.ts";
 import { actionNamesOf, loggedNameOf } from "../model/mapping.ts";
 import { checkBoundsOfProperty, NoInitialState } from "../model/out-of-bounds.ts";
 import type { Moves } from "../moves.ts";
 import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
+import { isAssumedFault } from "../silent-steps.ts";
 import type { ValueReader } from "../values.ts";
 import type { EventContent } from "./event-reader.ts";
 import { PartialStates } from "./partial-states.ts";
@@ -71,16 +74,23 @@ export class KeyModel {
   readonly values: ValueReader;
   readonly starts: readonly SearchNode[];
   readonly partial: PartialStates;
+  /** Whether the model has a fault that the mapping allows to happen without an event. */
+  readonly hasUnloggedFaults: boolean;
   readonly #items = new Map<string, readonly EventItem[]>();
   readonly #searchable: ReturnType<typeof asSearchable>;
+  #retaining: KeyModel | undefined;
 
   constructor(fitted: FittedModel, settings: KeySettings, genuineErrors: ReadonlySet<string>) {
     this.fitted = fitted;
     this.settings = settings;
     this.genuineErrors = genuineErrors;
     const request = { ...settings, open: () => [] };
-    const search = prepareSearch(request, emptySurvey(), { ...fitted, lean: fitted.whole }, genuineErrors, {});
+    const lean = withoutFaultCounters(fitted.whole);
+    const budgets = new Map([...fitted.budgets].filter(([, total]) => total !== 0));
+    const search = prepareSearch(request, emptySurvey(), { ...fitted, lean, budgets }, genuineErrors, {});
     ({ machine: this.machine, moves: this.moves, values: this.values } = search.partial());
+    const { actions, faults } = this.moves.context.silent;
+    this.hasUnloggedFaults = faults.size > 0 || actions.some(isAssumedFault);
     this.#searchable = asSearchable(this.machine);
     this.partial = new PartialStates(
       this.moves,
@@ -102,6 +112,8 @@ export class KeyModel {
       const nodes = node === undefined ? this.#performersOf(action) : [node];
       const events = nodes.flatMap((node): readonly EventItem["event"][] => {
         const event = { node, i: 1, action, args, set };
+        // A killed process cannot log its crash, but its restart shows that there was one.
+        if (this.#impliesCrash(action)) return [event, { ...event, action: ["crash", "restart"] }];
         if (!received) return [event];
         const views = viewsOf(this.machine.model, this.settings.mapping, received, node);
         return views.map((view) => ({ ...event, msg: { received: view } }));
@@ -143,10 +155,38 @@ export class KeyModel {
     return undefined;
   }
 
-  /** Whether the model declares terminal states and this is not one. */
+  /** Whether the model declares terminal states and this is not one. With unknown variables, that must be certain. */
   isUnfinished(state: State): boolean {
-    const result = this.#searchable.terminal(state);
-    return this.machine.model.terminal.length > 0 && !("value" in result && result.value);
+    const { partial } = this;
+    const { terminal } = this.machine.model;
+    const isNotTerminal = (one: State) => {
+      const result = terminal.every((formula) => partial.knows(one, formula)) && this.#searchable.terminal(one);
+      return result && !("value" in result && result.value);
+    };
+    return terminal.length > 0 && (partial.has(state) ? partial.afterSilentSteps(state) : [state]).every(isNotTerminal);
+  }
+
+  /**
+   * Returns a model in which a message can be received any number of times, to stand for unlimited duplication. Undefined
+   * if duplicates are not assumed, or if that model would lack some behaviours of this one.
+   */
+  withUnlimitedDuplicates(): KeyModel | undefined {
+    const { fitted, settings, genuineErrors } = this;
+    const retained = this.moves.context.silent.faults.has("duplication") && withRetainedMessages(fitted.whole);
+    if (!retained) return undefined;
+    const properties = retained.properties.filter(({ formula }) => !readsBeyondVariables(formula));
+    const budgets = new Map([...fitted.budgets].filter(([kind]) => kind !== "duplication"));
+    this.#retaining ??= new KeyModel(
+      { ...fitted, whole: { ...retained, properties }, budgets },
+      settings,
+      genuineErrors,
+    );
+    return this.#retaining;
+  }
+
+  #impliesCrash(logged: string): boolean {
+    const names = actionNamesOf(this.settings.mapping, logged);
+    return names.join() === "restart" && this.machine.model.actions.some(({ kind }) => kind === "crash");
   }
 
   #performersOf(logged: string): readonly string[] {

@@ -4,19 +4,26 @@
  * step that violates an invariant is not a successor, since another order of the events may avoid it.
  */
 
+import { cached } from "../../../base/support/index.ts";
 import { isEvaluatorLimit, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { type ObservingMachine, variablesOf } from "../../matching/index.ts";
 import { nodeActionKinds } from "../event-parser.ts";
+import { fingerprint } from "../fingerprint.ts";
+import type { SilentSteps } from "../moves.ts";
 import type { SearchSpace } from "../search.ts";
 import type { Move, SearchNode } from "../search-node.ts";
-import { type EventOrder, withTaken } from "./event-order.ts";
+import { withoutFaults } from "../silent-steps.ts";
+import { isLate, isOverdue, unfinishedSinceOf, withClock } from "./deadline.ts";
+import { type EventOrder, type Freedom, withTaken } from "./event-order.ts";
 import type { KeyModel } from "./key-model.ts";
 import type { KeyEvent } from "./keyed-log.ts";
 
 /** What one search of a key may assume. */
-export interface Allowance {
-  /** How far an event may overtake others (see `EventOrder`). */
-  readonly slack: number;
+export interface Allowance extends Freedom {
+  /** The time of the last event of any key. */
+  readonly logEnd: number;
+  /** The number of unlogged faults that may be assumed, by kind (undefined: any number). Without it, none may be. */
+  readonly faults?: SilentSteps["faults"];
   /** The maximum number of steps to try. */
   readonly maxSteps: number;
   /** The number of lines that may be missing: in total, and directly before the event with some index. */
@@ -25,8 +32,11 @@ export interface Allowance {
   readonly hasUnlimitedSilence?: boolean;
   /** Whether to take every possible copy as an event of its own. */
   readonly hasNoCopies?: boolean;
-  /** Whether the key began before the log, so that it starts with unknown variables (see `PartialStates`). */
-  readonly hasUnknownStart?: boolean;
+  /**
+   * Searches with `PartialStates`, which allow any number of silent steps and faults. With `unknown`, the key began before
+   * the log. With `initial`, only a rejection is meaningful.
+   */
+  readonly partialStart?: "unknown" | "initial";
 }
 
 /** A move that takes an event has that event. It has no steps if the event was passed over as a copy. */
@@ -48,6 +58,9 @@ export class KeyMoves implements SearchSpace {
   readonly #model: KeyModel;
   readonly #order: EventOrder;
   readonly #allowance: Allowance;
+  readonly #silent: SilentSteps;
+  /** The search nodes that silent steps have reached. Unlimited faults, such as a crash and a restart, form cycles. */
+  readonly #afterSilence = new Set<string>();
   #steps = 0;
 
   constructor(model: KeyModel, order: EventOrder, allowance: Allowance) {
@@ -57,11 +70,19 @@ export class KeyMoves implements SearchSpace {
     this.machine = model.machine;
     this.limits = model.moves.limits;
     if (this.limits.size > 0) this.limits.clear();
-    this.hasSilent = model.moves.hasSilent || allowance.lost !== undefined;
+    this.#silent = allowedSilence(model.moves.context.silent, allowance);
+    const { actions, faults } = this.#silent;
+    this.hasSilent = actions.length > 0 || faults.size > 0 || allowance.lost !== undefined;
   }
 
-  isAtEnd({ explained }: SearchNode): boolean {
-    return explained === this.#order.events.length;
+  /** Whether the search has used up its steps, so that its dead ends may be no failures. */
+  get isExhausted(): boolean {
+    return this.#steps >= this.#allowance.maxSteps;
+  }
+
+  isAtEnd(searchNode: SearchNode): boolean {
+    const { logEnd } = this.#allowance;
+    return searchNode.explained === this.#order.events.length && !isOverdue(this.#model, searchNode, logEnd);
   }
 
   stateKey(state: State): string {
@@ -77,18 +98,21 @@ export class KeyMoves implements SearchSpace {
     const model = this.#model;
     const found: SearchNode[] = [];
     if (!this.#mayContinue()) return found;
-    for (const index of this.#order.next(from.within, this.#allowance.slack)) {
+    for (const index of this.#order.next(from.within, this.#allowance)) {
       const event = this.#order.events[index]!;
       if (this.#order.possibleCopies.has(event) && !this.#allowance.hasNoCopies) {
-        found.push(afterEvent(from, index, { kind: "event", node: 0, event, steps: [] }, from.state));
+        found.push(afterEvent(from, index, { kind: "event", node: 0, event, steps: [] }, from.state, from.faults));
       }
+      if (isLate(model, from, event.time)) continue;
       for (const item of model.itemsOf(event.content)) {
         const { explanations, limit } = model.match(from, item, false);
         if (limit !== undefined) this.limits.add(limit);
         this.#steps += explanations.length || 1;
-        for (const { steps, target } of explanations)
-          if (this.#satisfiesProperties(from.state, steps))
-            found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target));
+        for (const { steps, target } of explanations) {
+          if (!this.#satisfiesProperties(from.state, steps)) continue;
+          const faults = withClock(model, from.faults, target, event);
+          found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target, faults));
+        }
       }
     }
     return found;
@@ -96,18 +120,38 @@ export class KeyMoves implements SearchSpace {
 
   silent(from: SearchNode): readonly SearchNode[] {
     if (!this.#mayContinue()) return [];
-    const found = [...this.#afterSilentSteps(from), ...this.#afterLostLine(from)];
+    const found = [...this.#afterSilentSteps(from), ...this.#validated(this.#afterLostLine(from))];
     this.#steps += found.length;
-    return found.filter((after) => this.#isValid(after));
+    return found;
   }
 
   #afterSilentSteps(from: SearchNode): readonly SearchNode[] {
-    if (this.#allowance.hasUnknownStart) return [];
-    return this.#allowance.hasUnlimitedSilence ? this.#silentClosure(from) : this.#model.moves.silent(from);
+    if (this.#allowance.partialStart) return [];
+    if (this.#allowance.hasUnlimitedSilence) return this.#silentClosure(from);
+    const seen = this.#afterSilence;
+    return this.#afterSilentStep(from).filter(
+      ({ within, silent, faults, state }) =>
+        seen.size < seen.add(fingerprint(`${within} ${silent} ${[...faults]} ${this.stateKey(state)}`)).size,
+    );
   }
 
-  #isValid({ before, via }: SearchNode): boolean {
-    return this.#satisfiesProperties(before!.state, via!.steps);
+  /** The steps of the next event's node come first. Those of other nodes would mostly be assumed without need. */
+  #afterSilentStep(from: SearchNode): readonly SearchNode[] {
+    const model = this.#model;
+    const found = this.#validated(model.moves.silent(from, undefined, this.#silent));
+    const next = found.length > 1 ? this.#order.events[from.within[0]!] : undefined;
+    const node = next && model.itemsOf(next.content)[0]?.event.node;
+    if (!node) return found;
+    const member = model.moves.context.matcher.member(node);
+    const isOther = ({ via }: SearchNode) => Number(via!.steps[0]!.label.self !== member);
+    return found.toSorted((one, other) => isOther(one) - isOther(other));
+  }
+
+  /** Removes the unlogged moves that violate a property, and clears the key's clock after those that finish it. */
+  #validated(found: readonly SearchNode[]): readonly SearchNode[] {
+    return found
+      .filter(({ before, via }) => this.#satisfiesProperties(before!.state, via!.steps))
+      .map((after) => ({ ...after, faults: withClock(this.#model, after.faults, after.state) }));
   }
 
   #satisfiesProperties(start: State, steps: readonly Step[]): boolean {
@@ -124,16 +168,14 @@ export class KeyMoves implements SearchSpace {
   /** Returns every state that silent steps reach from the state after an event, once. */
   #silentClosure(from: SearchNode): readonly SearchNode[] {
     if (from.via?.kind === "silent") return [];
-    const reached = new Map([[this.stateKey(from.state), from]]);
+    const keyOf = (one: SearchNode) => `${unfinishedSinceOf(one)} ${this.stateKey(one.state)}`;
+    const reached = new Map([[keyOf(from), from]]);
     for (const one of reached.values()) {
       if (reached.size > maxSilentStates) {
         this.limits.add(`silent steps reach more than ${maxSilentStates} states`);
         return [];
       }
-      for (const after of this.#model.moves.silent(one)) {
-        const key = this.stateKey(after.state);
-        if (!reached.has(key) && this.#isValid(after)) reached.set(key, { ...after, silent: 0, faults: from.faults });
-      }
+      for (const after of this.#afterSilentStep(one)) cached(reached, keyOf(after), () => ({ ...after, silent: 0 }));
     }
     return [...reached.values()].slice(1);
   }
@@ -163,19 +205,30 @@ export class KeyMoves implements SearchSpace {
 
   /** Whether the search may try more steps. If not, the limit is recorded, so that the key cannot be rejected. */
   #mayContinue(): boolean {
-    if (this.#steps < this.#allowance.maxSteps) return true;
+    if (!this.isExhausted) return true;
     this.limits.add("the search of one key reached its limit; lower `lag`, log a `version`, or raise --max-states");
     return false;
   }
 }
 
-const afterEvent = (from: SearchNode, index: number, via: KeyMove, state: State): SearchNode => ({
+function allowedSilence(silent: SilentSteps, { faults, hasUnlimitedSilence }: Allowance): SilentSteps {
+  if (!hasUnlimitedSilence) return faults ? { ...silent, faults } : withoutFaults(silent);
+  return { ...silent, atMost: Infinity, faults: new Map([...silent.faults.keys()].map((kind) => [kind, undefined])) };
+}
+
+const afterEvent = (
+  from: SearchNode,
+  index: number,
+  via: KeyMove,
+  state: State,
+  faults: SearchNode["faults"],
+): SearchNode => ({
   state,
   positions: [from.explained + 1],
   reached: from.reached,
   within: withTaken(from.within, index),
   silent: 0,
-  faults: from.faults.delete(lostInRow),
+  faults: faults.delete(lostInRow),
   sends: from.sends,
   depth: from.depth + 1,
   explained: from.explained + 1,

@@ -1,6 +1,8 @@
 /** Collects the verdicts of the keys. A time limit can end the check at any point, so each is stored at once. */
 
 import { cached } from "../../../base/support/index.ts";
+import type { AssumedFault } from "../assumed-faults.ts";
+import type { Assumptions } from "./key-assumptions.ts";
 import type { Cause, KeyFailure } from "./key-failure.ts";
 import type { KeyRemedies, KeyVerdict } from "./key-verdict.ts";
 import type { KeyEvent } from "./keyed-log.ts";
@@ -33,8 +35,16 @@ export class KeyResults {
   readonly unfinished: string[] = [];
   /** How often the conforming keys took each action, by id. */
   readonly taken = new Map<number, number>();
-  /** The number of keys that conform only in another order than that of their times, and the lag that they need. */
-  readonly reordered = { keys: 0, lag: 0 };
+  /** The keys that conform only with faults that no line shows. */
+  readonly assumedFaults = new Map<string, readonly AssumedFault<KeyEvent>[]>();
+  /** The keys that conform only in another order than that of their times and lines, with the first event that moves. */
+  readonly reordered = new Map<string, KeyEvent>();
+  /** The lag that those keys need. */
+  neededLag = 0;
+  /** The keys that conform only in some of the orders that the logs leave open. */
+  readonly interleaved: string[] = [];
+  /** The conforming keys whose times put the lines of a file in another order. */
+  readonly sortedByTime: string[] = [];
   /** The keys that conform only if their identical lines are copies. */
   readonly assumedCopies: string[] = [];
   /** The conforming keys in which different lines have the same version. */
@@ -46,6 +56,7 @@ export class KeyResults {
   /** The number of lost lines that would explain all keys that lost lines can explain. */
   neededLines = 0;
   readonly #groups = new Map<string, FailureGroup>();
+  readonly #furthest = new Map<string, FailureGroup>();
   /** The number of lines that the mapping declares as lost, and the number of damaged lines. */
   readonly #lost: number;
   readonly #damaged: number;
@@ -60,7 +71,20 @@ export class KeyResults {
 
   /** The groups of failing keys, largest first. */
   get failures(): readonly FailureGroup[] {
-    return [...this.#groups.values()].sort((one, other) => other.keys.size - one.keys.size);
+    return largestFirst(this.#groups);
+  }
+
+  /** Where undecided keys fail within the limits on silent steps and faults, largest group first. */
+  get furthestFailures(): readonly FailureGroup[] {
+    return largestFirst(this.#furthest);
+  }
+
+  addAssumptions(key: string, { search: { faults }, reordering, isInterleaved, needsCopies }: Assumptions): void {
+    if (faults.length > 0) this.assumedFaults.set(key, faults);
+    if (reordering) this.reordered.set(key, reordering.firstMoved);
+    this.neededLag = Math.max(this.neededLag, reordering?.lag ?? 0);
+    if (isInterleaved) this.interleaved.push(key);
+    if (needsCopies) this.assumedCopies.push(key);
   }
 
   addConforming(key: string, { actions, isUnfinished }: Conforming): void {
@@ -70,9 +94,11 @@ export class KeyResults {
   }
 
   add(key: string, verdict: Exclude<KeyVerdict, { kind: "conforms" }>): void {
-    if (verdict.kind === "fails") this.#addFailure(key, verdict.failure);
-    else if (verdict.kind === "undecided") cached(this.undecided, verdict.reason, () => []).push(key);
-    else if (verdict.kind === "needs lost lines") this.#addLoss(key, verdict.lines, verdict.failure);
+    if (verdict.kind === "fails") addToGroup(this.#groups, key, verdict.failure);
+    else if (verdict.kind === "undecided") {
+      cached(this.undecided, verdict.reason, () => []).push(key);
+      if (verdict.furthest) addToGroup(this.#furthest, key, verdict.furthest);
+    } else if (verdict.kind === "needs lost lines") this.#addLoss(key, verdict.lines, verdict.failure);
     else cached(this.unchecked, verdict.kind, () => []).push(key);
   }
 
@@ -91,19 +117,22 @@ export class KeyResults {
     else this.#pending.push({ key, failure });
     if (this.neededLines <= Math.max(this.#lost, this.#damaged)) return;
     // Too many keys look as if they had lost a line. Nothing tells which of them did, so all are reported.
-    for (const one of this.#pending) this.#addFailure(one.key, one.failure);
+    for (const one of this.#pending) addToGroup(this.#groups, one.key, one.failure);
     this.#pending = [];
   }
+}
 
-  #addFailure(key: string, failure: KeyFailure): void {
-    const { cause } = failure;
-    const example = { key, failure };
-    const group = cached(this.#groups, `${cause.span?.start} ${cause.text}`, () => ({
-      cause,
-      keys: new Map(),
-      example,
-    }));
-    group.keys.set(key, failure.event);
-    if (failure.from.explained < group.example.failure.from.explained) group.example = example;
-  }
+const largestFirst = (groups: ReadonlyMap<string, FailureGroup>): readonly FailureGroup[] =>
+  [...groups.values()].sort((one, other) => other.keys.size - one.keys.size);
+
+function addToGroup(groups: Map<string, FailureGroup>, key: string, failure: KeyFailure): void {
+  const { cause } = failure;
+  const example = { key, failure };
+  const group = cached(groups, `${cause.span?.start} ${cause.text}`, () => ({
+    cause,
+    keys: new Map(),
+    example,
+  }));
+  group.keys.set(key, failure.event);
+  if (failure.from.explained < group.example.failure.from.explained) group.example = example;
 }

@@ -1,10 +1,12 @@
 /** Runs the log search on the events of one key, and summarizes the path that it finds. */
 
+import { type AssumedFault, AssumedFaults } from "../assumed-faults.ts";
 import { Search, type SearchResult } from "../search.ts";
 import { movesTo, type SearchNode } from "../search-node.ts";
 import type { EventOrder } from "./event-order.ts";
 import type { KeyModel } from "./key-model.ts";
 import { type Allowance, type KeyMove, KeyMoves } from "./key-moves.ts";
+import type { KeyEvent } from "./keyed-log.ts";
 
 /** The number of moves before a failure that are kept for the report. */
 const maxKeptMoves = 100;
@@ -16,6 +18,9 @@ export class KeySearch {
   readonly allowance: Allowance;
   readonly result: SearchResult;
   readonly doubt: KeyMoves["doubt"];
+  readonly isExhausted: boolean;
+  /** The first event that was taken before one that precedes it in the sorted order. */
+  firstMoved: KeyEvent | undefined;
   /** The id of the action of each step, except for guessed ones. */
   readonly actions: number[] = [];
   /** The names of the actions that were guessed for lost lines. */
@@ -24,6 +29,7 @@ export class KeySearch {
   copies = 0;
   /** The greatest difference in rank by which an event overtook another. */
   overtaking = 0;
+  readonly #assumed = new AssumedFaults<KeyEvent>();
   #highestRank = -Infinity;
   readonly #recent: SearchNode[] = [];
 
@@ -39,8 +45,13 @@ export class KeySearch {
       commit: (path) => {
         for (const searchNode of path) this.#follow(searchNode);
       },
-    }).run(allowance.hasUnknownStart ? [{ ...model.starts[0]!, state: model.partial.start }] : model.starts);
+    }).run(startsOf(model, allowance));
     this.doubt = moves.doubt;
+    this.isExhausted = moves.isExhausted;
+  }
+
+  get faults(): readonly AssumedFault<KeyEvent>[] {
+    return this.#assumed.all;
   }
 
   get isAccepted(): boolean {
@@ -69,7 +80,9 @@ export class KeySearch {
       if (kind === "gap") this.lost.push(label.action.name);
       else this.actions.push(label.action.id);
     }
+    this.#assumed.follow(searchNode, event);
     if (!event) return;
+    if (searchNode.within.length > 1) this.firstMoved ??= event;
     if (steps.length === 0) this.copies += 1;
     const rank = this.order.rankOf(event);
     this.#highestRank = Math.max(this.#highestRank, rank);
@@ -77,17 +90,7 @@ export class KeySearch {
   }
 }
 
-/** Lags are reported to this precision. */
-const lagPrecision = 0.001;
-const maxLagSearches = 20;
-
-/** Returns the smallest lag that is found to explain an accepted key. Lags up to `enough` are not told apart. */
-export function smallestLag(accepted: KeySearch, enough = 0): number {
-  let lag = accepted.overtaking;
-  for (let round = 0; round < maxLagSearches && lag > enough; round++) {
-    const tighter = accepted.repeat({ slack: Math.max(0, lag - lagPrecision) });
-    if (!tighter.isAccepted) break;
-    lag = tighter.overtaking;
-  }
-  return Math.ceil(lag / lagPrecision) / (1 / lagPrecision);
+function startsOf({ starts, partial }: KeyModel, { partialStart }: Allowance): readonly SearchNode[] {
+  if (partialStart === "unknown") return [{ ...starts[0]!, state: partial.start }];
+  return partialStart ? starts.map((start) => ({ ...start, state: partial.from(start.state) })) : starts;
 }

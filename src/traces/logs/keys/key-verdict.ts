@@ -1,20 +1,23 @@
 /**
  * Decides one key, with as few assumptions as possible: first in the order of the log, then in every order that the
- * mapping allows, and only then with lines that the log may lack.
+ * mapping allows, then with unlogged faults, and only then with lines that the log may lack.
  */
 
 import { asSorted, type EventOrder } from "./event-order.ts";
+import { faultBudgetsOf, neededTotals, withUnlimitedSilence } from "./fault-budgets.ts";
+import { smallestLag } from "./key-assumptions.ts";
 import { failsInAnyState, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
 import type { KeyModel } from "./key-model.ts";
 import type { Allowance } from "./key-moves.ts";
-import { KeySearch, smallestLag } from "./key-search.ts";
+import { KeySearch } from "./key-search.ts";
 import type { KeyedLog } from "./keyed-log.ts";
 import type { Occurrence } from "./partial-states.ts";
 
 export type KeyVerdict =
   | { readonly kind: "conforms"; readonly search: KeySearch }
   | { readonly kind: "fails"; readonly failure: KeyFailure }
-  | { readonly kind: "undecided"; readonly reason: string }
+  /** `furthest` is where the key fails within the limits on silent steps and faults. */
+  | { readonly kind: "undecided"; readonly reason: string; readonly furthest?: KeyFailure | undefined }
   /** The key lacks lines from before or after the mapping's `window`. */
   | { readonly kind: "began earlier" | "cut off" }
   /** The key conforms if `lines` lines were lost. Whether that is plausible depends on how many all keys need. */
@@ -30,15 +33,43 @@ export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog):
   const { limits } = model.settings;
   const maxSteps = limits.places + stepsPerEvent * order.events.length;
   if (model.values.members.size > 0) model.values.members.clear();
-  const sorted = order.isSortedValid ? new KeySearch(model, order, { slack: asSorted, maxSteps }) : undefined;
-  if (sorted?.isAccepted) return { kind: "conforms", search: sorted };
-  if (order.contradictsVersions(slackOf(model, order)))
-    return { kind: "undecided", reason: "versions contradict times; raise `lag`, or give every event a `version`" };
-  const search = decisive(new KeySearch(model, order, { slack: slackOf(model, order), maxSteps }));
-  if (search.isAccepted) return { kind: "conforms", search };
-  if (!mayHaveBegunEarlier(search, log)) return verdictOfUnaccepted(search, log);
-  const resumed = search.repeat({ hasUnknownStart: true });
-  return resumed.isAccepted ? { kind: "began earlier" } : verdictOfUnaccepted(resumed, log);
+  const allowance = { slack: slackOf(model, order), maxSteps, logEnd: log.lastTime };
+  if (order.isContradictory(allowance.slack)) return { kind: "undecided", reason: contradictionOf(model) };
+  const faultless = inAnyOrder(model, order, allowance);
+  const limited =
+    faultless.isAccepted || !model.hasUnloggedFaults
+      ? faultless
+      : inAnyOrder(model, order, { ...allowance, faults: faultBudgetsOf(model, order) });
+  if (limited.isAccepted) return { kind: "conforms", search: limited };
+  const unlimited = withUnlimitedSilence(limited);
+  const search = unlimited?.result.verdict === "rejected" ? unlimited : limited;
+  if (mayHaveBegunEarlier(limited, log)) {
+    const resumed = limited.repeat({ partialStart: "unknown" });
+    return resumed.isAccepted ? { kind: "began earlier" } : verdictOfUnaccepted(resumed, log);
+  }
+  if (search.result.verdict === "rejected" || !model.moves.hasSilent) return verdictOfUnaccepted(search, log);
+  return beyondLimits([limited, faultless], unlimited);
+}
+
+function inAnyOrder(model: KeyModel, order: EventOrder, allowance: Allowance): KeySearch {
+  const sorted = order.isSortedValid ? new KeySearch(model, order, { ...allowance, slack: asSorted }) : undefined;
+  return sorted?.isAccepted ? sorted : new KeySearch(model, order, allowance);
+}
+
+const contradictionOf = ({ settings }: KeyModel): string =>
+  settings.mapping.ordered
+    ? "versions contradict the times or the order of lines; a version went backwards, or `ordered` or `lag` is wrong"
+    : "versions contradict times; raise `lag`, or give every event a `version`";
+
+/** The verdict of a key that fails within the limits on silent steps and faults, but may conform beyond them. */
+function beyondLimits(searches: readonly KeySearch[], accepted: KeySearch | undefined): KeyVerdict {
+  const [limited] = searches;
+  const options = accepted ? neededTotals(accepted).map((setting) => `--fault ${setting}`) : [];
+  const limits =
+    options.length > 0 ? [`only ${options.join(" ")} would allow enough unlogged faults`] : limited!.result.limits;
+  const remedy = limited!.model.hasUnloggedFaults ? ["if the logs show every fault, add `loggedFaults: true`"] : [];
+  const finished = searches.find(({ isExhausted, result }) => !isExhausted && result.stuck.length > 0);
+  return { kind: "undecided", reason: [...limits, ...remedy].join("; "), furthest: finished && failureOf(finished) };
 }
 
 function verdictOfUnaccepted(search: KeySearch, log: KeyedLog): KeyVerdict {
@@ -49,20 +80,10 @@ function verdictOfUnaccepted(search: KeySearch, log: KeyedLog): KeyVerdict {
   return atEdgeOfWindow(failure, log) ?? withLostLines(failure, log);
 }
 
-const slackOf = ({ settings }: KeyModel, { by }: EventOrder): number => (by === "time" ? settings.mapping.lag! : 0);
-
-/** Whether a conforming key is not known to conform if its identical lines are separate events. */
-export const needsCopies = (search: KeySearch): boolean =>
-  search.copies > 0 && !search.repeat({ slack: slackOf(search.model, search.order), hasNoCopies: true }).isAccepted;
+export const slackOf = ({ settings }: KeyModel, { by }: EventOrder): number =>
+  by === "time" ? settings.mapping.lag! : 0;
 
 const undecided = ({ result }: KeySearch): KeyVerdict => ({ kind: "undecided", reason: result.limits.join("; ") });
-
-/** If a search ran into the limits on silent steps, returns one that rejects the key without them, if there is one. */
-function decisive(search: KeySearch): KeySearch {
-  if (search.result.verdict !== "unknown" || !search.model.moves.hasSilent) return search;
-  const unlimited = search.repeat({ hasUnlimitedSilence: true });
-  return unlimited.result.verdict === "rejected" ? unlimited : search;
-}
 
 /**
  * Repeats a rejected search with one missing line, then two, up to `most`. Returns the first that is not rejected, or
@@ -77,7 +98,9 @@ function fillGaps(
   let filled = rejected;
   let limit: string | undefined;
   for (let total = 1; total <= most && filled.result.verdict === "rejected"; total++) {
-    filled = decisive(rejected.repeat({ lost: { total, before } }));
+    filled = rejected.repeat({ lost: { total, before } });
+    const unlimited = withUnlimitedSilence(filled);
+    if (unlimited?.result.verdict === "rejected") filled = unlimited;
     if (filled.result.verdict === "rejected") limit = limitBehind(failureOf(filled));
   }
   return { filled, limit };
@@ -104,7 +127,7 @@ function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
  */
 function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefined {
   const { search } = failure;
-  const { window, lag = 0 } = search.model.settings.mapping;
+  const { window, lag = 0, complete } = search.model.settings.mapping;
   if (window === undefined || failsInAnyState(failure)) return undefined;
   const { order } = search;
   const { events } = order;
@@ -115,7 +138,7 @@ function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefi
   const atStart = (index: number) => (timeAt(index - 1) - lag <= log.firstTime ? roomBefore(index) : 0);
   if (isEarly && fillGaps(search, maxGuessedLines, atStart).filled.isAccepted) return { kind: "began earlier" };
   const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
-  const isLate = events.some((_, index) => atEnd(index) > 0);
+  const isLate = !complete && events.some((_, index) => atEnd(index) > 0);
   return isLate && fillGaps(search, maxGuessedLines, atEnd).filled.isAccepted ? { kind: "cut off" } : undefined;
 }
 
@@ -124,7 +147,7 @@ const occurrenceOf = (model: KeyModel, content: string): Occurrence =>
 
 /** Whether a key must be in an initial state before its events, in whichever order they happened. */
 function showsBeginning({ model, order, allowance }: KeySearch): boolean {
-  const candidates = order.next([0], allowance.slack).map((index) => occurrenceOf(model, order.events[index]!.content));
+  const candidates = order.next([0], allowance).map((index) => occurrenceOf(model, order.events[index]!.content));
   return candidates.includes("first") || !candidates.includes("anywhere");
 }
 
@@ -132,12 +155,12 @@ function showsBeginning({ model, order, allowance }: KeySearch): boolean {
 function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {
   const { order, model, allowance } = failure.search;
   const { mapping, limits } = model.settings;
-  const needsNoEarlierLine = allowance.hasUnknownStart || showsBeginning(failure.search);
+  const needsNoEarlierLine = allowance.partialStart === "unknown" || showsBeginning(failure.search);
   const missingBefore = (index: number) =>
     index === 0 && needsNoEarlierLine ? 0 : order.missingBefore(index, log.lowestVersion);
   const missing = order.events.reduce((sum, _, index) => sum + missingBefore(index), 0);
   const { filled, limit } =
-    order.by === "version"
+    order.by === "version" && failure.from.explained < order.events.length
       ? fillGaps(failure.search, Math.min(missing, limits.gap), missingBefore)
       : fillGaps(failure.search, Math.min(Math.max(mapping.lost ?? 0, log.damaged), maxGuessedLines), () => Infinity);
   if (filled.isAccepted) return { kind: "needs lost lines", lines: filled.lost.length, failure };
@@ -163,13 +186,15 @@ const stepsPerRemedy = 5000;
 export function remediesOf(failure: KeyFailure): KeyRemedies {
   const { search } = failure;
   const { order, model } = search;
-  if (failsInAnyState(failure)) return {};
+  // An over-approximation accepts keys that do not conform, so it cannot test a remedy.
+  if (failsInAnyState(failure) || failure.overdue || search.allowance.partialStart === "initial") return {};
   const maxSteps = stepsPerRemedy + order.events.length;
+  const repeat = (changes: Partial<Allowance>) => search.repeat({ ...changes, maxSteps, hasUnlimitedSilence: false });
   model.values.members.clear();
-  const unordered = order.by === "time" ? search.repeat({ slack: Infinity, maxSteps }) : undefined;
+  const unordered = order.by === "time" ? repeat({ slack: Infinity }) : undefined;
   if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
-  if (!showsBeginning(search) && search.repeat({ hasUnknownStart: true, maxSteps }).isAccepted) return { window: true };
+  if (!showsBeginning(search) && repeat({ partialStart: "unknown" }).isAccepted) return { window: true };
   if (order.by === "version") return {};
-  const filled = search.repeat({ lost: { total: 1, before: () => 1 }, maxSteps });
+  const filled = repeat({ lost: { total: 1, before: () => 1 } });
   return filled.isAccepted ? { lost: filled.lost[0] } : {};
 }

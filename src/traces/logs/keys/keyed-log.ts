@@ -10,12 +10,14 @@ import { InputError, Ledger } from "../../input/index.ts";
 import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
-import type { Mapping } from "../model/mapping.ts";
+import type { LogEvent, Mapping } from "../model/mapping.ts";
 import { EventReader, MappingError, type ValidEvent } from "./event-reader.ts";
 import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
 
 export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
   readonly file: LogFile;
+  /** Equal for the events whose lines the mapping declares to be in order. Undefined without `ordered`. */
+  readonly sequence: number | undefined;
   /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */
   readonly identity: number | undefined;
   /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
@@ -65,6 +67,9 @@ export class KeyedLog {
   readonly #mapping: Mapping;
   readonly #reader: EventReader;
   readonly #contents = new Map<string, string>();
+  /** The number of each sequence, by file and node. */
+  readonly #sequences = new Map<LogFile, Map<string, number>>();
+  #sequenceCount = 0;
   /** The files in which a record spans several lines or shares its line. */
   readonly #irregular = new Set<LogFile>();
 
@@ -127,12 +132,27 @@ export class KeyedLog {
       const content = this.#shared(event.content);
       const isUnique = id !== undefined || version !== undefined;
       const mayRepeat = (isUnique || time !== undefined) && this.#mapping.repeats !== false;
-      const identity = mayRepeat ? hash(id === undefined ? text : `${version} ${id}${content}`, part) : undefined;
-      this.#addEvent(event.key, { content, time, version, file, line, entry, identity, isUnique });
+      const identity = mayRepeat ? hash(`${id === undefined ? text : `${version} ${id}`}${content}`, part) : undefined;
+      const sequence = this.#sequenceOf(file, given as LogEvent);
+      if (time === undefined && this.#mapping.deadline !== undefined)
+        throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
+      this.#addEvent(event.key, { content, time, version, file, line, entry, sequence, identity, isUnique });
       part += 1;
     }
     if (part > 0) this.used += lines;
     else this.#skip(messageOf(value), file.path, line, lines);
+  }
+
+  #sequenceOf(file: LogFile, { node }: LogEvent): number | undefined {
+    const { ordered, nodes } = this.#mapping;
+    if (ordered === undefined) return undefined;
+    if (ordered === "node" && node == null)
+      throw new MappingError(
+        'this event has no `node`, which `ordered: "node"` needs',
+        'add the node that wrote the line, or use `ordered: "file"`',
+      );
+    const inFile = cached(this.#sequences, file, () => new Map<string, number>());
+    return cached(inFile, ordered === "node" ? (nodes?.[node!] ?? String(node)) : "", () => this.#sequenceCount++);
   }
 
   #apply(value: LogLine, text: string, file: string, line: number): readonly unknown[] {
@@ -185,13 +205,14 @@ export class KeyedLog {
   }
 }
 
-/** Ensures that the events of a key all have a time, or all have only a version, or all come from one file. */
+/** Ensures that the events of a key all have a time, or all have only a version, or are ordered by their lines. */
 function checkComparable(first: KeyEvent, event: KeyEvent): void {
   const order = orderFieldOf(event);
-  if (order === orderFieldOf(first) && (order !== undefined || first.file === event.file)) return;
+  const areLinesOrdered = first.file === event.file || event.sequence !== undefined;
+  if (order === orderFieldOf(first) && (order !== undefined || areLinesOrdered)) return;
   throw new MappingError(
     `nothing orders this event and the one at ${first.file.path}:${first.line}, which has the same key`,
-    "give every event a `time`, or every event only a `version`; the order of lines applies only within one file",
+    "give every event a `time`, or every event only a `version`; the order of lines applies only within one file, unless `ordered` lets files interleave",
   );
 }
 

@@ -51,6 +51,11 @@ export class PartialStates {
     this.start = this.#stateOf(initial[0]!, new Set(this.#machine.model.variables));
   }
 
+  /** Copies an ordinary state. Its variables are known until silent steps reach too many states to follow. */
+  from(state: State): State {
+    return this.#stateOf(state, noVariables);
+  }
+
   has(state: State): boolean {
     return this.#unknown.has(state);
   }
@@ -131,7 +136,7 @@ export class PartialStates {
 
   #explain(state: State, { sequence, args, set }: ParsedEvent, self: string, explained: boolean): Matches {
     const refusals: Refusal[] = [];
-    let paths = this.#afterSilentSteps(state).map((target): Explanation => ({ steps: [], target }));
+    let paths = this.afterSilentSteps(state).map((target): Explanation => ({ steps: [], target }));
     for (const actions of sequence)
       paths = paths.flatMap(({ steps, target }) =>
         actions.flatMap((action) => {
@@ -173,7 +178,8 @@ export class PartialStates {
     return { explanations, mismatches, refusals };
   }
 
-  #afterSilentSteps(state: State): readonly State[] {
+  /** States that stand for all that any number of silent steps and faults can reach. */
+  afterSilentSteps(state: State): readonly State[] {
     if (!this.#moves.hasSilent) return [state];
     const { actions, faults } = this.#moves.context.silent;
     const silent = this.#machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));

@@ -70,6 +70,14 @@ export function withoutGhosts(model: Model): Model {
   return isRead ? model : without(model, ghosts);
 }
 
+/** Removes the counters of faults, which no step reads once the bounds are gone. The properties stay. */
+export function withoutFaultCounters(model: Model): Model {
+  const { properties, terminal } = model;
+  const read = variablesOf([properties.map(({ formula }) => formula), terminal]);
+  const counters = model.variables.filter((variable) => variable.role === "budget" && !read.has(variable));
+  return counters.length === 0 ? model : { ...dropping(model, new Set(counters)), properties, terminal };
+}
+
 /** Removes these variables, and also the tracking of pending requests if no remaining step depends on it. */
 function without(model: Model, dropped: ReadonlySet<Variable>): Model {
   const pending = model.variables.filter(({ role }) => role === "pending");

@@ -5,7 +5,8 @@
  */
 
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import type { Model } from "../../../language/ir/index.ts";
+import type { Expr, Model } from "../../../language/ir/index.ts";
+import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 
 /** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 export interface Ignored {
@@ -56,6 +57,23 @@ export interface Mapping {
   readonly lost?: number;
   /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
   readonly repeats?: boolean;
+  /**
+   * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
+   * happened, whatever their times say. `lag` then applies only between files or nodes.
+   */
+  readonly ordered?: "file" | "node";
+  /**
+   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any fault
+   * that the model declares, and the verdict lists those that it assumed.
+   */
+  readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
+  /**
+   * A key must be in a `terminal` state within this many milliseconds of its first event, and again of each event that
+   * leaves such a state.
+   */
+  readonly deadline?: number;
+  /** Declares that the system had finished when the log ended, so that every key must end in a `terminal` state. */
+  readonly complete?: boolean;
   /** Maps each logged action to one model action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
   /** Maps each logged variable to a model variable, or to none. */
@@ -75,7 +93,8 @@ export interface Mapping {
 }
 
 /** The parts that apply only together with `read`. */
-const readingParts = ["lag", "window", "lost", "repeats"] as const;
+const readingParts = ["lag", "window", "lost", "repeats", "ordered", "loggedFaults", "deadline", "complete"] as const;
+const loggableFaults = ["crash", "restart", "loss", "duplication", "disconnect"];
 const parts = [
   "read",
   ...readingParts,
@@ -134,19 +153,37 @@ export function readMapping(
     !(Number.isSafeInteger(mapping.maxMatchStates) && mapping.maxMatchStates > 0)
   )
     report("`maxMatchStates` must be a positive integer");
-  const { read, lost = 0, repeats = true } = mapping;
+  checkReadingParts(mapping, model, report);
+  return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
+}
+
+function checkReadingParts(mapping: Mapping, model: Model, report: (message: string, hint?: string) => void): void {
+  const { read, lost = 0, ordered, loggedFaults = false } = mapping;
   if (read !== undefined && typeof read !== "function") report("`read` must be a function from a line to its events");
   for (const name of readingParts)
     if (read === undefined && mapping[name] !== undefined) report(`\`${name}\` requires \`read\``);
-  for (const name of ["lag", "window"] as const) {
+  for (const name of ["lag", "window", "deadline"] as const) {
     const { [name]: duration = 0 } = mapping;
     if (typeof duration !== "number" || !(duration >= 0))
       report(`\`${name}\` must be a number of milliseconds, 0 or more`);
   }
   if (!(Number.isSafeInteger(lost) && lost >= 0)) report("`lost` must be a number of lines, 0 or more");
-  if (typeof repeats !== "boolean") report("`repeats` must be true or false");
-  return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
+  for (const name of ["repeats", "complete"] as const)
+    if (mapping[name] !== undefined && typeof mapping[name] !== "boolean") report(`\`${name}\` must be true or false`);
+  if (![undefined, "file", "node"].includes(ordered)) report('`ordered` must be "file" or "node"');
+  const isFaultList = Array.isArray(loggedFaults) && loggedFaults.every((kind) => loggableFaults.includes(kind));
+  if (typeof loggedFaults !== "boolean" && !isFaultList)
+    report("`loggedFaults` must be true, false or a list of faults", `the faults are ${loggableFaults.join(", ")}`);
+  const isConstant = (formula: Expr) => variablesOf(formula).size === 0 && !readsBeyondVariables(formula);
+  if (requiresFinish(mapping) && model.terminal.every(isConstant))
+    report(
+      `\`${mapping.complete ? "complete" : "deadline"}\` requires keys to finish, but the model \`${model.name}\` does not say when a key is finished`,
+      "give the model a condition on its state, such as `terminal when status = Shipped`",
+    );
 }
+
+/** Whether a key can fail because it does not reach a terminal state. */
+export const requiresFinish = ({ deadline, complete }: Mapping): boolean => deadline !== undefined || complete === true;
 
 export const isIgnored = (value: unknown): value is Ignored =>
   typeof value === "object" && value !== null && "ignore" in value && typeof value.ignore === "string";

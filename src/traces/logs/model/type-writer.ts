@@ -37,7 +37,7 @@ export interface LogEvent {
   readonly time?: number | string | Date;
   /** The entity's version after the event. */
   readonly version?: number | string | bigint;
-  readonly action: Action;
+  readonly action: Action | "crash" | "restart";
   /** The action's arguments, or the fields of the message that a handler received. */
   readonly args?: Readonly<Record<string, unknown>>;
   /** The values of variables after the event. */
@@ -65,6 +65,14 @@ export interface Mapping {
   readonly lost?: number;
   /** Whether a line that is identical to an earlier one may be a copy of it. */
   readonly repeats?: boolean;
+  /** The lines of each file, or of each node within a file, are in order, whatever their times say. */
+  readonly ordered?: "file" | "node";
+  /** The kinds of fault that never happen without an event, or \`true\` for all. */
+  readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
+  /** A key must reach a terminal state within this many milliseconds. */
+  readonly deadline?: number;
+  /** Whether every key must end in a terminal state. */
+  readonly complete?: boolean;
   /** Maps each event to one action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, Action | readonly Action[] | Ignored>>;
   /** Variables in \`set\` and \`pre\`. */

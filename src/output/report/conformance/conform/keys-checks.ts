@@ -2,15 +2,23 @@
  * Builds the list of checks for logs that were checked key by key. Each cause of failure is its own check, so that
  * JUnit and SARIF show every cause once, with its example.
  */
+import { requiresFinish } from "../../../../traces/logs/index.ts";
 import type { FailureGroup, UncheckedReason } from "../../../../traces/logs/keys/index.ts";
 import type { Checked, CheckOutcome } from "../../checks/checked.ts";
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
+import { strictChecks } from "./assumptions.ts";
+import { keysAssumptions, lostLinesAssumption } from "./keys-assumptions.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
 import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
 
-const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
+const rules = {
+  rejected: "rejected-trace",
+  invariant: "safety",
+  assertion: "assertion",
+  unfinished: "unfinished",
+} as const;
 
 const uncheckedNames: Readonly<Record<UncheckedReason, string>> = {
   "began earlier": "keys that began before the log",
@@ -49,14 +57,18 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       checksOf(`${kind} ${name}`, ({ example }) => example.failure.violation?.property.name === name),
     ),
     ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
+    ...(requiresFinish(report.mapping) ? checksOf("keys finish", ({ cause }) => cause.kind === "unfinished") : []),
     ...fitted.unevaluated.map(({ property: { kind, name, span }, isAboutHistory }) => ({
       ...subjectOf(report, `${kind} ${name}`),
       place: span,
       ...unevaluatedOutcome(isAboutHistory),
     })),
     ...gaps,
+    ...(report.strict ? strictChecks(allAssumptions(report), subjectOf(report, "")) : []),
   ];
 }
+
+const allAssumptions = (report: KeysReport) => [...keysAssumptions(report), lostLinesAssumption(report) ?? []].flat();
 
 /** The parts of the logs that were not checked. Those that the mapping excuses do not affect the exit code. */
 export function coverageChecks(report: KeysReport): readonly (Checked & { readonly reason: string })[] {
@@ -73,7 +85,11 @@ export function coverageChecks(report: KeysReport): readonly (Checked & { readon
       "undecided",
       log.events === 0 ? "`read` found no events in it" : "none of its keys could be checked",
     );
-  for (const [reason, keys] of results.undecided) add(someKeys(report, keys), "undecided", reason);
+  for (const [reason, keys] of results.undecided) {
+    const stuck = results.furthestFailures.find((group) => group.keys.has(keys[0]!))?.keys.get(keys[0]!);
+    const place = stuck && { file: stuck.file.path, line: stuck.line };
+    checks.push({ ...subjectOf(report, someKeys(report, keys)), verdict: "undecided", reason, place });
+  }
   if (log.firstDamaged) {
     const { file, line, problem } = log.firstDamaged;
     const isDeclared = log.damaged <= (mapping.lost ?? 0);

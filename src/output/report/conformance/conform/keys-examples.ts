@@ -1,6 +1,7 @@
 /** Describes keys and groups of failing keys, for all reports of logs that were checked key by key. */
 
-import type { Refusal } from "../../../../checker/interpreter/index.ts";
+import type { Refusal, State } from "../../../../checker/interpreter/index.ts";
+import type { Expr } from "../../../../language/ir/index.ts";
 import { showJson } from "../../../../traces/input/index.ts";
 import type { Mapping } from "../../../../traces/logs/index.ts";
 import {
@@ -12,7 +13,7 @@ import {
 import { variablesOf } from "../../../../traces/matching/index.ts";
 import { formatLocation } from "../../text/diagnostics.ts";
 import { printable } from "../../text/escape.ts";
-import { plural } from "../../text/numbers.ts";
+import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
 import { loggedNameLines, reasonLines, shownValue } from "./reasons.ts";
@@ -23,6 +24,8 @@ export interface KeysReport {
   readonly mapping: Mapping;
   /** The time limit, in seconds. */
   readonly maxTime?: number | undefined;
+  /** Whether an assumption that the log needs is a failure. */
+  readonly strict?: boolean | undefined;
 }
 
 /** The number of keys with each verdict. The last four add up to `total`. */
@@ -58,6 +61,9 @@ export const someKeys = ({ conformance }: KeysReport, keys: readonly string[]): 
 export const groupTitle = ({ conformance }: KeysReport, { keys, cause }: FailureGroup): string =>
   conformance.log.hasKeys ? `${plural(keys.size, "key")}: ${cause.text}` : cause.text;
 
+export const furthestTitle = (report: KeysReport, group: FailureGroup): string =>
+  `furthest failure within these limits, ${report.conformance.log.hasKeys ? "in " : "where "}${groupTitle(report, group)}`;
+
 /** A step of an example. One that the log does not show has no file, line or text. */
 export interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
@@ -80,10 +86,12 @@ export function exampleSteps(
     const call = (values.length === 0 ? action : `${action}(${values.join(", ")})`) + sender;
     return { action: call, file: event.file.path, line: event.line, text: conformance.texts.get(event) ?? "" };
   };
-  const before = movesBefore(failure).map(({ event, steps }) =>
-    event ? stepOf(event) : { action: steps[0]!.label.action.name },
-  );
-  return [...before, stepOf(failure.event)];
+  const before = movesBefore(failure).map(({ event, steps }) => {
+    if (event) return stepOf(event);
+    const { action, self } = steps[0]!.label;
+    return { action: action.process && action.process.members.length > 1 ? `${action.name} of ${self}` : action.name };
+  });
+  return failure.overdue?.isAtEnd ? before : [...before, stepOf(failure.event)];
 }
 
 /** The reason already says that the condition is false, so only the values of its parts are listed. */
@@ -97,24 +105,48 @@ export function exampleReasons({ example: { failure } }: FailureGroup, width: nu
   const { search, blocked, violation, loggedNames } = failure;
   const { machine } = search.model;
   const withNames = (lines: readonly string[]) => [...lines, ...loggedNameLines(lines, loggedNames)];
-  if (failure.missing) return withNames(wrap(failure.missing, width - 4).map((line) => `    ${line}`));
-  if (!violation) {
-    const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2).map(withoutCondition);
-    return withNames(reasonLines({ ...blocked, refusals, mismatches: blocked.mismatches.slice(0, 1) }, machine, width));
+  const indented = (lines: readonly string[]) =>
+    withNames(lines.flatMap((text) => wrap(text, width - 4).map((line) => `    ${line}`)));
+  if (failure.missing) return indented([failure.missing]);
+  if (failure.overdue) return indented(overdueLines(failure, failure.overdue));
+  if (violation) {
+    const { property, state } = violation;
+    const problem = violation.failure
+      ? `cannot be evaluated: ${violation.failure.message}`
+      : "is false after this step";
+    return indented([
+      `${property.name} ${problem}    ${formatLocation(property.span)}`,
+      `  ${valuesText(failure, property.formula, state)}`,
+    ]);
   }
-  const { property, state } = violation;
-  const values = [...variablesOf(property.formula)].flatMap((variable) =>
+  const refusals = blocked.mismatches.length > 0 ? [] : blocked.refusals.slice(0, 2).map(withoutCondition);
+  return withNames(reasonLines({ ...blocked, refusals, mismatches: blocked.mismatches.slice(0, 1) }, machine, width));
+}
+
+type KeyFailure = FailureGroup["example"]["failure"];
+
+function overdueLines(
+  failure: KeyFailure,
+  { duration, isAtEnd }: NonNullable<KeyFailure["overdue"]>,
+): readonly string[] {
+  const { terminal } = failure.search.model.machine.model;
+  const after = duration === undefined ? "" : `, after ${count(Math.round(duration))} ms`;
+  return [
+    `not in a terminal state ${isAtEnd ? "when the log ends" : "when this line is written"}${after}    ${formatLocation(terminal[0]!.span)}`,
+    `  ${valuesText(failure, terminal, failure.from.state)}`,
+  ];
+}
+
+/** Shows the variables that some formulas read in `state`, and their values before the failing step if those differ. */
+function valuesText({ search, from }: KeyFailure, formulas: Expr | readonly Expr[], state: State): string {
+  const { machine } = search.model;
+  const values = [...variablesOf(formulas)].flatMap((variable) =>
     (variable.process?.members ?? [undefined]).map((owner) => {
-      const [was, is] = [failure.from.state, state].map((one) => shownValue(machine, one.get(variable, owner)));
+      const [was, is] = [from.state, state].map((one) => shownValue(machine, one.get(variable, owner)));
       return `${owner ? `${owner}.` : ""}${variable.name} = ${is}${was === is ? "" : ` (was ${was})`}`;
     }),
   );
-  const problem = violation.failure ? `cannot be evaluated: ${violation.failure.message}` : "is false after this step";
-  const lines = [
-    `${property.name} ${problem}    ${formatLocation(property.span)}`,
-    `  ${crop(values.join(", "), 400)}`,
-  ];
-  return withNames(lines.flatMap((text) => wrap(text, width - 4).map((line) => `    ${line}`)));
+  return crop(values.join(", "), 400);
 }
 
 /** Names the changes to the mapping with which the example would not fail. */
@@ -140,8 +172,9 @@ export function exampleLines(report: KeysReport, group: FailureGroup, paint: Pai
   const lines: string[] = [];
   if (report.conformance.log.hasKeys)
     lines.push(`  ${group.keys.size > 1 ? "shortest example" : "key"}: ${paint.strong(crop(key, maxKeyLength))}`);
-  const omitted = failure.from.explained + 1 - steps.filter(({ file }) => file !== undefined).length;
-  if (all.length > steps.length) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
+  const omitted =
+    failure.from.explained + Number(!failure.overdue?.isAtEnd) - steps.filter(({ file }) => file !== undefined).length;
+  if (omitted > 0) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
   for (const step of steps) {
     const { action, file, line, text } = step;
     const place = file === undefined ? "not logged" : `${printable(file)}:${line}`;

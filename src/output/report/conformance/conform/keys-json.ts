@@ -1,6 +1,8 @@
 /** Formats the result of checking logs key by key as an entry of `results` in the JSON document. */
 
+import type { FailureGroup } from "../../../../traces/logs/keys/index.ts";
 import type { JsonResult } from "../../verdict/json.ts";
+import { assumedFaultsOf } from "./keys-assumptions.ts";
 import { keysVerdict } from "./keys-checks.ts";
 import {
   type ExampleStep,
@@ -16,7 +18,7 @@ import { neverTaken, takenByName } from "./trace-lines.ts";
 
 /** The keys that fail for one cause. */
 export interface KeyFailures {
-  readonly kind: "rejected" | "invariant" | "assertion";
+  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
   readonly cause: string;
   /** The guard, property or statement in the model, as `file:line`. */
   readonly source?: string;
@@ -35,6 +37,20 @@ export interface KeyFailures {
 
 const byReason = (lists: ReadonlyMap<string, readonly string[]>) =>
   [...lists].map(([reason, keys]) => ({ reason, keys }));
+
+const failuresJson = (report: KeysReport, group: FailureGroup): KeyFailures => ({
+  kind: group.cause.kind,
+  cause: group.cause.text,
+  ...(group.cause.span && { source: formatLocation(group.cause.span) }),
+  keys: [...group.keys.keys()],
+  lines: [...group.keys.values()].map(({ file, line }) => `${file.path}:${line}`),
+  example: {
+    key: group.example.key,
+    steps: exampleSteps(report, group),
+    reasons: exampleReasons(group, Infinity).map((line) => line.trim()),
+    hints: exampleHints(report, group),
+  },
+});
 
 export function keysJson(report: KeysReport) {
   const { paths, conformance } = report;
@@ -57,25 +73,16 @@ export function keysJson(report: KeysReport) {
     },
     events: log.events,
     keys: keyTotals(report),
-    failures: results.failures.map(
-      (group): KeyFailures => ({
-        kind: group.cause.kind,
-        cause: group.cause.text,
-        ...(group.cause.span && { source: formatLocation(group.cause.span) }),
-        keys: [...group.keys.keys()],
-        lines: [...group.keys.values()].map(({ file, line }) => `${file.path}:${line}`),
-        example: {
-          key: group.example.key,
-          steps: exampleSteps(report, group),
-          reasons: exampleReasons(group, Infinity).map((line) => line.trim()),
-          hints: exampleHints(report, group),
-        },
-      }),
-    ),
+    failures: results.failures.map((group) => failuresJson(report, group)),
     undecided: byReason(results.undecided),
+    furthestFailures: results.furthestFailures.map((group) => failuresJson(report, group)),
     unchecked: byReason(results.unchecked),
     unfinished: results.unfinished,
-    reordered: results.reordered,
+    assumedFaults: assumedFaultsOf(report),
+    reordered: { keys: results.reordered.size, lag: results.neededLag },
+    reorderedKeys: [...results.reordered.keys()],
+    sortedByTime: results.sortedByTime,
+    interleaved: results.interleaved,
     assumedCopies: results.assumedCopies,
     sharedVersions: results.sharedVersions,
     repeated: results.repeated,

@@ -5,8 +5,18 @@ import { printable } from "../../text/escape.ts";
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
+import { assumptionLines, reservationText } from "./assumptions.ts";
+import { keysAssumptions, lostLinesAssumption } from "./keys-assumptions.ts";
 import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
-import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
+import {
+  exampleLines,
+  furthestTitle,
+  groupTitle,
+  type KeysReport,
+  keyTotals,
+  logsName,
+  someKeys,
+} from "./keys-examples.ts";
 import { fittingNotes, mappingNotes, neverTaken } from "./trace-lines.ts";
 
 /** Causes get an example until the examples fill this many lines. The next few get two lines each. */
@@ -24,6 +34,7 @@ export function keysText(report: KeysReport, paint: Paint, width: number): strin
     ...failureLines(report, paint, width),
     ...styled(notes, paint.faint),
     ...styled([...warnings, ...undecided], paint.warning),
+    ...furthestFailureLines(report, paint, width),
   ].join("\n");
 }
 
@@ -50,6 +61,15 @@ function failureLines(report: KeysReport, paint: Paint, width: number): readonly
     lines.push(`  --html and --json have an example of all ${count(failures.length)} causes`);
   }
   return lines.length === 0 ? lines : [...lines, ""];
+}
+
+/** Shows the largest group of undecided keys, unless real failures need the space. */
+function furthestFailureLines(report: KeysReport, paint: Paint, width: number): readonly string[] {
+  const { failures, furthestFailures } = report.conformance.results;
+  const [group] = furthestFailures;
+  if (!group || failures.length > 1) return [];
+  const title = wrap(furthestTitle(report, group), width - 2).map((line) => `  ${paint.warning(line)}`);
+  return ["", ...title, ...exampleLines(report, group, paint, width)];
 }
 
 /** The wording of the result without layout, shared by the terminal and the web UI. */
@@ -82,6 +102,9 @@ function verdictText(report: KeysReport): string {
   const { total, conforming, failing, undecided, unchecked } = keyTotals(report);
   if (total === 0) return `${logs}: no events to check against ${name}`;
   const isOpen = keysVerdict(report) === "unknown";
+  const checks = keysChecks(report);
+  if (!log.hasKeys && isOpen && conforming > 0)
+    return `${logs}: the events conform to ${name}, ${reservationText(checks)}`;
   if (!log.hasKeys)
     return `${logs}: ${isOpen ? `conformance to ${name} is undecided` : `the events ${failing > 0 ? "do not " : ""}conform to ${name}`}`;
   const subject = failing || conforming;
@@ -91,7 +114,7 @@ function verdictText(report: KeysReport): string {
     `${keys} ${verb} to ${name}`,
     ...(undecided > 0 ? [`${count(undecided)} undecided`] : []),
     ...(unchecked > 0 ? [`${count(unchecked)} not checked`] : []),
-    ...(isOpen && undecided === 0 ? ["but not every check was decided"] : []),
+    ...(isOpen && undecided === 0 ? [reservationText(checks)] : []),
   ].join(", ");
 }
 
@@ -116,31 +139,31 @@ function skippedNotes(report: KeysReport): readonly string[] {
   ];
 }
 
-/** Signs of a bug in keys that conform. */
+/** Signs of a bug in keys that conform. Without `--strict`, lost lines are only named as not checked. */
 function warningsOf(report: KeysReport): readonly string[] {
-  const { assumedCopies, sharedVersions } = report.conformance.results;
-  const warnings: string[] = [];
-  if (assumedCopies.length > 0)
-    warnings.push(
-      `conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}; if your logs never repeat a line, add \`repeats: false\` to the mapping`,
-    );
+  const { sharedVersions } = report.conformance.results;
+  const lost = report.strict ? lostLinesAssumption(report) : undefined;
+  const warnings = [...keysAssumptions(report), lost ?? []].flat().flatMap(assumptionLines);
   if (sharedVersions.length > 0)
     warnings.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   return warnings;
 }
 
 function inputNotes(report: KeysReport): readonly string[] {
-  const { log, results } = report.conformance;
-  const { reordered, repeated, missingVersions, neededLines } = results;
-  const { lag, lost = 0 } = report.mapping;
+  const { repeated, missingVersions, neededLines, sortedByTime, interleaved } = report.conformance.results;
+  const { lost = 0 } = report.mapping;
   const notes: string[] = [];
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
   if (missingVersions > 0) notes.push(`not checked: ${plural(missingVersions, "missing version")} of conforming keys`);
   if (lost > 0 && neededLines > lost)
     notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
-  if (reordered.keys > 0)
+  if (sortedByTime.length > 0)
     notes.push(
-      `${log.hasKeys ? plural(reordered.keys, "key") : "the events"} needed reordering, by up to ${reordered.lag} ms (\`lag\` is ${lag})`,
+      `lines were reordered by their times: ${someKeys(report, sortedByTime)}; \`ordered\` in the mapping keeps the order of a file`,
+    );
+  if (interleaved.length > 0)
+    notes.push(
+      `reordered events of different files or nodes, whose order the logs leave open: ${someKeys(report, interleaved)}`,
     );
   return notes;
 }
@@ -149,7 +172,13 @@ function modelNotes(report: KeysReport): readonly string[] {
   const { log, results, fitted } = report.conformance;
   if (log.events === 0) return [];
   const notes = [...fittingNotes(fitted), ...mappingNotes(report.mapping)];
-  if (results.unfinished.length > 0) notes.push(`not yet in a terminal state: ${someKeys(report, results.unfinished)}`);
+  const { deadline } = report.mapping;
+  const allowed =
+    deadline === undefined
+      ? "`deadline` or `complete` in the mapping requires keys to finish"
+      : "the `deadline` has not passed";
+  if (results.unfinished.length > 0)
+    notes.push(`not yet in a terminal state: ${someKeys(report, results.unfinished)}; ${allowed}`);
   if (results.failures.length > 0 || results.conforming === 0) return notes;
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);

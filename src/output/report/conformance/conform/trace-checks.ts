@@ -14,6 +14,8 @@ import type { Checked, CheckOutcome, CheckSubject } from "../../checks/checked.t
 import { conclusionOf } from "../../checks/conclusion.ts";
 import { exitCodes } from "../../checks/exit-codes.ts";
 import { count, plural } from "../../text/numbers.ts";
+import { strictChecks } from "./assumptions.ts";
+import { logAssumptions } from "./trace-assumptions.ts";
 import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
@@ -48,6 +50,10 @@ export function logChecks(report: ConformanceReport): readonly Checked[] {
       verdict: "not requested",
       reason: "the log does not contain them",
     });
+  if (report.strict) {
+    const gaps = path.gaps > 0 ? [{ name: "no lost line", text: `the log has ${plural(path.gaps, "gap")}` }] : [];
+    checks.push(...strictChecks([...logAssumptions(report), ...gaps], subject("")));
+  }
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
     checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   return checks;

@@ -4,6 +4,7 @@ import { positionAt, type Span } from "../../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../../traces/logs/index.ts";
 import type { JsonResult } from "../../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
+import { assumedFaultsOfLog } from "./trace-assumptions.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
 import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
 
@@ -33,6 +34,7 @@ export function conformanceJson(report: ConformanceReport): JsonResult {
     explained: result.furthest?.explained ?? 0,
     operations: survey.operations,
     faults: Object.fromEntries(survey.faults),
+    assumedFaults: assumedFaultsOfLog(report),
     places: result.places,
     choices: result.choices,
     lifted: fitted.lifted,

@@ -21,6 +21,8 @@ export interface ConformanceReport {
   readonly mapping: Mapping;
   /** The time limit, in seconds. */
   readonly maxTime?: number | undefined;
+  /** Whether an assumption that the log needs is a failure. */
+  readonly strict?: boolean | undefined;
 }
 
 const phaseTexts: Readonly<Record<ConformancePhase, string>> = {

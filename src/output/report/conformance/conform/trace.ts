@@ -19,8 +19,10 @@ import { excerpt, formatLocation as placeText } from "../../text/diagnostics.ts"
 import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { wrap } from "../../text/width.ts";
+import { assumptionLines, reservationText } from "./assumptions.ts";
 import { loggedNameLines, reasonLines } from "./reasons.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
+import { logAssumptions } from "./trace-assumptions.ts";
 import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
 import {
   type ConformanceReport,
@@ -41,7 +43,7 @@ export function conformanceText(report: ConformanceReport, paint: Paint, width: 
     ...violationLines(report, paint, width),
     ...(conformance.rejection ? rejectionLines(report, conformance.rejection, paint, width) : []),
     ...noteLines(report).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
-    ...[...undecidedNotes(report), ...warningLines(conformance)].flatMap((note) =>
+    ...[...undecidedNotes(report), ...warningLines(report)].flatMap((note) =>
       wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
     ),
     ...(conformance.advice ? adviceLines(conformance, width) : []),
@@ -58,7 +60,7 @@ export function conformanceContent(report: ConformanceReport) {
     tone: verdictTone(logChecks(report)),
     undecided: undecidedNotes(report),
     notes: [...noteLines(report), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
-    warnings: warningLines(conformance),
+    warnings: warningLines(report),
     broken: violationsOf(conformance),
     unfinished: rejection && unfinishedText(rejection),
     explained: prefix && [extentOf(prefix, conformance), ...waitingLines(prefix)],
@@ -92,7 +94,9 @@ function verdictOf(report: ConformanceReport) {
   const empty = vacuityReason(report);
   if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
   const isOpen = whole === "" && verdictTone(logChecks(report)) !== "good";
-  return withStatistics(`${path} conforms to ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+  return withStatistics(
+    `${path} conforms to ${name}${whole}${isOpen ? `, ${reservationText(logChecks(report))}` : ""}`,
+  );
 }
 
 function violationsText({ path }: Conformance): string | undefined {
@@ -228,7 +232,8 @@ function loggingSuggestions({ survey }: Conformance): readonly string[] {
   return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
 }
 
-function warningLines(conformance: Conformance): readonly string[] {
+function warningLines(report: ConformanceReport): readonly string[] {
+  const { conformance } = report;
   const warnings = unmapped(conformance).map(
     ({ action, count: times, line }) =>
       `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at line ${line}; map it to an action, or ignore it with a reason`,
@@ -243,7 +248,7 @@ function warningLines(conformance: Conformance): readonly string[] {
     warnings.push(
       `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
     );
-  return warnings;
+  return [...logAssumptions(report).flatMap(assumptionLines), ...warnings];
 }
 
 function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {

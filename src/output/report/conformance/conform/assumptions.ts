@@ -1,0 +1,82 @@
+/** What a log had to assume in order to conform, in either format, and the checks that `--strict` makes of it. */
+
+import { type AssumedFault, loggedNameOf, type Mapping } from "../../../../traces/logs/index.ts";
+import type { Checked, CheckSubject } from "../../checks/checked.ts";
+import { plural } from "../../text/numbers.ts";
+
+export interface Assumption {
+  /** The claim that fails with `--strict`: `no reordering`. */
+  readonly name: string;
+  readonly text: string;
+  /** Where the assumption was needed. */
+  readonly lines?: readonly string[];
+  readonly place?: CheckSubject["place"];
+}
+
+/** A fault that the search had to assume, although no line shows it. */
+export interface AssumedFaultItem {
+  /** Present if the mapping has `read`. If the events have no keys, it is `""`. */
+  readonly key?: string;
+  /** The kind of fault, such as `restart`. */
+  readonly fault: string;
+  readonly node?: string;
+  /** The line that follows the fault, as `file:line`. Absent if the fault follows the last line. */
+  readonly before?: string;
+}
+
+export const faultItemOf = <Line>(
+  { kind, member, before }: AssumedFault<Line>,
+  { nodes }: Mapping,
+  placeOf: (line: Line) => string,
+): AssumedFaultItem => ({
+  fault: kind,
+  ...(member !== undefined && { node: loggedNameOf(nodes, member) }),
+  ...(before !== undefined && { before: placeOf(before) }),
+});
+
+const maxFaultsShown = 4;
+
+/** `crash of n2 before a.log:7, restart of n2 before a.log:9` */
+export function faultPlacesText(faults: readonly AssumedFaultItem[]): string {
+  const shown = faults
+    .slice(0, maxFaultsShown)
+    .map(
+      ({ fault, node, before }) =>
+        `${fault}${node ? ` of ${node}` : ""} ${before ? `before ${before}` : "after the last line"}`,
+    );
+  const more = faults.length - shown.length;
+  return shown.join(", ") + (more > 0 ? `, and ${more} more, listed by --json` : "");
+}
+
+/** `1 crash and 2 restarts` */
+export function faultCountsText(faults: readonly AssumedFaultItem[]): string {
+  const kinds = [...new Set(faults.map(({ fault }) => fault))];
+  const countOf = (kind: string) => faults.filter(({ fault }) => fault === kind).length;
+  return kinds
+    .map((kind) => plural(countOf(kind), kind, /(sh|ss)$/.test(kind) ? `${kind}es` : `${kind}s`))
+    .join(" and ");
+}
+
+export const assumptionLines = ({ text, lines = [] }: Assumption): readonly string[] => [
+  text,
+  ...lines.map((line) => `  ${line}`),
+];
+
+export const strictChecks = (
+  assumptions: readonly Assumption[],
+  subject: Pick<CheckSubject, "suite" | "file">,
+): readonly Checked[] =>
+  assumptions.map(({ name, text, lines = [], place }) => ({
+    ...subject,
+    name,
+    place,
+    verdict: "violated",
+    rule: "assumed",
+    reason: [text, ...lines].join("; "),
+  }));
+
+/** What a verdict line says about a log that conforms, if not every check holds. */
+export const reservationText = (checks: readonly Checked[]): string =>
+  checks.some((check) => check.verdict === "violated" && check.rule === "assumed")
+    ? "but only with assumptions that --strict forbids"
+    : "but not every check was decided";

@@ -1,0 +1,92 @@
+/** Describes what the conforming keys had to assume. Each assumption is a warning, and a failure with `--strict`. */
+
+import type { KeyEvent } from "../../../../traces/logs/keys/index.ts";
+import { plural } from "../../text/numbers.ts";
+import { crop } from "../../text/width.ts";
+import {
+  type AssumedFaultItem,
+  type Assumption,
+  faultCountsText,
+  faultItemOf,
+  faultPlacesText,
+} from "./assumptions.ts";
+import { type KeysReport, someKeys } from "./keys-examples.ts";
+
+const maxKeysShown = 5;
+
+const placeOf = ({ file, line }: KeyEvent) => ({ file: file.path, line });
+
+/** Every assumed fault of every key. */
+export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly AssumedFaultItem[] {
+  return [...conformance.results.assumedFaults].flatMap(([key, faults]) =>
+    faults.map((fault) => ({ key, ...faultItemOf(fault, mapping, ({ file, line }) => `${file.path}:${line}`) })),
+  );
+}
+
+export function keysAssumptions(report: KeysReport): readonly Assumption[] {
+  return [faultAssumption(report), orderAssumption(report), copyAssumption(report)].filter((one) => one !== undefined);
+}
+
+function faultAssumption(report: KeysReport): Assumption | undefined {
+  const { log, results } = report.conformance;
+  const all = assumedFaultsOf(report);
+  if (all.length === 0) return undefined;
+  const keys = [...results.assumedFaults.keys()];
+  const lines = keys
+    .slice(0, maxKeysShown)
+    .map(
+      (key) => (log.hasKeys ? `key ${crop(key, 60)}: ` : "") + faultPlacesText(all.filter((one) => one.key === key)),
+    );
+  if (keys.length > maxKeysShown) lines.push(`and ${plural(keys.length - maxKeysShown, "more key")}, listed by --json`);
+  const before = results.assumedFaults.get(keys[0]!)![0]!.before;
+  return {
+    name: "no unlogged fault",
+    text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}; if the logs show every fault, add \`loggedFaults: true\` to the mapping`,
+    lines,
+    place: before && placeOf(before),
+  };
+}
+
+function orderAssumption(report: KeysReport): Assumption | undefined {
+  const { log, results } = report.conformance;
+  const { lag, ordered } = report.mapping;
+  const [first] = results.reordered;
+  if (!first) return undefined;
+  const [key, moved] = first;
+  const { size } = results.reordered;
+  const extent =
+    results.neededLag > 0
+      ? `by up to ${results.neededLag} ms (\`lag\` is ${lag})`
+      : `between lines with equal ${moved.version === undefined ? "times" : "versions"}`;
+  const advice = ordered ? "" : '; if each file is in order, add `ordered: "file"` to the mapping';
+  const subject = log.hasKeys ? `${size > 1 ? "such as " : ""}key ${crop(key, 60)}: ` : "";
+  return {
+    name: "no reordering",
+    text: `${log.hasKeys ? plural(size, "key") : "the events"} needed reordering, ${extent}${advice}`,
+    lines: [`${subject}${moved.file.path}:${moved.line} was moved earlier`],
+    place: placeOf(moved),
+  };
+}
+
+function copyAssumption(report: KeysReport): Assumption | undefined {
+  const { assumedCopies } = report.conformance.results;
+  if (assumedCopies.length === 0) return undefined;
+  return {
+    name: "no assumed copy",
+    text: `conforming only if repeated lines are copies: ${someKeys(report, assumedCopies)}; if your logs never repeat a line, add \`repeats: false\` to the mapping`,
+  };
+}
+
+/** The lines that the logs lack, or that cannot be read. The verdict names them as not checked. */
+export function lostLinesAssumption(report: KeysReport): Assumption | undefined {
+  const { log, results } = report.conformance;
+  const excused = results.unchecked.get("lost lines");
+  const parts = [
+    excused && `lost lines excuse ${someKeys(report, excused)}`,
+    log.damaged > 0 &&
+      log.damaged <= (report.mapping.lost ?? 0) &&
+      `\`lost\` excuses ${plural(log.damaged, "damaged line")}`,
+    results.missingVersions > 0 && `conforming keys lack ${plural(results.missingVersions, "version")}`,
+  ].filter(Boolean);
+  return parts.length === 0 ? undefined : { name: "no lost line", text: parts.join("; "), place: log.firstDamaged };
+}

@@ -1,0 +1,34 @@
+/** Describes the faults that a log in Lockstep's format had to assume. */
+
+import { isAlwaysLogged } from "../../../../traces/logs/index.ts";
+import {
+  type AssumedFaultItem,
+  type Assumption,
+  faultCountsText,
+  faultItemOf,
+  faultPlacesText,
+} from "./assumptions.ts";
+import type { ConformanceReport } from "./trace-lines.ts";
+
+/** The losses that a log records are silent steps too, because their lines do not say when they happened. */
+const unloggedFaults = ({ conformance: { path, survey, result } }: ConformanceReport) =>
+  result.verdict === "accepted"
+    ? path.faults.filter(({ kind }) => kind !== "loss" || !isAlwaysLogged(kind, survey))
+    : [];
+
+export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedFaultItem[] =>
+  unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));
+
+export function logAssumptions(report: ConformanceReport): readonly Assumption[] {
+  const faults = assumedFaultsOfLog(report);
+  if (faults.length === 0) return [];
+  const { before } = unloggedFaults(report)[0]!;
+  return [
+    {
+      name: "no unlogged fault",
+      text: `assumed ${faultCountsText(faults)} that no line shows; \`logged.faults\` in the header names the faults that are always logged`,
+      lines: [faultPlacesText(faults)],
+      place: before && { file: report.path, line: before.line },
+    },
+  ];
+}

@@ -1,0 +1,27 @@
+/** Collects the faults that a path through a log needs, although no line shows them. */
+
+import type { Action } from "../../language/ir/index.ts";
+import type { SearchNode } from "./search-node.ts";
+import { isAssumedFault } from "./silent-steps.ts";
+
+export interface AssumedFault<Line> {
+  readonly kind: Action["kind"];
+  /** The affected process, if there is one. */
+  readonly member: string | undefined;
+  /** The line that the path takes next. Undefined if there is none. */
+  before: Line | undefined;
+}
+
+export class AssumedFaults<Line> {
+  readonly all: AssumedFault<Line>[] = [];
+  /** The number of faults that a line has followed. */
+  #placed = 0;
+
+  /** Takes the next move of the path. `line` is the line that the move explains, if any. */
+  follow({ via }: SearchNode, line: Line | undefined): void {
+    const label = via?.kind === "silent" ? via.steps[0]?.label : undefined;
+    if (label && isAssumedFault(label.action))
+      this.all.push({ kind: label.action.kind, member: label.self, before: undefined });
+    while (line && this.#placed < this.all.length) this.all[this.#placed++]!.before = line;
+  }
+}

@@ -1,0 +1,50 @@
+/** The number of faults that the search of a key may assume, and what follows if that number does not explain the key. */
+
+import { actionNamesOf } from "../model/mapping.ts";
+import type { SilentSteps } from "../moves.ts";
+import type { EventOrder } from "./event-order.ts";
+import type { EventContent } from "./event-reader.ts";
+import { faultCountsOf, withFewestFaults } from "./key-assumptions.ts";
+import type { KeyModel } from "./key-model.ts";
+import { KeySearch } from "./key-search.ts";
+
+const loggedCount = ({ settings }: KeyModel, { events }: EventOrder, kind: string): number =>
+  events.filter(({ content }) =>
+    actionNamesOf(settings.mapping, (JSON.parse(content) as EventContent).action).includes(kind),
+  ).length;
+
+/** A key may have any number of logged faults, but they count towards the model's total: only the rest may be assumed. */
+export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps["faults"] =>
+  new Map(
+    [...model.moves.context.silent.faults].map(([kind, total]) => [
+      kind,
+      total && Math.max(0, total - loggedCount(model, order, kind)),
+    ]),
+  );
+
+/**
+ * Lifts the limits on silent steps and faults that left a search undecided. Returns a search that rejects the key for any
+ * number of them, or else one that accepts it with more of them, or else nothing.
+ *
+ * Unlimited faults can reach infinitely many states, as duplication does, or a restart that increments a counter. Two
+ * over-approximations can then still reject the key.
+ */
+export function withUnlimitedSilence(search: KeySearch): KeySearch | undefined {
+  const { model, order, allowance, result } = search;
+  if (result.verdict !== "unknown" || !model.moves.hasSilent || allowance.partialStart) return undefined;
+  const unlimited = search.repeat({ hasUnlimitedSilence: true });
+  if (unlimited.result.verdict !== "unknown") return unlimited;
+  const retaining = model.withUnlimitedDuplicates();
+  const retained = retaining && new KeySearch(retaining, order, unlimited.allowance);
+  if (retained?.result.verdict === "rejected") return retained;
+  const partial = search.repeat({ partialStart: "initial" });
+  return partial.result.verdict === "rejected" ? partial : undefined;
+}
+
+/** Returns the settings with which the faults of an unlimited search are within the model's totals: `restart.total=2`. */
+export function neededTotals(accepted: KeySearch): readonly string[] {
+  const { model, order, allowance } = accepted;
+  return [...faultCountsOf(withFewestFaults(accepted, allowance.slack))]
+    .filter(([kind, count]) => count > (allowance.faults?.get(kind) ?? Infinity))
+    .map(([kind, count]) => `${kind}.total=${count + loggedCount(model, order, kind)}`);
+}
