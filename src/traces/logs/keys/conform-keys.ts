@@ -107,6 +107,7 @@ class KeysCheck {
       const error = this.#log.add(file, checkpoint);
       if (error) throw new Refused([error]);
     }
+    this.#log.convertTimes();
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
     for (const [key, events] of this.#log.keys) this.#checkKey(key, events);

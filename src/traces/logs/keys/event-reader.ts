@@ -1,22 +1,14 @@
 /** Validates the events that a mapping's `read` returns, and converts them to the compact form in which they are kept. */
 
-import type { EventLine, Json } from "../../../base/log/index.ts";
+import type { EventLine } from "../../../base/log/index.ts";
 import { cached, isRecord } from "../../../base/support/index.ts";
-import type { Action, Message, Model } from "../../../language/ir/index.ts";
+import type { Action, Message, Model, Type } from "../../../language/ir/index.ts";
 import { isBigInteger, parseTimestamp, showJson } from "../../input/index.ts";
 import { actionNamesOf, type Mapping, suggest } from "../model/mapping.ts";
+import { withCapturedValues } from "./captured-values.ts";
+import { MappingError } from "./mapping-error.ts";
 import type { ReceivedMessage } from "./received-message.ts";
-
-/** An error in the mapping that shows only when it is applied to a line. */
-export class MappingError extends Error {
-  override readonly name = "MappingError";
-  readonly hint: string | undefined;
-
-  constructor(message: string, hint?: string) {
-    super(message);
-    this.hint = hint;
-  }
-}
+import { TimeUnits } from "./time-units.ts";
 
 /** What an event says about the model: everything except its key and its place in the order. */
 export interface EventContent extends Pick<EventLine, "args" | "set"> {
@@ -34,13 +26,18 @@ interface Signature {
   /** The names in `args` that stand for its fields, and for its sender. */
   readonly fields: readonly string[];
   readonly senders: readonly string[];
+  readonly args: Declared;
 }
+
+/** The names that `args` or `set` may have, with their types in the model. */
+type Declared = ReadonlyMap<string, readonly Type[]>;
 
 export interface ValidEvent {
   /** Undefined if the whole log describes one instance of the model. */
   readonly key: string | undefined;
   /** The `EventContent` as JSON. Events with equal content match the same steps. */
   readonly content: string;
+  /** In the unit of the log (see `TimeUnits`). */
   readonly time: number | undefined;
   readonly version: number | undefined;
   readonly id: string | undefined;
@@ -50,15 +47,19 @@ const eventFields = ["key", "time", "version", "action", "args", "set", "node", 
 const renamedHint = "check that the line has the field that `read` takes it from";
 
 export class EventReader {
+  readonly timeUnits: TimeUnits;
   readonly #model: Model;
   readonly #mapping: Mapping;
   readonly #signatures = new Map<string, Signature>();
-  readonly #variables: readonly string[];
+  readonly #variables: Declared;
 
   constructor(model: Model, mapping: Mapping) {
     this.#model = model;
     this.#mapping = mapping;
-    this.#variables = [...model.variables.map(({ name }) => name), ...Object.keys(mapping.variables ?? {})];
+    this.timeUnits = new TimeUnits([mapping.lag, mapping.window, mapping.deadline]);
+    const typesOf = (logged: string) => typesNamed(model.variables, mapping.variables?.[logged] ?? logged);
+    const names = [...model.variables.map(({ name }) => name), ...Object.keys(mapping.variables ?? {})];
+    this.#variables = new Map(names.map((name) => [name, typesOf(name)]));
   }
 
   /** Returns undefined for an event that the mapping ignores. Throws `MappingError` for an invalid one. */
@@ -75,7 +76,7 @@ export class EventReader {
     if (typeof action !== "string")
       throw invalid("`action`", action, "the name of an action", "return undefined for a line that is not an event");
     const signature = cached(this.#signatures, action, () => this.#signatureOf(action));
-    const { actions, parameters, message, fields, senders } = signature;
+    const { actions, parameters, message } = signature;
     if (actions.length === 0) return undefined;
     // An undefined field would match anything, so a field that the service has renamed would silently weaken the check.
     if (parameters.length > 0) requireDefined(event, "args");
@@ -85,12 +86,11 @@ export class EventReader {
       throw new MappingError(`\`${action}\` is not the handler of one message, so it has no \`from\``);
     requireDefined(event, "set");
     requireDefined(event, "version");
-    const args = message
-      ? namedValues("args", event.args, [...parameters, ...fields, ...senders], `${message.name} has no field`)
-      : namedValues("args", event.args, parameters, `\`${action}\` has no parameter`);
+    const unknownArgument = message ? `${message.name} has no field` : `\`${action}\` has no parameter`;
+    const args = namedValues("args", event.args, signature.args, unknownArgument);
     const set = namedValues("set", event.set, this.#variables, "the model has no variable");
     const version = event.version === undefined ? undefined : versionOf(event.version);
-    const time = "time" in event ? timeOf(event.time) : undefined;
+    const time = "time" in event ? this.#timeOf(event.time) : undefined;
     if (time !== undefined && version === undefined && this.#mapping.lag === undefined)
       throw new MappingError(
         "this event is ordered by its `time`, but the mapping has no `lag`",
@@ -113,7 +113,8 @@ export class EventReader {
 
   #signatureOf(logged: string): Signature {
     const actions = this.#actionsNamed(logged);
-    const parameters = actions.flatMap((one) => one.parameters.map(({ local }) => local.name));
+    const locals = actions.flatMap((one) => one.parameters.map(({ local }) => local));
+    const parameters = locals.map(({ name }) => name);
     const handlers = actionNamesOf(this.#mapping, logged).flatMap(
       (name) => actions.find((one) => one.name === name)?.receives ?? [],
     );
@@ -122,7 +123,19 @@ export class EventReader {
     const senders = actions
       .flatMap(({ receives }) => receives?.sender.name ?? [])
       .filter((name) => !fields.includes(name) && !parameters.includes(name));
-    return { actions, parameters, message, fields, senders: [...new Set(senders)] };
+    const declared = [...locals, ...(message?.fields ?? [])];
+    const names = message ? [...parameters, ...fields, ...senders] : parameters;
+    const args = new Map(names.map((name) => [name, typesNamed(declared, name)]));
+    return { actions, parameters, message, fields, senders: [...new Set(senders)], args };
+  }
+
+  #timeOf(value: unknown): number {
+    const isIso = typeof value === "string" && !/^\d+(\.\d+)?$/.test(value);
+    const time = isIso ? millisecondsOf(parseTimestamp(value)) : numberOf(value);
+    if (time === undefined || !Number.isFinite(time))
+      throw invalid("`time`", value, "a number, a Date or an ISO 8601 time", value == null ? renamedHint : undefined);
+    this.timeUnits.add(time, isIso || value instanceof Date);
+    return time;
   }
 
   /** Undefined if the event says nothing about its message. */
@@ -172,6 +185,9 @@ type Named = Readonly<Record<string, unknown>>;
 const only = (values: Named, names: readonly string[]): Named =>
   Object.fromEntries(names.filter((name) => Object.hasOwn(values, name)).map((name) => [name, values[name]]));
 
+const typesNamed = (all: readonly { readonly name: string; readonly type: Type }[], wanted: unknown): readonly Type[] =>
+  all.filter(({ name }) => name === wanted).map(({ type }) => type);
+
 function invalid(subject: string, value: unknown, expected: string, hint?: string): MappingError {
   const isData = typeof value === "string" || (typeof value === "object" && !(value instanceof Date));
   const shown = isData ? contentOf(value) : String(value);
@@ -186,18 +202,20 @@ function requireDefined(event: Named, field: string): void {
 const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice("[object ".length, -1);
 
 /** Validates `args` or `set`, which is an object or a Map, and returns it as JSON data. */
-function namedValues(field: string, given: unknown, known: readonly string[], problem: string): Named | undefined {
+function namedValues(field: string, given: unknown, known: Declared, problem: string): Named | undefined {
   if (given == null) return undefined;
   const tag = tagOf(given);
   if (tag !== "Object" && tag !== "Map") throw invalid(`\`${field}\``, given, "an object with a value for each name");
   const values: Record<string, unknown> =
     tag === "Map" ? Object.fromEntries(given as Map<string, unknown>) : { ...given };
   for (const name in values) {
-    if (!known.includes(name)) throw new MappingError(`${problem} \`${name}\``, suggest(name, known));
+    const types = known.get(name);
+    if (!types) throw new MappingError(`${problem} \`${name}\``, suggest(name, known.keys()));
     const value = values[name];
     if (value === undefined || typeof value === "function" || Number.isNaN(value))
       throw invalid(`\`${field}.${name}\``, value, "a value", renamedHint);
-    if (typeof value === "object") values[name] = JSON.parse(contentOf(value, withCollections));
+    const data = typeof value === "object" ? JSON.parse(contentOf(value, withCollections)) : value;
+    values[name] = withCapturedValues(types, data, `\`${field}.${name}\``);
   }
   return values;
 }
@@ -230,14 +248,9 @@ function versionOf(value: unknown): number {
   return version as number;
 }
 
-function timeOf(value: unknown): number {
-  let time = value;
-  if (value instanceof Date || typeof value === "bigint") time = Number(value);
-  else if (typeof value === "string" && /^\d+(\.\d+)?$/.test(value)) time = Number(value);
-  else if (typeof value === "string") time = millisecondsOf(parseTimestamp(value));
-  else if (isBigInteger(value)) time = Number(parseTimestamp(value as Json));
-  if (Number.isFinite(time)) return time as number;
-  throw invalid("`time`", value, "a number, a Date or an ISO 8601 time", value == null ? renamedHint : undefined);
+function numberOf(value: unknown): number | undefined {
+  if (isBigInteger(value)) return Number(value["#bigint"]);
+  return value instanceof Date || ["number", "bigint", "string"].includes(typeof value) ? Number(value) : undefined;
 }
 
 /** Microseconds since 1970 are exact in a number, so a whole number of milliseconds stays whole. */

@@ -11,8 +11,10 @@ import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";
-import { EventReader, MappingError, type ValidEvent } from "./event-reader.ts";
+import { EventReader, type ValidEvent } from "./event-reader.ts";
 import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
+import { MappingError } from "./mapping-error.ts";
+import { inMilliseconds, type TimeUnit } from "./time-units.ts";
 
 export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
   readonly file: LogFile;
@@ -107,6 +109,24 @@ export class KeyedLog {
     for (const { reason, lines, firstLine } of ledger.summary().reasons)
       if (lines > 0) this.#skip(`(${reason})`, path, firstLine, lines);
     return undefined;
+  }
+
+  /** The units, other than milliseconds, in which the logs have their times. */
+  get timeUnits(): readonly TimeUnit[] {
+    return this.#reader.timeUnits.converted;
+  }
+
+  /** Converts all times to milliseconds. Call it once, after the last file. */
+  convertTimes(): void {
+    if (this.timeUnits.length === 0) return;
+    [this.firstTime, this.lastTime] = [Infinity, -Infinity];
+    for (const events of this.keys.values())
+      for (const event of events as { time: number | undefined }[]) {
+        if (event.time === undefined) continue;
+        event.time = inMilliseconds(event.time);
+        this.firstTime = Math.min(this.firstTime, event.time);
+        this.lastTime = Math.max(this.lastTime, event.time);
+      }
   }
 
   /** Reads the original lines of some events again. */

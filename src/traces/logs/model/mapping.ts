@@ -17,7 +17,7 @@ export interface Ignored {
 export interface LogEvent {
   /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
   readonly key?: string | number | bigint;
-  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  /** When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
   readonly time?: number | string | Date;
   /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
   readonly version?: number | string | bigint;

@@ -71,6 +71,7 @@ export function keysJson(report: KeysReport) {
       damaged: log.damaged,
       skippedMessages: skipped,
     },
+    ...(log.timeUnits.length > 0 && { timeUnits: log.timeUnits }),
     events: log.events,
     keys: keyTotals(report),
     failures: results.failures.map((group) => failuresJson(report, group)),

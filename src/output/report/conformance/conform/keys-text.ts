@@ -151,8 +151,11 @@ function warningsOf(report: KeysReport): readonly string[] {
 
 function inputNotes(report: KeysReport): readonly string[] {
   const { repeated, missingVersions, neededLines, sortedByTime, interleaved } = report.conformance.results;
+  const { timeUnits } = report.conformance.log;
   const { lost = 0 } = report.mapping;
   const notes: string[] = [];
+  if (timeUnits.length > 0)
+    notes.push(`read times as ${timeUnits.join(" and ")} since 1970; \`lag\` is in milliseconds`);
   if (repeated > 0) notes.push(`ignored ${plural(repeated, "repeated event")}`);
   if (missingVersions > 0) notes.push(`not checked: ${plural(missingVersions, "missing version")} of conforming keys`);
   if (lost > 0 && neededLines > lost)
