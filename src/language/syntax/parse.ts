@@ -163,7 +163,8 @@ export function parse(source: Source): Phase<File> {
     tokens.tokens
       .filter(({ image }) => /^[\p{L}_]/u.test(image))
       .map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
-  const skippedNames = isUnbalanced ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
+  const isComplete = errors.length === 0 && grammar.skipped.length === 0;
+  const skippedNames = isUnbalanced ? guessed() : isComplete ? undefined : [...grammar.skipped];
   const optional = { ...(skippedNames && { skippedNames }), ...(deprecations.length > 0 && { deprecations }) };
   return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };
 }

@@ -1,5 +1,6 @@
 /** Grammar rules for processes and their fields, handlers, actions, tasks, procedures and definitions. */
 
+import type { ParserMethod } from "chevrotain";
 import {
   Bar,
   Colon,
@@ -18,22 +19,30 @@ import type {
   Binder,
   CodeDeclaration,
   CodeTarget,
+  Declaration,
   Expression,
   FieldDeclaration,
   HandlerEvent,
   Name,
   ProcessDeclaration,
+  ProcessEdit,
   TaskStep,
   TypedName,
   TypeNode,
 } from "../tree/index.ts";
+import { misplacedDeclarationError, type Owner } from "./misplaced-declarations.ts";
 import { StatementGrammar } from "./statements.ts";
 import { intendedStorage, multipleStorageKeywordsError } from "./storage-keywords.ts";
 
-export class CodeGrammar extends StatementGrammar {
+/** The first words of the declarations that are allowed only at the top level. */
+const topLevelWords =
+  /^(?:invariant|axiom|lemma|property|reachable|possible|terminal|constraint|initially|assume|param|type|message|network|fault|fair|satisfies|refines|object|history|check|proof|run)$/;
+
+export abstract class CodeGrammar extends StatementGrammar {
+  protected abstract readonly declaration: ParserMethod<[], Declaration>;
+
   protected readonly process = this.RULE("process", (): ProcessDeclaration => {
     const doc = this.docComment();
-    const body: (FieldDeclaration | CodeDeclaration)[] = [];
     let range: Expression | undefined;
     let ordered = false;
     const first = this.CONSUME(keywords.process);
@@ -50,23 +59,41 @@ export class CodeGrammar extends StatementGrammar {
       ordered = true;
     });
     this.CONSUME(LeftBrace);
-    this.repeatUntil(RightBrace, () => {
-      const item = this.recover(
-        () =>
-          this.OR<FieldDeclaration | CodeDeclaration>({
-            ERR_MSG: "a field, an action or a handler",
-            DEF: [
-              { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
-              { ALT: () => this.SUBRULE(this.code) },
-            ],
-          }),
-        () => this.declarationStarts(),
-      );
-      if (item) body.push(item);
-    });
+    const body = this.processItems(name, range ? "several" : { only: alias.text }, () =>
+      this.OR<FieldDeclaration | CodeDeclaration>({
+        ERR_MSG: "a field, an action or a handler",
+        DEF: [
+          { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+          { ALT: () => this.SUBRULE(this.code) },
+        ],
+      }),
+    );
     this.CONSUME(RightBrace);
     return { kind: "process", name, alias, range, ordered, body, doc, span: this.spanFrom(first) };
   });
+
+  /** Parses the items of a process up to its `}`. A top-level declaration among them is reported and left out. */
+  protected processItems<Item extends FieldDeclaration | CodeDeclaration | ProcessEdit>(
+    name: Name,
+    members: Owner["members"],
+    parse: () => Item,
+  ): Item[] {
+    const items: Item[] = [];
+    const misplaced: [Declaration, Name][] = [];
+    const parseNext = () => {
+      const first = this.LA(1);
+      const isTopLevel = !this.RECORDING_PHASE && topLevelWords.test(this.LA(first.image === "step" ? 2 : 1).image);
+      if (isTopLevel) misplaced.push([this.SUBRULE(this.declaration), this.nameOf(first)]);
+      else items.push(parse());
+    };
+    this.repeatUntil(RightBrace, () => this.recover(parseNext, () => this.declarationStarts()));
+    const parts = new Set(items.flatMap((one) => (one.kind === "field" || one.kind === "define" ? one.name.text : [])));
+    for (const [declaration, keyword] of misplaced) {
+      this.reportError(misplacedDeclarationError(declaration, keyword.span, { name: name.text, members, parts }));
+      if ("name" in declaration && declaration.name) this.skipped.push(declaration.name);
+    }
+    return items;
+  }
 
   /** Whether `shared task NAME` follows. In contrast, `shared task: T` declares a field named `task`. */
   protected seesSharedTask(): boolean {

@@ -49,7 +49,7 @@ const subjectVerbs: readonly EnvironmentVerb[] = [
 ];
 const loneVerbs: readonly EnvironmentVerb[] = ["heal", "tick", "round"];
 
-export class RunGrammar extends CodeGrammar {
+export abstract class RunGrammar extends CodeGrammar {
   protected readonly fair = this.RULE("fair", (): FairDeclaration => {
     const doc = this.docComment();
     const targets: FairTarget[] = [];

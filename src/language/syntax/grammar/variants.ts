@@ -2,7 +2,6 @@
  * Grammar rules for model variants: `model B from A`, with its `replace` and `remove` edits and reopened processes and
  * tasks. Replacements use the ordinary declaration rules, so anything that can be declared can be replaced.
  */
-import type { ParserMethod } from "chevrotain";
 import type { Span } from "../../../base/source/index.ts";
 import { keywords, LeftBrace, NameToken, RightBrace, TextToken } from "../lexer/tokens.ts";
 import type {
@@ -34,7 +33,6 @@ export const isEdit = <T extends { readonly kind: string }>(
 export abstract class VariantGrammar extends RunGrammar {
   /** Whether the current unit has a `from` clause. */
   protected isVariant = false;
-  protected abstract readonly declaration: ParserMethod<[], Declaration>;
 
   /** The `from A` after a unit's name. `edits` is filled in later, as the declarations are parsed. */
   protected readonly variant = this.RULE(
@@ -171,24 +169,21 @@ export abstract class VariantGrammar extends RunGrammar {
     const first = this.CONSUME(keywords.process);
     const name = this.SUBRULE(this.name);
     this.CONSUME(LeftBrace);
-    this.repeatUntil(RightBrace, () => {
-      const item = this.recover(
-        () =>
-          this.OR<FieldDeclaration | CodeDeclaration | ProcessEdit>({
-            ERR_MSG: "a field, an action or a handler",
-            DEF: [
-              { ALT: () => this.SUBRULE(this.#replacedPart) },
-              { ALT: () => this.SUBRULE(this.#removal) },
-              { ALT: () => this.SUBRULE(this.#openedTask) },
-              { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
-              { ALT: () => this.SUBRULE(this.code) },
-            ],
-          }),
-        () => this.declarationStarts(),
-      );
-      if (item && isEdit(item)) edits.push(item as ProcessEdit);
-      else if (item) body.push(item as FieldDeclaration | CodeDeclaration);
-    });
+    const items = this.processItems(name, undefined, () =>
+      this.OR<FieldDeclaration | CodeDeclaration | ProcessEdit>({
+        ERR_MSG: "a field, an action or a handler",
+        DEF: [
+          { ALT: () => this.SUBRULE(this.#replacedPart) },
+          { ALT: () => this.SUBRULE(this.#removal) },
+          { ALT: () => this.SUBRULE(this.#openedTask) },
+          { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+          { ALT: () => this.SUBRULE(this.code) },
+        ],
+      }),
+    );
+    for (const item of items)
+      if (isEdit(item)) edits.push(item);
+      else body.push(item);
     this.CONSUME(RightBrace);
     return { kind: "open process", name, body, edits, doc, span: this.spanFrom(first) };
   });

@@ -79,3 +79,43 @@ describe("a variant written inside another type", () => {
     expect(errorsOf(`${applyEdits(text, [{ span: span!, text: "Name" }])}\n${named}`)).toEqual([]);
   });
 });
+
+describe("a top-level declaration inside a process", () => {
+  const model = (members: string, inside: string, after = "") =>
+    `model M\nprocess P as a${members} {\n  ${inside}\n  durable x: 0..2 = 0\n  define ok = x < 2\n}\n${after}`;
+
+  it.each([
+    ["[1..2]", "invariant I: x >= 0", "invariant I: forall p in P: p.x >= 0"],
+    ["", "invariant I: x >= 0 or ok", "invariant I: a.x >= 0 or a.ok"],
+    ["[1..2]", "step invariant I: x >= old(x)", "step invariant I: forall p in P: p.x >= old(p.x)"],
+    ["[1..2]", "axiom A: { x: x }.x in 0..x", "invariant A: forall p in P: { x: p.x }.x in 0..p.x"],
+    ["[1..2]", "reachable R: exists p in P: p != self", "reachable R: exists q in P: exists p in P: p != q"],
+    ["[1..2]", "property L: eventually ok", "property L: forall p in P: eventually p.ok"],
+    ["[1..2]", "terminal when x = 2", "terminal when forall p in P: p.x = 2"],
+    ["", "constraint x < 2", "constraint a.x < 2"],
+  ])("gets a valid replacement: %s %s", (members, inside, outside) => {
+    expect(errorsOf(model(members, inside)).map(({ hint }) => hint)).toEqual([
+      `move it to the top level, after the \`}\` of \`P\`: \`${outside}\``,
+    ]);
+    expect(errorsOf(model(members, "", outside))).toEqual([]);
+  });
+
+  it("abbreviates a bulleted list", () => {
+    const [error] = errorsOf(model("[1..2]", "invariant I:\n    ∧ x > 0\n    ∧ ok"));
+    expect(error?.hint).toContain("`invariant I: forall p in P: … p.x …`");
+  });
+
+  it.each(["type T = 0..1", "param T = 1", "fault crash", "message T from P to P"])("gets one error: %s", (inside) => {
+    const after = inside.startsWith("type") ? "state t: T = 0" : "";
+    expect(errorsOf(model("", inside, after)).map(({ message }) => message)).toEqual([
+      `\`${inside.split(" ")[0]}\` cannot be declared inside a process`,
+    ]);
+  });
+
+  it("is reported in a process that a variant reopens", () => {
+    const text = model("[1..2]", "", "model V from M\nprocess P { invariant I: x = 0 }");
+    expect(parse({ path: "m.spec", text }).diagnostics.map(({ hint }) => hint)).toEqual([
+      "move it to the top level, after the `}` of `P`: `invariant I: forall p in P: … p.field …`",
+    ]);
+  });
+});
