@@ -323,7 +323,7 @@ export const semanticRules = {
   unordered: {
     title: "An expression breaks the symmetry of interchangeable members",
     explanation:
-      "The members of a process type or symmetric type are interchangeable unless the type is declared `ordered`. Naming a specific member, comparing members by order or using their indices would silently break that symmetry.\n\n    process Node as n[0..N-1] ordered { … }",
+      "The members of a process type or symmetric type are interchangeable unless the type is declared `ordered`. Naming a specific member, comparing members by order or using their indices would silently break that symmetry. Tuples can be compared by order only if all their components can.\n\n    process Node as n[0..N-1] ordered { … }",
   },
   variant: {
     title: "A variant changes a declaration that does not exist, or does not mark a change",

@@ -9,6 +9,7 @@ import type { Span } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
 import {
   type Action,
+  asWritten,
   type Connective,
   type Define,
   type Expr,
@@ -204,7 +205,7 @@ function evaluatedParts(expr: Expr): readonly Expr[] {
     return [expr.subject, ...writtenArms(expr, (body) => (body.kind === "match" ? body : undefined))];
   // `x in {a, b}` compares `x` with each item, and never builds the set.
   const isMembership = expr.kind === "setOperation" && (expr.operator === "in" || expr.operator === "notin");
-  return isMembership && expr.right.kind === "set" ? [expr.left, ...expr.right.items] : partsOf(expr);
+  return isMembership && expr.right.kind === "set" ? [expr.left, ...expr.right.items] : partsOf(asWritten(expr));
 }
 
 /** Which operands each operator evaluates. "other" means that it always evaluates all of them. */

@@ -7,6 +7,7 @@
 import { type Span, spanText } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
 import {
+  asWritten,
   type Binder,
   boundBy,
   type ComparisonOperator,
@@ -136,7 +137,7 @@ class Descent {
   /** Returns facts that show why `expression` has the value `truth`. */
   blame(expression: Expr, truth: boolean, scope: Frame): readonly Fact[] {
     const leaf = (): readonly Fact[] => [this.#fact(expression, truth, scope)];
-    if (isSugar(expression)) return leaf();
+    if (isSugar(expression) || asWritten(expression) !== expression) return leaf();
     switch (expression.kind) {
       case "not":
         return this.blame(expression.operand, !truth, scope);
@@ -285,7 +286,7 @@ class Descent {
   /** Builds the fact that `expression` has the value `truth`, in source syntax. */
   #fact(expression: Expr, truth: boolean, scope: Frame): Fact {
     let text = substitutedText(expression, scope, this.#machine);
-    if (!truth) text = this.#negated(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
+    if (!truth) text = this.#negated(asWritten(expression), scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
     return { text, span: expression.span, expression, truth, scope };
   }
 
@@ -360,7 +361,7 @@ const needsParentheses = ({ expression, truth }: Fact) =>
   truth &&
   (expression?.kind === "quantifier" ||
     expression?.kind === "if" ||
-    expression?.kind === "letIn" ||
+    (expression?.kind === "letIn" && !expression.order) ||
     (expression?.kind === "logic" && expression.operator !== "and"));
 
 const simple = (expression: Expr) =>

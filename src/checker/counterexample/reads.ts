@@ -2,6 +2,7 @@
 
 import { spanText } from "../../base/source/index.ts";
 import {
+  asWritten,
   type Binder,
   boundBy,
   type Expr,
@@ -38,8 +39,9 @@ export function stateReads(
   let visits = 0;
   const isEnough = () => found.size >= limits.reads || ++visits > limits.visits;
 
-  function visit(expression: Expr, scope: Frame): void {
+  function visit(lowered: Expr, scope: Frame): void {
     if (isEnough()) return;
+    const expression = asWritten(lowered);
     const isWhole = isWorthShowing(expression) || isBuiltIn(expression);
     if (isWhole && !isHiddenRead(expression) && !isTemporal(expression) && !mentions(expression, open))
       found.set(substitutedText(expression, scope, machine), { expression, scope });

@@ -59,6 +59,7 @@ export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { symmetricTypesIn } from "./model/nodes.ts";
 export {
+  asWritten,
   blocksOf,
   boundBy,
   conjunctsOf,

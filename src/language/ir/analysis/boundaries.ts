@@ -6,7 +6,7 @@ import { literalOf, localOf } from "../model/builders.ts";
 import { canFail } from "../model/failing.ts";
 import { mentions } from "../model/mentions.ts";
 import type { ArithmeticOperator, Binder, Expr, Local, Stmt } from "../model/model.ts";
-import { boundBy, mapParts, partsOf } from "../model/parts.ts";
+import { asWritten, boundBy, mapParts, partsOf } from "../model/parts.ts";
 import type { Boundary, Sampler } from "../model/sampling.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { integer, type Type } from "../model/types.ts";
@@ -128,7 +128,8 @@ export class BoundaryFinder {
     }, around);
   }
 
-  #search(expr: Expr, around: Surroundings): boolean {
+  #search(lowered: Expr, around: Surroundings): boolean {
+    const expr = asWritten(lowered);
     if (!mentions(expr, this.#own)) return true;
     const body = inlined(expr);
     if (body) return this.#search(body, around);

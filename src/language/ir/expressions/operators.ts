@@ -14,6 +14,7 @@ import { euclidean } from "../program/constants.ts";
 import { checkCommonType, condition, expression, lowerPair, mismatch, mismatchKind, typed } from "./expected.ts";
 import { hasSetLiteral, isPlace, needsExpectedType } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
+import { tupleOrder } from "./tuple-order.ts";
 import { collectionExpression } from "./type-values.ts";
 
 type Binary = Extract<Expression, { kind: "binary" }>;
@@ -72,22 +73,28 @@ function comparison(context: Context, scope: Scope, node: Binary, operator: Comp
   const needsOrder = operator !== "=" && operator !== "!=";
   if (!checkCommonType(context, left, right, `the two sides of \`${node.symbol}\``, span, needsOrder))
     return context.poison(span);
-  if (needsOrder) {
-    for (const side of [left, right]) {
-      if (!isOrdered(side.type)) {
-        context.report(
-          "unordered",
-          side.span,
-          `\`${node.symbol}\` cannot be applied to ${showType(side.type, false)}, which is not ordered`,
-          {
-            expected: "integers, or members of a type declared `ordered`",
-          },
-        );
-        return context.poison(span);
-      }
-    }
-  }
+  if (needsOrder && ![left, right].every((side) => checkOrdered(context, node.symbol, side)))
+    return context.poison(span);
+  if (needsOrder && (left.type.kind === "tuple" || right.type.kind === "tuple"))
+    return tupleOrder(context, operator, left, right, span);
   return { kind: "compare", operator, left, right, type: bool, span };
+}
+
+/** Checks that `type`, which is that of the component of `operand` at `path`, is ordered, and reports an error if not. */
+function checkOrdered(context: Context, symbol: string, operand: Expr, type = operand.type, path = ""): boolean {
+  if (type.kind === "tuple")
+    return type.items.every((item, at) => checkOrdered(context, symbol, operand, item, `${path}.${at}`));
+  if (isOrdered(type)) return true;
+  const part = path
+    .split(".")
+    .slice(1)
+    .reduce((outer, at) => (outer.kind === "tuple" ? outer.items[Number(at)]! : outer), operand);
+  const shown = showType(type, false);
+  const what = path === "" ? `${shown}, which` : `this tuple: its component \`${path}\`, of type ${shown},`;
+  context.report("unordered", part.span, `\`${symbol}\` cannot be applied to ${what} is not ordered`, {
+    expected: "integers, members of a type declared `ordered`, or tuples of these",
+  });
+  return false;
 }
 
 const isOrdered = (type: Type): boolean => isOrderedType(type) || type.kind === "int" || type.kind === "never";

@@ -128,7 +128,8 @@ export interface MatchArm<T> {
 // Expressions
 
 export type ArithmeticOperator = "+" | "-" | "*" | "div" | "mod"; // `div` and `mod` are Euclidean.
-export type ComparisonOperator = "=" | "!=" | "<" | "<=" | ">" | ">="; // Ordered members compare in declaration order.
+export type OrderOperator = "<" | "<=" | ">" | ">="; // Ordered members compare in declaration order.
+export type ComparisonOperator = "=" | "!=" | OrderOperator;
 export type SetOperator = "in" | "notin" | "subset" | "union" | "intersect" | "minus"; // On bags, `union` adds counts and `minus` subtracts them.
 export type LogicOperator = "and" | "or" | "implies" | "iff"; // Short-circuits from left to right.
 
@@ -187,7 +188,14 @@ export type Connective = Typed &
       }
     | { readonly kind: "if"; readonly condition: Expr; readonly then: Expr; readonly otherwise: Expr }
     | { readonly kind: "match"; readonly subject: Expr; readonly arms: readonly MatchArm<Expr>[] }
-    | { readonly kind: "letIn"; readonly local: Local; readonly value: Expr; readonly body: Expr }
+    | {
+        readonly kind: "letIn";
+        /** Set for a comparison of tuples, which is lowered to `let left = … in let right = … in …`. See `asWritten`. */
+        readonly order?: OrderOperator;
+        readonly local: Local;
+        readonly value: Expr;
+        readonly body: Expr;
+      }
     /** A call to a definition. `self` is the process, for a definition declared in a process. */
     | { readonly kind: "apply"; readonly define: Define; readonly self?: Expr; readonly arguments: readonly Expr[] }
     /** The value in the state before the current step. Locals keep their values. */

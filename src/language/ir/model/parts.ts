@@ -191,3 +191,10 @@ export function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
   if (!guard) return [];
   return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
 }
+
+/** Turns a lowered comparison of tuples back into a `compare` node, for reports and analyses. The result cannot be evaluated. */
+export function asWritten(expr: Expr): Expr {
+  if (expr.kind !== "letIn" || !expr.order || expr.body.kind !== "letIn") return expr;
+  const { order, value, body, type, span } = expr;
+  return { kind: "compare", operator: order, left: value, right: body.value, type, span };
+}
