@@ -40,6 +40,17 @@ interface Log {
   send(message: string): void;
 }
 `;
+const protocol = `export default {
+  model: "models/vote.spec",
+  processes: {
+    Voter: {
+      recover: (disk) => ({ vote: disk.vote ?? 0 }),
+      step: (state, input) =>
+        input.type === "give" && state.vote === 0 ? { state: { vote: 1 }, store: { vote: 1 } } : undefined,
+    },
+  },
+};
+`;
 const bad = `model TwoLeaders
 state leaders: 0..2 = 0
 action elect when leaders < 2 { leaders += 1 }
@@ -65,13 +76,22 @@ it("runs every step and writes the reports that it uploads", async () => {
     const session = reader.open("ci", []);
     session.write("models/vote.spec", model);
     session.write("src/vote.ts", code);
+    session.write("src/vote-protocol.ts", protocol);
     session.write("logs/run.jsonl", text(run));
     session.write("logs/history.jsonl", text(history));
     session.write("bad.spec", bad);
     const saved = await session.run(["check", "bad.spec", "-q", "--trace-out", "counterexamples/two-leaders.itf.json"]);
     expect(saved.code).toBe(12);
 
-    expect(commands.map(([name]) => name)).toEqual(["fmt", "models", "code", "conform", "history", "--replay"]);
+    expect(commands.map(([name]) => name)).toEqual([
+      "fmt",
+      "models",
+      "code",
+      "compare",
+      "conform",
+      "history",
+      "--replay",
+    ]);
     for (const command of commands) {
       const called = await session.run(["lockstep", ...command]);
       expect(called.code, `${command.join(" ")}\n${called.text}`).toBe(0);
