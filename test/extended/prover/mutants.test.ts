@@ -81,9 +81,10 @@ describe.each(bundledProofs.map(({ path, config }) => [path, config]))("%s (%s)"
       const job = mutatedJob(path, config, unit);
       const claim = job && (await violatedClaim(job));
       if (!job || !claim) return skip(job ? "no small search rejects it" : "it does not compile");
-      // A model error may be in any of the claims that the search evaluates.
-      const requested = claim.kind === "no model error" ? [...job.requested, claim] : [claim];
-      const statuses = await induceAlone({ ...job, requested });
+      let statuses = await induceAlone({ ...job, requested: [claim] });
+      // A model error that is not in a step may be in any of the claims that the search evaluates. They take far longer.
+      if (claim.kind === "no model error" && statuses[claim.name] === "proved")
+        statuses = await induceAlone({ ...job, requested: [...job.requested, claim] });
       expect(["unknown", "depends", "unsupported"]).toContain(statuses[claim.name]);
     });
 });
