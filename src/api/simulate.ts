@@ -2,7 +2,7 @@
 
 import { againValues, valueText } from "../base/options/index.ts";
 import type { Options, Protocol } from "../conformance/protocol/definition/index.ts";
-import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
+import { endPrograms, runSeeds, unstartedPrograms } from "../conformance/simulation/index.ts";
 import type { CodeWarning } from "../instrumentation/interception/index.ts";
 import {
   type Assumptions,
@@ -99,6 +99,8 @@ export async function simulate(
     const { simulator, model, ...campaign } = prepared.value;
     const began = performance.now();
     const result = await runSeeds(simulator, { ...campaign, from: seed, seeds, runner });
+    const unstarted = unstartedPrograms(protocol);
+    if (unstarted.length > 0) throw diagnosticsError(caller, unstarted);
     const { failure, runs, steps, operations } = result;
     const { isModelDriven, missing } = simulator;
     const facts = {

@@ -25,18 +25,20 @@ export type CoprocessRequest = { readonly lines: readonly string[] } | "end" | "
 
 export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
   const maxLineLength = 16 * 2 ** 20;
+  const maxEarlyErrors = 2 ** 16;
   // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
   // closes, which also happens if this thread or this process is killed.
   const script = '(read -r _; kill -s KILL 0) <&3 >/dev/null 2>&1 & exec "$@" 3<&-';
-  const hasShell = process.platform !== "win32" && process.getBuiltinModule("node:fs").existsSync("/bin/sh");
+  const { existsSync, writeSync } = process.getBuiltinModule("node:fs");
+  const hasShell = process.platform !== "win32" && existsSync("/bin/sh");
   // Without a shell the program is started directly. Windows ends it together with this process.
   const child = hasShell
     ? start("/bin/sh", ["-c", script, "sh", ...words], {
         cwd: folder,
-        stdio: ["pipe", "pipe", "inherit", "pipe"],
+        stdio: ["pipe", "pipe", "pipe", "pipe"],
         detached: true,
       })
-    : start(words[0], words.slice(1), { cwd: folder, stdio: ["pipe", "pipe", "inherit"], windowsHide: true });
+    : start(words[0], words.slice(1), { cwd: folder, stdio: "pipe", windowsHide: true });
   const [input, output, watchdogPipe] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
   let request: CoprocessRequest | undefined;
   /** Why the program can no longer answer. */
@@ -46,7 +48,26 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   let unfinished = "";
   /** The answers to the current request. */
   let answers: string[] = [];
+  /** The end of standard error, until the program prints its first line. */
+  let earlyErrors: string | undefined = "";
+  /** Standard error that waits for that line or for a second, so that a failure to start can be reported in brief. */
+  let held: Buffer[] | undefined = [];
 
+  // This thread's `process.stderr` would wait for the calling thread, which is blocked.
+  const passThrough = (bytes: Buffer) => {
+    for (let at = 0; at < bytes.length; )
+      try {
+        at += writeSync(2, bytes, at);
+      } catch (problem) {
+        if ((problem as NodeJS.ErrnoException).code !== "EAGAIN") return;
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+      }
+  };
+  const release = () => {
+    held?.forEach(passThrough);
+    held = undefined;
+  };
+  const stderr = (): Reply => (earlyErrors ? { stderr: earlyErrors } : {});
   const reply = (found: Reply) => {
     if (request === undefined) return;
     request = undefined;
@@ -62,19 +83,28 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   const fail = (problem: string) => {
     failure ??= problem;
     if (request === "end") reply(printed());
-    else reply({ problem: failure, ...printed() });
+    else reply({ problem: failure, ...printed(), ...stderr() });
   };
 
   child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
     fail(`cannot be started: ${code === "ENOENT" ? "command not found" : message}`),
   );
   child.on("exit", () => watchdogPipe?.end());
-  child.on("close", (code, by) => {
-    if (by) fail(`was killed by ${by}`);
-    else fail(code === 127 ? "cannot be started: command not found" : `exited with code ${code}`);
-  });
+  const ending = () => {
+    const { exitCode: code, signalCode: by } = child;
+    if (by) return `was killed by ${by}`;
+    if (code === 127) return "cannot be started: command not found";
+    if (code === 126) return "cannot be started: it is not executable";
+    return code === null ? "closed its standard output" : `exited with code ${code}`;
+  };
+  child.on("close", () => fail(ending()));
   // If the program is exiting, its exit code arrives shortly and gives a better message.
-  output.on("end", () => setTimeout(() => fail("closed its standard output"), 500));
+  output.on("end", () => setTimeout(() => fail(ending()), 500));
+  child.stderr!.on("data", (bytes: Buffer) => {
+    if (earlyErrors !== undefined) earlyErrors = `${earlyErrors}${bytes}`.slice(-maxEarlyErrors);
+    if (!held) passThrough(bytes);
+    else if (held.push(bytes) === 1) setTimeout(() => failure ?? release(), 1000).unref();
+  });
   // Ignore broken pipes: the program's exit reports the problem.
   for (const pipe of [input, watchdogPipe]) pipe?.on("error", () => {});
 
@@ -87,6 +117,10 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
       output.destroy();
       fail("printed a line longer than 16 MB");
     }
+    if (lines.length > 0) {
+      release();
+      earlyErrors = undefined;
+    }
     const wanted = typeof request === "object" ? request.lines.length : 0;
     answers = answers.concat(lines.splice(0, wanted - answers.length));
     Atomics.store(signal, 1, answers.length);
@@ -97,11 +131,11 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   port.on("message", (given: CoprocessRequest) => {
     if (given === "kill") {
       child.kill("SIGKILL");
-      for (const pipe of [input, output, watchdogPipe]) pipe?.destroy();
+      for (const pipe of [input, output, child.stderr, watchdogPipe]) pipe?.destroy();
       port.close();
       return;
     }
-    if (given === "flush") return reply({});
+    if (given === "flush") return reply(stderr());
     request = given;
     if (failure !== undefined) fail(failure);
     else if (given === "end") {

@@ -31,7 +31,7 @@ export class Coprocess implements ProgramConnection {
 
   askAll(lines: readonly string[]): Reply {
     const reply: Reply = this.#exchange({ lines }) ?? {
-      ...(Atomics.load(this.#signal, 1) > 0 && this.#exchange("flush")),
+      ...this.#exchange("flush"),
       problem: `did not answer within ${this.#seconds} s`,
       isSilent: true,
     };

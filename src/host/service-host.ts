@@ -34,8 +34,12 @@ async function load(): Promise<AsyncService | string> {
 }
 
 const service = await load();
+if (typeof service === "string") {
+  console.error(service);
+  process.exit(1);
+}
 await withRuntime(async (runtime) => {
-  if (typeof service !== "string") runtime.prepare({ service });
+  runtime.prepare({ service });
   const server = new ServiceServer(runtime, service, mergesIdle === "true");
   let unfinished = "";
   for await (const text of process.stdin.setEncoding("utf8")) {

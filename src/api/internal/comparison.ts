@@ -69,7 +69,7 @@ export type NotCompared =
 /** A search whose model is loaded and suits the code. */
 export interface PreparedComparison {
   readonly job: Job;
-  run(): Promise<{ readonly problem: string } | Stop | ComparedFile>;
+  run(): Promise<NotCompared | ComparedFile>;
 }
 
 export async function compareFile(request: ComparisonRequest): Promise<NotCompared | ComparedFile> {
@@ -115,7 +115,7 @@ async function compare(
     onCalls: request.onCalls,
     mayModelReach: (claims) => mayModelReach(model, claims, runner),
   }).catch(describeDefinitionError);
-  if ("limit" in outcome || "problem" in outcome) return outcome;
+  if ("limit" in outcome || "problem" in outcome || "diagnostics" in outcome) return outcome;
   const { explanation, isComplete, replaySteps, divergenceContext } = outcome;
   const modelWith = (raised: RaisedSettings) => {
     const { set, fault } = settingTexts(raised);

@@ -90,6 +90,7 @@ export async function compareSearches(request: SearchesRequest): Promise<NotComp
     else if (names.length === 1) runner.beginPart(`search ${names[0]}`);
     const one = await runSearch(search, questions[at]!, at, prepared);
     runner.clearProgress();
+    if ("diagnostics" in one) return one;
     if ("problem" in one) return isOneOfSeveral ? inSearch(one, names[at]!, at === 0) : one;
     if ("limit" in one) {
       if (at === 0) return one;

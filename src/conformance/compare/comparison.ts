@@ -4,6 +4,7 @@
  */
 
 import type { Stop } from "../../base/row-search/index.ts";
+import type { Diagnostic } from "../../base/source/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts, withWidenedChoices, withWidenedTypes } from "../../traces/logs/index.ts";
@@ -27,7 +28,7 @@ import { ReadRecorder } from "./memo/read-recorder.ts";
 import { mergedStatesOf } from "./merged-states.ts";
 import { ModelSide } from "./product/model-side.ts";
 import { withinOf } from "./product/outcome.ts";
-import { abandonPrograms } from "./program/program.ts";
+import { abandonPrograms, startFailuresOf } from "./program/program.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
@@ -62,18 +63,26 @@ export interface ComparisonOutcome extends Compared {
 /** A caller who accepts a partial search expects it to reach the limit, so the default limit is low. */
 const defaultPartialStates = 100_000;
 
-/** Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin. */
-export async function compareWithModel(request: ComparisonInput): Promise<ComparisonOutcome | Stop> {
+/**
+ * Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin, and `diagnostics` if a
+ * program does not start.
+ */
+export async function compareWithModel(
+  request: ComparisonInput,
+): Promise<ComparisonOutcome | Stop | { readonly diagnostics: readonly Diagnostic[] }> {
+  const processes = Object.values(request.protocol.processes);
   const guard = guardProtocol(request.protocol, { inspects: true });
   try {
     const run = () => compareWithIds({ ...request, protocol: guard.protocol }, guard.hiddenState);
     let outcome = await run();
+    const diagnostics = startFailuresOf(processes);
+    if (diagnostics.length > 0) return { diagnostics };
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {
     guard.close();
-    abandonPrograms(Object.values(request.protocol.processes));
+    abandonPrograms(processes);
   }
 }
 

@@ -41,6 +41,7 @@ export {
   hasSilentProgram,
   isProgram,
   programProcess,
+  startFailuresOf,
   withReplacedCode,
 } from "./program/program.ts";
 export type { ProgramConnection, Reply } from "./program/program-channel.ts";

@@ -8,6 +8,13 @@ export { hasRules, type Models } from "./config.ts";
 export type { EventLog, RunEvent } from "./event-log.ts";
 export { memoryValues, operationText, type RunExplanation, runRow, typedText } from "./explanation.ts";
 export { maxRunSteps } from "./run.ts";
-export { type Attempt, endPrograms, type SimulatedFailure, type Simulator, simulatorOf } from "./simulator.ts";
+export {
+  type Attempt,
+  endPrograms,
+  type SimulatedFailure,
+  type Simulator,
+  simulatorOf,
+  unstartedPrograms,
+} from "./simulator.ts";
 export { type RunTotals, type ValidationMode, validationModes } from "./size-runs.ts";
 export type { ValidationSetup } from "./trace-validator.ts";

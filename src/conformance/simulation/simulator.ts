@@ -13,6 +13,7 @@ import {
   mergedStatesOf,
   parametersOf,
   processesOf,
+  startFailuresOf,
   uncomparedNames,
 } from "../compare/index.ts";
 import type { MergedStates, Protocol } from "../protocol/definition/index.ts";
@@ -151,6 +152,9 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
  * Kills the external programs that implement the protocol's processes. Call it after the last run, however that ended.
  */
 export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(protocol));
+
+/** The errors of the external programs that did not start. Call it before `endPrograms`. */
+export const unstartedPrograms = (protocol: Protocol) => startFailuresOf(codeOf(protocol));
 
 type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
 

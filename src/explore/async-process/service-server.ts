@@ -36,12 +36,11 @@ const greeting = {
 
 export class ServiceServer {
   readonly #runtime: Runtime;
-  readonly #service: AsyncService | string;
+  readonly #service: AsyncService;
   readonly #identities: Identities;
   readonly #nodes = new Map<number, SearchedNode | RunningNode>();
 
-  /** `service` is an error message if the service could not be loaded. */
-  constructor(runtime: Runtime, service: AsyncService | string, mergesIdle: boolean) {
+  constructor(runtime: Runtime, service: AsyncService, mergesIdle: boolean) {
     this.#runtime = runtime;
     this.#service = service;
     this.#identities = new Identities(mergesIdle);
@@ -64,7 +63,6 @@ export class ServiceServer {
   }
 
   #boot({ handle, disk, me, want }: Request): readonly Step[] {
-    if (typeof this.#service === "string") throw new ServiceError(this.#service);
     const setup = { runtime: this.#runtime, service: this.#service, me, disk, seed: hashOf(disk) };
     const isRunning = want.includes("shows") && !want.includes("id");
     this.#nodes.set(

@@ -2,9 +2,9 @@
  * Tests the minimal use of the library, from `docs/tutorials/pure-functions.md`, in a project that has only the
  * installed package: with Vitest and TypeScript, and with `node --test` and CommonJS.
  */
-import { execFile, spawn } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, createReadStream, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, expect, it } from "vitest";
@@ -60,12 +60,15 @@ it("runs in node --test with CommonJS", async () => {
 });
 
 it("leaves no child process running, even if the test is killed", async () => {
-  const looping = "sh -c 'echo started >&2; while :; do sleep 1; done'";
+  const fifo = path.join(folder, "alive");
+  execFileSync("mkfifo", [fifo]);
+  const looping = `sh -c 'exec 9>"$0"; echo started >&9; while :; do sleep 1; done' "${fifo}"`;
   const file = path.join(folder, "dies.cjs");
   writeFileSync(file, `require("lockstep").program(${JSON.stringify(looping)}).recover({}, {});\n`);
-  const dying = spawn(process.execPath, [file], { stdio: ["ignore", "ignore", "pipe"] });
-  await once(dying.stderr, "data");
+  const dying = spawn(process.execPath, [file], { stdio: "ignore" });
+  const alive = createReadStream(fifo);
+  await once(alive, "data");
   dying.kill("SIGKILL");
-  // The child inherits standard error, which closes only when both processes have exited.
-  await once(dying, "close");
+  // The pipe closes only when the child has exited.
+  await once(alive, "close");
 });

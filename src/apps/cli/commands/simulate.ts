@@ -8,7 +8,13 @@ import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { endPrograms, hasRules, runSeeds, type ValidationMode } from "../../../conformance/simulation/index.ts";
+import {
+  endPrograms,
+  hasRules,
+  runSeeds,
+  unstartedPrograms,
+  type ValidationMode,
+} from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../host/files.ts";
 import {
   type SimulatedRuns,
@@ -131,6 +137,8 @@ async function simulate(
         );
   runner.end();
   if ("diagnostic" in outcome) return concludeWithErrors(request, context, [outcome.diagnostic]);
+  const unstarted = unstartedPrograms(definition.protocol);
+  if (unstarted.length > 0) return concludeWithErrors(request, context, unstarted);
   const result = outcome.value;
   const { failure } = result;
   // Without rules, only `--trace-out` makes the code run on its own rather than alongside the model.

@@ -1,7 +1,9 @@
 /** Exchanges lines of JSON with an external program, starts it when needed, and turns its failures into errors. */
 
+import type { Diagnostic } from "../../../base/source/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import { parseAnswer } from "./program-json.ts";
+import { errorSummary, startFailure } from "./start-failure.ts";
 
 /** A connection to a running program. */
 export interface ProgramConnection {
@@ -24,6 +26,8 @@ export interface Reply {
    * Output other than the answer. If there is no answer, it was printed before the request, which was then not sent.
    */
   readonly surplus?: string;
+  /** The end of the standard error of a program that has failed before its first answer. */
+  readonly stderr?: string;
 }
 
 const toStderr = "write logs to stderr instead";
@@ -35,7 +39,12 @@ export class ProgramChannel {
   #starts = 0;
   #asked = "";
   #printed = "";
-  #timeoutError: ImplementationError | undefined;
+  #reply: Reply = {};
+  /** Set after a timeout, or if the program did not start. */
+  #lastingError: ImplementationError | undefined;
+  #startFailure: Diagnostic | undefined;
+  /** Whether the program has ever answered, or was given stored state. Its failures are then its own. */
+  hasStarted = false;
 
   constructor(command: string, start: () => ProgramConnection) {
     this.command = command;
@@ -47,25 +56,26 @@ export class ProgramChannel {
     return this.#running && this.#starts;
   }
 
-  /** Whether the program has timed out. It is not called again until `abandon`. */
+  /** Whether the program has timed out or did not start. It is not called again until `abandon`. */
   get isSilent(): boolean {
-    return this.#timeoutError !== undefined;
+    return this.#lastingError !== undefined;
+  }
+
+  /** Why the program did not start. */
+  get startFailure(): Diagnostic | undefined {
+    return this.#startFailure;
   }
 
   /** Sends the requests, and returns the parsed answers. `read` may reject an answer by throwing a `failure`. */
   exchange<Answer>(lines: readonly string[], read: (answer: unknown, at: number) => Answer): readonly Answer[] {
-    if (this.#timeoutError) throw this.#timeoutError;
+    if (this.#lastingError) throw this.#lastingError;
     if (!this.#running) this.#starts++;
     this.#running ??= this.#start();
     const running = this.#running;
     if (lines.length > 1 && !running.askAll)
       return lines.flatMap((line, at) => this.exchange([line], (answer) => read(answer, at)));
-    const {
-      answer,
-      problem,
-      isSilent,
-      surplus = "",
-    } = lines.length > 1 ? running.askAll!(lines) : running.ask(lines[0]!);
+    this.#reply = lines.length > 1 ? running.askAll!(lines) : running.ask(lines[0]!);
+    const { answer, problem, isSilent, surplus = "" } = this.#reply;
     const texts = answer?.split("\n") ?? [];
     const answers = texts.map((text, at) => {
       const isLast = at === lines.length - 1;
@@ -77,6 +87,7 @@ export class ProgramChannel {
       } catch {
         throw this.failure(`answered with invalid JSON; ${toStderr}`);
       }
+      this.hasStarted = true;
       return read(parsed, at);
     });
     if (answers.length === lines.length) return answers;
@@ -84,16 +95,24 @@ export class ProgramChannel {
     if (problem === undefined) throw this.#strayOutput();
     this.#asked = lines[answers.length]!;
     const error = this.failure(problem);
-    if (isSilent) this.#timeoutError = error;
+    if (isSilent) this.#lastingError = error;
     throw error;
   }
 
   /** Ends the program, and returns an error that quotes the latest request and answer. */
   failure(what: string): ImplementationError {
     this.#end();
+    const { stderr = "", problem, isSilent } = this.#reply;
+    if (!this.hasStarted) {
+      this.#startFailure = startFailure(this.command, what, stderr || this.#printed, what === problem && !isSilent);
+      const { message, found, hint } = this.#startFailure;
+      this.#lastingError = new ImplementationError(message, [found ?? [], hint ?? []].flat());
+      return this.#lastingError;
+    }
     return new ImplementationError(`\`${this.command}\` ${what}`, [
       ...detailLines("asked", this.#asked),
       ...detailLines("printed", this.#printed),
+      ...detailLines("stderr", errorSummary(stderr)),
     ]);
   }
 
@@ -109,7 +128,8 @@ export class ProgramChannel {
   abandon(): void {
     this.#running?.kill();
     this.#running = undefined;
-    this.#timeoutError = undefined;
+    this.#lastingError = undefined;
+    this.#startFailure = undefined;
   }
 
   #end(): Reply {

@@ -4,6 +4,7 @@
  * memory, and says so in its first answer.
  */
 
+import type { Diagnostic } from "../../../base/source/index.ts";
 import { asProgramCall } from "../../../instrumentation/interception/index.ts";
 import type { Process, Processes } from "../../protocol/definition/index.ts";
 import { isRecord, type Self } from "../../protocol/runtime/index.ts";
@@ -40,7 +41,8 @@ const control = Symbol.for("lockstep.program");
 interface ProgramControl {
   isSilent(): boolean;
   abandon(): void;
-  /** Absent in a program from an older copy of this package. */
+  /** These two are absent in a program from an older copy of this package. */
+  startFailure?(): Diagnostic | undefined;
   branch?(me: Self): () => StateGraph | undefined;
 }
 
@@ -52,7 +54,12 @@ export function abandonPrograms(processes: readonly (object | undefined)[]): voi
   for (const process of processes) controlOf(process)?.abandon();
 }
 
-/** Whether one of them is a program that has timed out. It is not called again during this check. */
+/** The errors of the programs that did not start in this check. If there are any, its results are void. */
+export const startFailuresOf = (processes: readonly (object | undefined)[]): readonly Diagnostic[] => [
+  ...new Set(processes.flatMap((process) => controlOf(process)?.startFailure?.() ?? [])),
+];
+
+/** Whether one of them is a program that has timed out or did not start. It is not called again during this check. */
 export const hasSilentProgram = (processes: readonly (object | undefined)[]): boolean =>
   processes.some((process) => controlOf(process)?.isSilent());
 
@@ -79,6 +86,7 @@ export function programProcess(command: string, start: () => ProgramConnection):
   const programControl: ProgramControl = {
     isSilent: () => channel.isSilent,
     abandon: () => channel.abandon(),
+    startFailure: () => channel.startFailure,
     branch(me) {
       branching.add(me);
       return () => graphs.get(me);
@@ -89,6 +97,7 @@ export function programProcess(command: string, start: () => ProgramConnection):
     ...{ [control]: programControl },
     recover: asProgramCall<Process["recover"]>((disk, me) => {
       if (!stateful) {
+        if (Object.keys(disk).length > 0) channel.hasStarted = true;
         const state = ask({ disk, me });
         if (state === null) throw channel.failure("must answer with the node's initial state");
         if (!isGreeting(state)) return state;

@@ -47,7 +47,9 @@ it.each([
 it("reports a program that hangs or does not exist", () => {
   const hanging = programProcess("sleep 60", () => new Coprocess(["sleep", "60"], ".", 0.2));
   expect(outcomeOf(hanging)).toBe(`did not answer within 0.2 s\n${asked}`);
-  expect(outcomeOf(program("pyton server.py"))).toBe(`cannot be started: command not found\n${asked}`);
+  expect(outcomeOf(program("pyton server.py"))).toContain(
+    `cannot be started: command not found\n${asked}\nstderr   sh: `,
+  );
 });
 
 it("detects an extra answer, even a late one", async () => {
