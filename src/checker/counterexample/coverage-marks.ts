@@ -54,7 +54,7 @@ export function recordMarks(machine: Machine): MarkRecorder {
     searchable: {
       ...searchable,
       expand: (state) => {
-        const expansion = searchable.expand(state);
+        const expansion = machine.expand(state, undefined, { explainsCuts: true });
         markActions(expansion);
         return expansion;
       },

@@ -17,6 +17,17 @@ export interface Statistics {
   /** Steps cut by bounds and capacities, and states outside the constraints. */
   readonly cut: number;
   /**
+   * The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. Absent if that is
+   * not known, as after random walks.
+   */
+  readonly cutBy?: readonly {
+    /** A parameter with its value, such as `MaxTerm = 2`, or else the source text and line of the bound. */
+    readonly bound: string;
+    /** The names of the parameters that set the bound. */
+    readonly parameters: readonly string[];
+    readonly steps: number;
+  }[];
+  /**
    * An upper bound on the probability that a state was missed because of a fingerprint collision. 0 if whole states
    * were compared.
    */

@@ -34,6 +34,7 @@ import {
   searchCompiled,
   searchOnDisk,
 } from "../search/index.ts";
+import { needsCutCounters, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned, withoutDeadData } from "./dead-data/reduced-machine.ts";
 import { restoredResult } from "./dead-data/restore.ts";
 import type { DeadDataSample } from "./dead-data/sample.ts";
@@ -122,13 +123,17 @@ async function attempt(
   classes: StepClasses | undefined,
   progress: Progress | undefined,
 ): Promise<Found | CapacityOverflow> {
-  const { deadData } = request;
+  const { deadData, disk, sample } = request;
   const machine = deadData ? createMachine(deadData.model) : original;
   const { model } = machine;
   const properties = [...model.properties.keys()].filter(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
+  // A checkpoint is valid only for the code that wrote it, and the code of earlier releases has no counters.
+  const resumed = disk && savedAttempt(disk.storage);
+  const countsCuts = resumed && resumed.stage === disk.stage ? resumed.countsCuts : needsCutCounters(model);
   const options = {
+    countsCuts,
     tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
     wide: request.disk !== undefined,
@@ -145,13 +150,18 @@ async function attempt(
   const searchable = deadData
     ? withoutDeadData(machine, engine, deadDataRemover(layout, deadData))
     : asSearchable(machine);
-  const { disk, sample } = request;
   const slots = layout.slots.map((count) => count ?? null);
   const observed = { ...request, observeLevel: sample?.observer(layout, request.sorts) };
-  const saved = disk && { stage: disk.stage, slots, ...(sample && { isSampled: true }) };
+  const saved = disk && {
+    stage: disk.stage,
+    slots,
+    ...(sample && { isSampled: true }),
+    ...(countsCuts && { countsCuts }),
+  };
+  const counting = withCutCounters(searchable, machine);
   const found = await (disk && saved
-    ? searchOnDisk(searchable, engine, { ...observed, storage: disk.storage, attempt: saved }, progress)
-    : searchCompiled(searchable, engine, observed, progress));
+    ? searchOnDisk(counting, engine, { ...observed, storage: disk.storage, attempt: saved }, progress)
+    : searchCompiled(counting, engine, observed, progress));
   if ("crowded" in found && found.crowded === needsDeadData) throw new ReductionAbandoned();
   if (!("outcome" in found)) return found;
   const { graph: built, ...rest } = found;

@@ -8,6 +8,7 @@ import { type Finding, recordMarks, type Verdict } from "../counterexample/index
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { type Attempt, type Outcome, type Progress, type Resources, savedAttempt, search } from "../search/index.ts";
 import { compileAndSearch } from "./compiled.ts";
+import { cutsByBound, withCutCounters } from "./cut-bounds.ts";
 import { ReductionAbandoned } from "./dead-data/reduced-machine.ts";
 import { DeadDataSample } from "./dead-data/sample.ts";
 import type { CheckerEnvironment } from "./environment.ts";
@@ -59,6 +60,7 @@ export async function checkSafety(
         depth: statistics.depth,
         seconds: found.isRestarted ? watch.seconds : statistics.seconds,
         cut: statistics.cut + statistics.constrained,
+        cutBy: cutsByBound(machine.model, statistics),
         collision: resources?.collision,
         bytesPerState: environment.computer && resources?.bytesPerState,
         cpuSeconds: environment.computer?.cpuSeconds(),
@@ -268,7 +270,8 @@ async function run(
   if (request.engine === "interpreter") {
     const { searchable, seen, end } = recordMarks(machine);
     try {
-      return { outcome: await search<State, Step, Label, Failure>(searchable, options, progress), marks: seen };
+      const counting = withCutCounters(searchable, machine);
+      return { outcome: await search<State, Step, Label, Failure>(counting, options, progress), marks: seen };
     } finally {
       end();
     }

@@ -28,6 +28,8 @@ export interface Assembly {
   readonly exact: boolean;
   /** The location of the coverage marks, one byte each (see `coverageMarksOf`). */
   readonly marks: { readonly address: number; readonly count: number };
+  /** With `countsCuts`: the location of the counters of cut steps, one i64 for each bound. */
+  readonly cutCounters?: { readonly address: number; readonly count: number };
   /** Whether symmetry reduction is on, so that only orbit representatives are stored. */
   readonly symmetric: boolean;
   /** For each refinement: the address of the images of the last reported step, and the abstract model's engine. */
@@ -117,6 +119,7 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     exact,
     wide,
     marks: true,
+    countsCuts: options.countsCuts,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
   const addresses = defineRuntime(runtime, compiled, runtimeOptions);
@@ -129,6 +132,8 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
   const images = assembleImages(compiled, runtime.frame);
   const { offset = 0, count = 0 } = compiled.marks ?? {};
   const marks = { address: runtime.frame + offset, count };
+  const counters = compiled.cutCounters;
+  const cutCounters = counters && { address: runtime.frame + counters.offset, count: counters.count };
   const kind = recording ? "numbered" : "plain";
   const assembled = { search: module.bytes(), table: tableModule(kind), wordCount, addresses, tables, exact };
   const recorded = recording && {
@@ -136,5 +141,5 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
     labels: recording.classes.labels,
     images: graphImages(recording, layout),
   };
-  return { ...assembled, marks, images, symmetric, recorded };
+  return { ...assembled, marks, cutCounters, images, symmetric, recorded };
 }

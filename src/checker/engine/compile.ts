@@ -3,8 +3,9 @@
  * The interpreter defines their semantics. This file only determines which functions exist.
  */
 
-import { type Action, coverageMarksOf, type Expr } from "../../language/ir/index.ts";
+import { type Action, coverageMarksOf, cuttingBoundsOf, type Expr } from "../../language/ir/index.ts";
 import { setMark } from "./actions/coverage-marks.ts";
+import { countCause, recordFalseConjunct } from "./actions/cut-counters.ts";
 import { callActions } from "./actions/dispatch.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
@@ -98,6 +99,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     ...properties,
     inside: inside?.index,
     cut: unit.cut,
+    cutCounters: unit.cutCounters && { offset: unit.cutCounters.offset, count: unit.cutCounters.bounds.length },
     marks: unit.marks && { offset: unit.marks.offset, count: unit.marks.marks.count },
     touched: actions.map(({ touched }) => touched),
     actions: actions.map(({ index }) => index),
@@ -116,6 +118,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
 function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, options: CompileOptions): Compilation {
   const area = new Area();
   const marks = options.marks ? coverageMarksOf(layout.model) : undefined;
+  const cutting = options.countsCuts ? cuttingBoundsOf(layout.model) : undefined;
   return {
     model: layout.model,
     shapes: layout.plan.shapes,
@@ -130,6 +133,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     evaluate: evaluateForm,
     someCompletes,
     cut: module.global("i64"),
+    cutCounters: cutting && { ...cutting, offset: area.take(8 * cutting.bounds.length), cause: module.global("i32") },
     live: module.global("i32"),
     orderShows: (options.sorts ?? []).length > 0 ? module.global("i32") : undefined,
     functions: new Map(),
@@ -184,6 +188,7 @@ function actionFunction(
   ];
   const cut = (instance: Instance, inner: Scope): Code => [
     global.set(unit.cut, i64.add(global.get(unit.cut), i64.const(1))),
+    countCause(unit),
     seen(instance),
     markLive(instance),
     runtime.labels ? [setLabel(action, inner, runtime.labels, tables, instance.forged), call(runtime.labels.cut)] : [],
@@ -191,7 +196,7 @@ function actionFunction(
   const failed = (instance: Instance): Code => [call(runtime.fail, number), markLive(instance)];
   const code = eachInstance(action, scope, {
     receivers,
-    cut,
+    cut: (instance, inner) => [recordFalseConjunct(action.bound!, inner), cut(instance, inner)],
     failed,
     ready: (instance, inner) => {
       const working: Scope = { ...inner, state: next, changes: true };
@@ -271,8 +276,13 @@ function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
 function constraints(routine: Routine): void {
   const state = local.get(0);
   const scope: Scope = { routine, state, past: state, changes: false, names: new Map() };
+  const reject = (formula: Expr): Code => [
+    recordFalseConjunct(formula, scope),
+    countCause(routine.unit),
+    ret(i32.const(0)),
+  ];
   const code = routine.trying(
-    () => routine.unit.model.constraints.map((formula) => when(i32.eqz(holds(formula, scope)), ret(i32.const(0)))),
+    () => routine.unit.model.constraints.map((formula) => when(i32.eqz(holds(formula, scope)), reject(formula))),
     ret(i32.const(2)),
   );
   routine.finish([code, i32.const(1)]);

@@ -1,6 +1,5 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
-export type { Bound } from "./bounds/bound-names.ts";
 export { type RaisedSettings, settingsThatAllow } from "./bounds/raised-settings.ts";
 export {
   byzantineSetsOf,
@@ -26,6 +25,7 @@ export {
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
 export { mergedStatesOf, refutationOf, sumOfMergedStates } from "./merged-states.ts";
+export type { Bound } from "./model/bound.ts";
 export { stateBound } from "./model/bound.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";

@@ -4,9 +4,9 @@ import { crc32 } from "node:zlib";
 import type { Diagnostic } from "../../base/source/index.ts";
 import { codeOf, replaceFile } from "../../files/index.ts";
 
-const format = "lockstep/checkpoint/3";
+const format = "lockstep/checkpoint/4";
 /** Version 1 lacks only what a search with dead-data removal writes, and version 2 whether a search samples its levels. */
-const readableFormats = ["lockstep/checkpoint/1", "lockstep/checkpoint/2", format];
+const readableFormats = ["lockstep/checkpoint/1", "lockstep/checkpoint/2", "lockstep/checkpoint/3", format];
 
 /** A folder that cannot be used. The diagnostic says why. */
 export class FolderError extends Error {

@@ -15,7 +15,9 @@
  * - `proof`: the `Sizes` of a model that `lower-for-proof.ts` lowers
  */
 
+export { type Bound, BoundNames, unknownBound } from "./analysis/bound-names.ts";
 export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type PickStmt } from "./analysis/coverage-marks.ts";
+export { type CuttingBounds, cuttingBoundsOf } from "./analysis/cutting-bounds.ts";
 export { accessesOf } from "./analysis/dead-data/accesses.ts";
 export type { DeadSet } from "./analysis/dead-data/control-graph.ts";
 export { type DeadData, type DeadDataOfProcess, deadDataOf } from "./analysis/dead-data/dead-data.ts";

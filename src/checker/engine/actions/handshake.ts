@@ -13,6 +13,7 @@ import { decode, eachSlotWith, fieldOfCode, planOf } from "../network/envelopes.
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { setMark } from "./coverage-marks.ts";
+import { cutUnless } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 import { execute } from "./statements.ts";
 
@@ -65,7 +66,7 @@ function receive(handler: Action, scope: Scope, flow: Flow): Code {
   return [
     required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),
     block(cut, [
-      bound ? jumpIf(i32.eqz(holds(bound, scope)), cut) : [],
+      bound ? cutUnless(bound, scope, cut) : [],
       block(leave, execute(body, scope, { ...flow, leave, cut })),
       seen,
       jump(flow.leave),

@@ -24,6 +24,7 @@ import { check, convertInto } from "../values/conversion.ts";
 import { eachItem } from "../values/items.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { jump, when } from "../wasm/structure.ts";
+import { recordCause } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 
 type Send = Extract<Stmt, { kind: "send" }>;
@@ -63,7 +64,7 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
         network.overflow === "block"
           ? jump(flow.blocked)
           : network.overflow === "bound"
-            ? jump(flow.cut)
+            ? [recordCause(routine.unit, network), jump(flow.cut)]
             : routine.fail();
       return [item.before, checkRoomWithRemoved(scope, item, flow.blocked), when(i32.eqz(available), full), put];
     }),

@@ -28,6 +28,7 @@ import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { statementsChoose } from "./choices.ts";
 import { compareOrders } from "./commute.ts";
 import { setMark } from "./coverage-marks.ts";
+import { cutUnless } from "./cut-counters.ts";
 import type { Flow } from "./flow.ts";
 import type { RowAt } from "./orders.ts";
 import { rowsOf } from "./rows.ts";
@@ -68,7 +69,8 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
     case "discard":
       return discardAll(statement, scope);
     case "require":
-      return jumpIf(i32.eqz(holds(statement.condition, scope)), statement.cuts ? flow.cut : flow.blocked);
+      if (statement.cuts) return cutUnless(statement.condition, scope, flow.cut);
+      return jumpIf(i32.eqz(holds(statement.condition, scope)), flow.blocked);
     case "assert":
       return when(i32.eqz(holds(statement.condition, scope)), routine.fail());
     case "call": {

@@ -105,6 +105,8 @@ export interface CompileOptions {
   readonly wide?: boolean;
   /** Whether to record coverage marks. */
   readonly marks?: boolean;
+  /** Whether to count cut steps by bound. `inside` then counts the states that it rejects. */
+  readonly countsCuts?: boolean;
   /** The state predicates that the `atoms` function evaluates. */
   readonly atoms?: readonly Expr[];
   /** The refinements whose images the `atoms` function writes after the atom bits. */
@@ -142,6 +144,8 @@ export interface CompiledModel {
   readonly hasStepProperties: boolean;
   /** An i64 global: the number of branches cut off so far. */
   readonly cut: number;
+  /** With `countsCuts`: the location of the counters in the private area, one i64 for each of `cuttingBoundsOf`. */
+  readonly cutCounters?: { readonly offset: number; readonly count: number };
   /** The location of the coverage marks in the private area, one byte each. */
   readonly marks: { readonly offset: number; readonly count: number } | undefined;
   /** For each action, the indices of the words that it may change, in ascending order. */

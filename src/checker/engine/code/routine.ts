@@ -8,6 +8,7 @@ import { assert } from "../../../base/support/index.ts";
 import type {
   Action,
   CoverageMarks,
+  CuttingBounds,
   DeadData,
   Define,
   Expr,
@@ -81,6 +82,12 @@ export interface Compilation {
   readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */
   readonly cut: number;
+  /** Present if cut steps are counted by bound: one i64 each in the private area. */
+  readonly cutCounters?: CuttingBounds & {
+    readonly offset: number;
+    /** An i32 global: the offset among the counters of the bound that cut the current branch. */
+    readonly cause: number;
+  };
   /** An i32 global: nonzero once the state that is being expanded cannot be called a deadlock. */
   readonly live: number;
   /** With symmetry reduction: an i32 global, nonzero once a quantifier's body has failed for some symmetric member. */

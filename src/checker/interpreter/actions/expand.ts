@@ -5,10 +5,10 @@
 import { type Action, isHandshake } from "../../../language/ir/index.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
-import type { Blocked, Expansion, ExpansionOptions, Failure, Label, Step } from "../states/steps.ts";
+import type { Blocked, Expansion, ExpansionOptions, Failure, Label, Obstacle, Step } from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import type { Value } from "../values/values.ts";
-import { actors, eachInstance, type Instance, type Visit } from "./instances.ts";
+import { actors, eachInstance, falseConjunct, type Instance, type Visit } from "./instances.ts";
 import { type Ending, endings } from "./run.ts";
 
 export function expand(
@@ -17,7 +17,7 @@ export function expand(
   locals: Map<number, Value>,
   memo: Memo,
   actions = plain.universe.model.actions,
-  { randoms = [], parameters }: ExpansionOptions = {},
+  { randoms = [], parameters, explainsCuts }: ExpansionOptions = {},
 ): Expansion {
   const { universe } = plain;
   const evaluator = universe.model.sampling
@@ -26,6 +26,7 @@ export function expand(
   const steps: Step[] = [];
   const failures: { label: Label; failure: Failure }[] = [];
   const cuts: Label[] = [];
+  const obstacles: Obstacle[] | undefined = explainsCuts ? [] : undefined;
   let deadlocked = true;
   for (const action of actions) {
     for (const self of actors(action)) {
@@ -34,15 +35,19 @@ export function expand(
         const live = countsAgainstDeadlock(instance);
         if (status.kind === "refused") return;
         if (status.kind !== "ready") {
-          if (status.kind === "cut") cuts.push(labelOf(instance));
-          else failures.push({ label: labelOf(instance), failure: status.failure });
+          if (status.kind === "cut") {
+            cuts.push(labelOf(instance));
+            obstacles?.push({ formula: falseConjunct(action, scope) });
+          } else failures.push({ label: labelOf(instance), failure: status.failure });
           if (live) deadlocked = false;
           return;
         }
         endings(instance, scope, (ending) => {
           if (ending.kind === "blocked") return;
-          if (ending.kind === "cut") cuts.push(labelOf(instance, ending.branch));
-          else if (ending.kind === "failed")
+          if (ending.kind === "cut") {
+            cuts.push(labelOf(instance, ending.branch));
+            obstacles?.push({ network: ending.branch.full, formula: ending.branch.exhausted });
+          } else if (ending.kind === "failed")
             failures.push({ label: labelOf(instance, ending.branch), failure: ending.failure });
           else steps.push(stepOf(universe, instance, ending.branch));
           if (live && makesProgress(universe, state, action, ending)) deadlocked = false;
@@ -51,7 +56,7 @@ export function expand(
       eachInstance(action, self, scope, visit, parameters && { parameters });
     }
   }
-  const expansion = { steps, failures, cuts, cut: cuts.length, deadlocked };
+  const expansion = { steps, failures, cuts, cut: cuts.length, obstacles, deadlocked };
   const { draw } = evaluator;
   return draw?.isSampled ? { ...expansion, isSampled: true, deadlocked: deadlocked && !draw.mayMissSteps } : expansion;
 }

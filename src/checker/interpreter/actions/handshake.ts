@@ -9,7 +9,7 @@ import { holds, type Scope } from "../expressions/scope.ts";
 import type { Branch, Flow } from "../states/state.ts";
 import type { Envelope } from "../states/steps.ts";
 import { execute } from "./execute.ts";
-import { contentOf } from "./instances.ts";
+import { contentOf, falseConjunct } from "./instances.ts";
 
 export function completeHandshake(action: Action, scope: Scope, branch: Branch): Flow {
   for (const { message, process, handlers } of handshakeReceiversOf(scope.universe.model, action)) {
@@ -34,5 +34,7 @@ function receive(handler: Action, envelope: Envelope, scope: Scope, branch: Bran
   for (const { condition, blocked } of conditions) if (!holds(condition, scope)) return refuse(blocked, condition.span);
   for (const part of conjunctsOf(guard))
     if (!holds(part, scope)) return refuse(`${spanText(part.span)} is false`, part.span);
-  return bound && !holds(bound, scope) ? "cut" : execute(body, scope, branch);
+  if (!bound || holds(bound, scope)) return execute(body, scope, branch);
+  branch.exhausted = falseConjunct(handler, scope);
+  return "cut";
 }

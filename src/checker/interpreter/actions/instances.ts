@@ -224,3 +224,7 @@ function statusOf(requirements: readonly Requirement[], bound: Expr | undefined,
   });
   return "failure" in result ? { kind: "failed", failure: result.failure } : result.value;
 }
+
+/** The first false conjunct of a `bound` that is known to be false. The last one need not be evaluated. */
+export const falseConjunct = ({ bound }: Action, scope: Scope) =>
+  conjunctsOf(bound).find((conjunct, at, all) => at === all.length - 1 || !holds(conjunct, scope));

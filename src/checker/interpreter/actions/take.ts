@@ -2,16 +2,16 @@
  * Computes the steps that match a partial description: an action, and optionally the process, parameters and envelope.
  * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
-import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
+import type { Action, Expr } from "../../../language/ir/index.ts";
 import { itemsOf } from "../expressions/bind.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
 import { contains } from "../expressions/membership.ts";
-import { type Evaluator, evaluateNumber, holds, type Memo, Scope } from "../expressions/scope.ts";
+import { type Evaluator, evaluateNumber, type Memo, Scope } from "../expressions/scope.ts";
 import type { StoredState } from "../states/state.ts";
 import type { Attempt, ChoiceDomain, Obstacle, Refusal, Step, StepFilter } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf, stepOf } from "./expand.ts";
-import { actors, eachInstance } from "./instances.ts";
+import { actors, eachInstance, falseConjunct } from "./instances.ts";
 import { endings } from "./run.ts";
 
 export function take(
@@ -78,10 +78,6 @@ const choiceDomain = (domain: Expr, scope: Scope): ChoiceDomain => ({
       (isOpen("high") || (value as number) <= evaluateNumber(domain.high, scope))),
   items: () => itemsOf(domain, scope),
 });
-
-/** The first false conjunct of a `bound` that is known to be false. The last one need not be evaluated. */
-const falseConjunct = ({ bound }: Action, scope: Scope) =>
-  conjunctsOf(bound).find((conjunct, at, all) => at === all.length - 1 || !holds(conjunct, scope));
 
 const actorsOf = (action: Action, self: string | undefined): readonly (string | undefined)[] =>
   self === undefined ? actors(action) : actors(action).filter((actor) => actor === self);

@@ -75,7 +75,7 @@ export class Branch implements View {
   blocked?: { readonly reason: string; readonly span: Span };
   /** The network that had no room for a message, if that blocked or cut the branch. */
   full?: Network;
-  /** The condition that cut the branch because no fresh value was left. */
+  /** The condition that cut the branch: no fresh value was left, or the `bound` of a handshake's handler is false. */
   exhausted?: Expr;
 
   constructor(from: Pick<View, "slots" | "networks">, choices: Choices) {

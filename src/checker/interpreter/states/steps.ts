@@ -105,6 +105,8 @@ export interface ExpansionOptions {
   readonly randoms?: readonly number[];
   /** Restricts the parameters with these names to one value. */
   readonly parameters?: ReadonlyMap<string, Value>;
+  /** Whether to return `obstacles`. */
+  readonly explainsCuts?: boolean;
 }
 
 /** All steps, failures and cut steps from one state. */
@@ -116,6 +118,8 @@ export interface Expansion {
   readonly cuts: readonly Label[];
   /** The number of branches cut by a bound, or by a capacity with `overflow bound`. */
   readonly cut: number;
+  /** With `explainsCuts`: what cut each of those branches. */
+  readonly obstacles?: readonly Obstacle[];
   /** Whether no step that counts as progress is enabled or cut (see docs/reference/semantics.md). */
   readonly deadlocked: boolean;
   /** Set if a range was sampled, so that there may be further steps. */

@@ -1,5 +1,7 @@
 /** Computes, checks and packs the initial states of a compiled search. The interpreter does this, not the engine. */
+
 import type { CapacityOverflow } from "../../engine/index.ts";
+import { type CutCounts, countCut } from "../generic/cut-counts.ts";
 import type { Findings } from "../generic/findings.ts";
 import type { SearchOptions } from "../generic/search.ts";
 import type { Edge, Searchable } from "../generic/searchable.ts";
@@ -9,6 +11,7 @@ interface InitialStates<State> {
   readonly states: readonly State[];
   /** The number of states that fail the constraints. */
   readonly constrained: number;
+  readonly cutBy: CutCounts;
   readonly overflow: CapacityOverflow | undefined;
 }
 
@@ -23,6 +26,7 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
   const { states, failures } = machine.initial((count) => show?.(`${count} initial states`));
   const initialKeys = new Set<string>();
   let constrained = 0;
+  let cutBy: number[] | undefined;
   let overflow: CapacityOverflow | undefined;
   for (const failure of failures) findings.fail(failure, 1, undefined);
   for (const [ordinal, state] of states.entries()) {
@@ -36,7 +40,10 @@ export function checkInitialStates<State, Step extends Edge<State>, Label, Failu
       const words = engine.encode(state);
       if ("crowded" in words) overflow ??= words;
       else offer(words, ordinal);
-    } else constrained += 1;
+    } else {
+      constrained += 1;
+      cutBy = countCut(cutBy, machine.excludedBy?.(state));
+    }
   }
-  return { states, constrained, overflow };
+  return { states, constrained, cutBy, overflow };
 }

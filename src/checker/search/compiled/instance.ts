@@ -2,6 +2,7 @@
  * An instance of the compiled search module, with its private memory. Violations, failures and deadlocks are recorded
  * as events, together with the state in which they occurred.
  */
+
 import {
   type Assembly,
   checking,
@@ -11,6 +12,7 @@ import {
   randomKeys,
   type SearchExports,
 } from "../../engine/index.ts";
+import type { CutCounts } from "../generic/cut-counts.ts";
 import { AbstractSteps } from "./abstract-steps.ts";
 
 /** An assembly with its compiled search module. It can be sent to workers. */
@@ -42,6 +44,7 @@ export interface Counts {
   readonly transitions: number;
   readonly cut: number;
   readonly constrained: number;
+  readonly cutBy?: CutCounts;
 }
 
 interface InstanceOptions {
@@ -96,11 +99,13 @@ export class SearchInstance {
 
   get counts(): Counts {
     const { fresh, transitions, cut, constrained } = this.exports;
+    const counters = this.#assembly.cutCounters;
     return {
       states: Number(fresh.value),
       transitions: Number(transitions.value),
       cut: Number(cut.value),
       constrained: Number(constrained.value),
+      cutBy: counters && Array.from(new BigUint64Array(this.bytes.buffer, counters.address, counters.count), Number),
     };
   }
 

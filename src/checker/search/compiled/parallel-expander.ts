@@ -16,7 +16,8 @@ import type { LevelShare } from "./share.ts";
 export interface Assignment extends Preparation {
   readonly stopAtViolation: boolean;
   /**
-   * The worker's counters, one float64 per entry of `tallyNames`. Shared, so that progress can be shown during a level.
+   * The worker's counters, one float64 per entry of `tallyNames` and then one per bound. Shared, so that progress can
+   * be shown during a level.
    */
   readonly tally: SharedArrayBuffer;
 }
@@ -45,11 +46,12 @@ const tallyNames = ["states", "transitions", "cut", "constrained", "expanded"] a
 
 export function writeTally(tally: Float64Array, counts: ExplorerCounts): void {
   for (const [at, name] of tallyNames.entries()) tally[at] = counts[name];
+  if (counts.cutBy) tally.set(counts.cutBy, tallyNames.length);
 }
 
 function readTally(tally: Float64Array): ExplorerCounts {
-  const [states = 0, transitions = 0, cut = 0, constrained = 0, expanded = 0] = tally;
-  return { states, transitions, cut, constrained, expanded };
+  const [states = 0, transitions = 0, cut = 0, constrained = 0, expanded = 0, ...cutBy] = tally;
+  return { states, transitions, cut, constrained, expanded, cutBy: cutBy.length > 0 ? cutBy : undefined };
 }
 
 export class ParallelExpander {
@@ -138,7 +140,8 @@ export class ParallelExpander {
 
   #startPool(): WorkerPool<ExpandRequest, Report> {
     const start = () => {
-      const tally = new SharedArrayBuffer(tallyNames.length * 8);
+      const bounds = this.#assignment.program.assembly.cutCounters?.count ?? 0;
+      const tally = new SharedArrayBuffer((tallyNames.length + bounds) * 8);
       this.#tallies.push(new Float64Array(tally));
       return this.#start<ExpandRequest, Report>({ kind: "search", assignment: { ...this.#assignment, tally } });
     };

@@ -9,6 +9,7 @@
 
 import { assert, isOutOfMemoryError } from "../../../base/support/index.ts";
 import { pageBytes } from "../../engine/index.ts";
+import { addCutCounts, type CutCounts } from "../generic/cut-counts.ts";
 import { Findings } from "../generic/findings.ts";
 import type { Limit, SearchStatistics } from "../generic/outcome.ts";
 import type { Progress } from "../generic/search.ts";
@@ -108,6 +109,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #depth = 0;
   /** The number of initial states that fail the constraints. */
   #constrained = 0;
+  #initialCutBy: CutCounts;
   #crowded: number | undefined;
   /** The number of states to expand between two clock checks. Adapts to the model's speed. */
   #statesPerSlice = 16;
@@ -229,6 +231,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const initial = checkInitialStates(this.#machine, this.#engine, this.#findings, this.#options, offer);
     this.#initial = initial.states;
     this.#constrained = initial.constrained;
+    this.#initialCutBy = initial.cutBy;
     this.#crowded = initial.overflow?.crowded;
     this.#explorer.finishLevel();
     return this.#crowded === undefined ? this.#states : 1;
@@ -388,7 +391,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#sum("states");
   }
 
-  #sum(name: keyof ExplorerCounts): number {
+  #sum(name: Exclude<keyof ExplorerCounts, "cutBy">): number {
     return this.#counts.reduce((sum, counts) => sum + counts[name], 0);
   }
 
@@ -405,6 +408,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       depth: this.#depth,
       cut: this.#sum("cut"),
       constrained,
+      cutBy: this.#counts.reduce((sum, { cutBy }) => addCutCounts(sum, cutBy), this.#initialCutBy),
       queue: waiting,
       seconds: this.#seconds,
     };

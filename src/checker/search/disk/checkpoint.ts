@@ -16,6 +16,8 @@ export interface Attempt {
   readonly slots: readonly (number | null)[];
   /** Whether its levels are sampled, so that it may still start again with dead-data removal. */
   readonly isSampled?: boolean;
+  /** Whether its code counts cut steps by bound. */
+  readonly countsCuts?: boolean;
 }
 
 /** The level that is being expanded. */

@@ -3,8 +3,10 @@
  * shares nothing with other expanders. It omits successors that it has recently produced, so its chunks must be given to
  * it, and its results used, in queue order.
  */
+
 import { candidateFields, checking, expanding } from "../../engine/index.ts";
 import { type Counts, type KeyedEvent, type Program, SearchInstance } from "../compiled/instance.ts";
+import { addCutCounts } from "../generic/cut-counts.ts";
 
 /** The data that an expander starts with. It survives structured cloning. */
 export interface ExpanderTask {
@@ -94,6 +96,7 @@ export class Expander {
       transitions: now.transitions - before.transitions,
       cut: now.cut - before.cut,
       constrained: now.constrained - before.constrained,
+      cutBy: addCutCounts(now.cutBy, before.cutBy, -1),
     };
     this.#counts = now;
     this.#length = 0;

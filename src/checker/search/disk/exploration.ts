@@ -3,10 +3,12 @@
  * the counts and the events. Expansions are absorbed in queue order, so the states are found in the same order as in a
  * sequential search in memory, whatever the number of workers and the memory limit.
  */
+
 import { type Assembly, candidateFields } from "../../engine/index.ts";
 import type { LevelEvent } from "../compiled/confirm-events.ts";
 import type { ObservedLevel } from "../compiled/engine.ts";
 import type { KeyedEvent } from "../compiled/instance.ts";
+import { addCutCounts } from "../generic/cut-counts.ts";
 import type { SearchStatistics } from "../generic/outcome.ts";
 import type { Budget } from "./budget.ts";
 import type { Checkpoint, Identity, Level } from "./checkpoint.ts";
@@ -120,11 +122,12 @@ export class Exploration {
 
   /** Moves past a chunk whose candidates have all been absorbed. */
   advance(counts: StepCounts, chunk: Chunk | undefined): void {
-    const { transitions, cut, constrained } = this.#counts;
+    const { transitions, cut, constrained, cutBy } = this.#counts;
     this.#counts = {
       transitions: transitions + counts.transitions,
       cut: cut + counts.cut,
       constrained: constrained + counts.constrained,
+      cutBy: addCutCounts(cutBy, counts.cutBy),
     };
     if (!chunk) return;
     this.next = chunk.end;

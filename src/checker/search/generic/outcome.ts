@@ -3,6 +3,8 @@
  * never shown without its coverage.
  */
 
+import type { CutCounts } from "./cut-counts.ts";
+
 export interface SearchStatistics {
   /** The number of distinct states that satisfy the constraints. */
   readonly states: number;
@@ -14,6 +16,8 @@ export interface SearchStatistics {
   readonly cut: number;
   /** The number of transitions into states that fail the constraints. */
   readonly constrained: number;
+  /** `cut` and `constrained` together, by bound. */
+  readonly cutBy?: CutCounts;
   /** The number of states discovered but not yet expanded. */
   readonly queue: number;
   readonly seconds: number;

@@ -3,6 +3,7 @@
  * contains a violation is completed, so that the statistics and the reported violation do not depend on exploration
  * order. States that fail the constraints are checked and counted as transitions, but neither stored nor expanded.
  */
+import { countCut } from "./cut-counts.ts";
 import { Findings } from "./findings.ts";
 import type { Limit, Outcome, SearchStatistics } from "./outcome.ts";
 import type { Arrival } from "./path.ts";
@@ -61,6 +62,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   #depth = 0;
   #cut = 0;
   #constrained = 0;
+  #cutBy: number[] | undefined;
   #level: QueuedState<State>[] = [];
   #next: QueuedState<State>[] = [];
   #expanded = 0;
@@ -137,9 +139,10 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   }
 
   #expand({ state, number }: QueuedState<State>): void {
-    const { steps, failures, cut, deadlocked } = this.#machine.expand(state);
+    const { steps, failures, cut, cutBy = [], deadlocked } = this.#machine.expand(state);
     const here = this.#visited.arrival(number);
     this.#cut += cut;
+    for (const bound of cutBy) this.#cutBy = countCut(this.#cutBy, bound);
     for (const { label, failure } of failures) this.#findings.fail(failure, this.#depth + 1, here, label);
     if (deadlocked && this.#options.deadlock !== false) {
       const terminal = this.#machine.terminal(state);
@@ -162,7 +165,10 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
     if ("failure" in inside) this.#findings.fail(inside.failure, depth, arrival);
     else if (inside.value) {
       this.#next.push({ state, number: this.#visited.add(key, arrival) });
-    } else this.#constrained += 1;
+    } else {
+      this.#constrained += 1;
+      this.#cutBy = countCut(this.#cutBy, this.#machine.excludedBy?.(state));
+    }
   }
 
   #statistics(): SearchStatistics {
@@ -172,6 +178,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
       depth: this.#next.length > 0 ? this.#depth + 1 : this.#depth,
       cut: this.#cut,
       constrained: this.#constrained,
+      cutBy: this.#cutBy?.slice(),
       queue: this.#level.length - this.#expanded + this.#next.length,
       seconds: (this.#options.now() - this.#started) / 1000,
     };

@@ -39,6 +39,8 @@ export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
     readonly failures: readonly FailedStep<Label, Failure>[];
     /** The number of branches that bounds cut off. */
     readonly cut: number;
+    /** If cut steps are counted by bound: the index of the bound for each of those branches. */
+    readonly cutBy?: readonly number[];
     readonly deadlocked: boolean;
   };
   /** With symmetry reduction: returns the state that is expanded on behalf of the whole orbit of `state`. */
@@ -51,6 +53,8 @@ export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
   terminal(state: State): Evaluation<Failure>;
   /** Whether the state satisfies the constraints. */
   inside(state: State): Evaluation<Failure>;
+  /** If cut steps are counted by bound: returns the index of the constraint that excludes a state. */
+  readonly excludedBy?: (state: State) => number;
   /**
    * Classifies a failure as a model error or a failed assertion, and returns a key that identifies its source location.
    */

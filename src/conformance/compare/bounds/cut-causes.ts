@@ -11,10 +11,18 @@ import {
   type State,
   type Step,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, conjunctsOf, type Expr, eachStatement, type Type } from "../../../language/ir/index.ts";
+import {
+  type Action,
+  type Bound,
+  BoundNames,
+  conjunctsOf,
+  type Expr,
+  eachStatement,
+  type Type,
+  unknownBound,
+} from "../../../language/ir/index.ts";
 import type { AttemptCauses } from "../model/bound.ts";
 import { hasSamePicks, retake } from "../model/retake.ts";
-import { type Bound, BoundNames, unknownBound } from "./bound-names.ts";
 
 /** A step that was cut: the model steps that it stands for, and the state that they start from. */
 export interface CutStep {

@@ -1,5 +1,5 @@
 /** Summarizes the steps that a search has cut: how many by each bound, and which bound to raise first. */
-import { type Bound, withinBound } from "./bound-names.ts";
+import { type Bound, withinBound } from "../model/bound.ts";
 import type { CutCauses, CutStep } from "./cut-causes.ts";
 
 export interface CutSummary {

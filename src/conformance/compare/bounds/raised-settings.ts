@@ -3,7 +3,7 @@ import { createMachine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { withoutGhosts } from "../../../traces/logs/index.ts";
 import { widenedState } from "../code/widening.ts";
-import type { Bound } from "./bound-names.ts";
+import type { Bound } from "../model/bound.ts";
 import { CutCauses, type CutStep } from "./cut-causes.ts";
 
 /** Values by the name of a parameter or a fault budget. */

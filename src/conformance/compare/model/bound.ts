@@ -1,13 +1,10 @@
-/** The bounds that cut steps from a search. `bounds/` finds and names them. */
+/** The bounds that cut steps from a search. `bounds/` finds them. */
 import type { Attempt } from "../../../checker/interpreter/index.ts";
-import type { Action } from "../../../language/ir/index.ts";
+import type { Action, Bound } from "../../../language/ir/index.ts";
 
-/** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
-export interface Bound {
-  readonly text: string;
-  /** The parameters or fault budgets that set it, with their values: `MaxTerm`, `loss.total`. */
-  readonly settings: readonly { readonly name: string; readonly value: string }[];
-}
+export type { Bound };
+
+export const withinBound: Bound = { text: "the definition's `within`", settings: [] };
 
 /**
  * The key of a function with which a process bounds its own states. It returns the bound that a state exceeds. The

@@ -15,12 +15,12 @@ import {
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import { mismatchedParameters } from "../../../traces/logs/index.ts";
 import { defaultMaxMatchStates, type Observe, withObservedChoices } from "../../../traces/matching/index.ts";
-import type { Bound } from "../bounds/bound-names.ts";
 import { CutCauses } from "../bounds/cut-causes.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Input, StepEffects } from "../code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "../code/widening.ts";
 import { type Actor, Adversary, type Explained, type MoveSource } from "../model/adversary.ts";
+import type { Bound } from "../model/bound.ts";
 import { Clocks } from "../model/clocks.ts";
 import { HeldMessages, type UnhandledMessage } from "../model/held-messages.ts";
 import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";

@@ -2,13 +2,13 @@
 
 import type { State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
-import { withinBound } from "../bounds/bound-names.ts";
 import type { CallResult } from "../code/calls.ts";
 import { type HeldInput, heldBound, remainingOf, unhandledOf } from "../code/held-inputs.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import type { NodeState } from "../code/node-state.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
+import { withinBound } from "../model/bound.ts";
 import { isInjected } from "../model/in-flight-messages.ts";
 import { followWithAddedKeys } from "./added-keys.ts";
 import { enumeratedLimitOf, missingKeyLimitOf } from "./enumerated-cut.ts";

@@ -2,7 +2,6 @@
 import type { State } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
-import type { Bound } from "../bounds/bound-names.ts";
 import type { CallResult, Calls } from "../code/calls.ts";
 import { extraPayloadsAfter } from "../code/extra-payloads.ts";
 import type { Forgeries } from "../code/forgeries.ts";
@@ -11,6 +10,7 @@ import type { NodeState } from "../code/node-state.ts";
 import type { Values } from "../code/values.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import type { Explained } from "../model/adversary.ts";
+import type { Bound } from "../model/bound.ts";
 import type { ModelSide } from "./model-side.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 

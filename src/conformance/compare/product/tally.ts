@@ -4,8 +4,8 @@
  */
 import { cached } from "../../../base/support/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
-import type { Bound } from "../bounds/bound-names.ts";
 import type { CodeNode, NodeCall } from "../code/node.ts";
+import type { Bound } from "../model/bound.ts";
 import { isActiveStep } from "./activity.ts";
 import { callsOf, type StepCalls } from "./explored-calls.ts";
 import type { Successor } from "./outcome.ts";

@@ -5,21 +5,24 @@
 
 import { positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
-import type { Failure, Obstacle } from "../../../checker/interpreter/index.ts";
-import {
-  type Action,
-  declaredSizeOf,
-  type Expr,
-  type Model,
-  type Network,
-  partsOf,
-  type Type,
-} from "../../../language/ir/index.ts";
-import type { Bound } from "../model/bound.ts";
+import { declaredSizeOf } from "../model/declared-sizes.ts";
+import type { Action, Expr, Model, Network } from "../model/model.ts";
+import { partsOf } from "../model/parts.ts";
+import type { Type } from "../model/types.ts";
 
-export type { Bound };
+/** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
+export interface Bound {
+  readonly text: string;
+  /** The parameters or fault budgets that set it, with their values: `MaxTerm`, `loss.total`. */
+  readonly settings: readonly { readonly name: string; readonly value: string }[];
+}
 
-export const withinBound: Bound = { text: "the definition's `within`", settings: [] };
+/** The parts of a model error that say which size was exceeded. */
+interface Excess {
+  readonly overflow?: { readonly network: Network };
+  readonly exceeded?: Type;
+  readonly span: Span;
+}
 
 /** For a step that only the model with larger bounds can take, although no single bound is seen to stop it. */
 export const unknownBound: Bound = { text: "the sizes of the model's types", settings: [] };
@@ -34,8 +37,8 @@ export class BoundNames {
   }
 
   /** `action` is the action that the obstacle stops. */
-  ofObstacle({ formula, network }: Obstacle, action: Action): Bound {
-    if (network) return this.#ofNetwork(network);
+  ofObstacle({ formula, network }: { readonly formula?: Expr; readonly network?: Network }, action: Action): Bound {
+    if (network) return this.ofNetwork(network);
     if (!formula) return unknownBound;
     const isImplicit = action.conditions.some(({ condition }) => condition === formula);
     return (isImplicit ? this.#ofBudget(formula, action) : undefined) ?? this.ofExpression(formula);
@@ -46,8 +49,8 @@ export class BoundNames {
     return cached(this.#byCause, expression, () => this.#named(sizeSpansIn(expression), expression.span));
   }
 
-  ofFailure({ overflow, exceeded, span }: Failure): Bound {
-    if (overflow) return this.#ofNetwork(overflow.network);
+  ofFailure({ overflow, exceeded, span }: Excess): Bound {
+    if (overflow) return this.ofNetwork(overflow.network);
     return (exceeded && this.ofType(exceeded)) ?? cached(this.#byCause, span, () => this.#named([], span));
   }
 
@@ -57,7 +60,7 @@ export class BoundNames {
     return declared && cached(this.#byCause, type, () => this.#named([declared.size], declared.declaration));
   }
 
-  #ofNetwork(network: Network): Bound {
+  ofNetwork(network: Network): Bound {
     return cached(this.#byCause, network, () =>
       // A model that declares no network has a default one, whose span is that of its first message.
       spanText(network.span).startsWith("network")
