@@ -162,6 +162,11 @@ export const check = {
   ...shared.pictures,
   ...shared.reports,
   ...group("Output", {
+    verbose: {
+      flag: "--verbose",
+      help: "in a pass, list all parameters, properties, bounds, statistics and other configurations",
+      conflicts: ["quiet"],
+    },
     profile: {
       flag: "--profile",
       help: "report how often each action is enabled and fires, the sizes of variables, and where time is spent",

@@ -70,13 +70,15 @@ export interface Job {
   readonly warnings: readonly Diagnostic[];
   /** The number of scenarios skipped because settings were overridden. */
   readonly skippedRuns: number;
+  /** The model's configurations that the selection leaves out. `--all` checks those that are not deep. */
+  readonly otherConfigurations: readonly { readonly name: string; readonly isDeep: boolean }[];
 }
 
 /**
  * A family of configurations, declared with `check NAME for p in S`. Members are lowered on demand, because there may
  * be thousands.
  */
-export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
+export interface Family extends Pick<Job, "path" | "configuration" | "name" | "otherConfigurations"> {
   readonly members: readonly FamilyMember[];
   jobOf(member: FamilyMember): Phase<Job>;
 }
@@ -221,8 +223,20 @@ function selectModel(
     };
   }
   const standard = defaultConfiguration(known);
+  const checkable = [...chosenOf(known, unit, { ...choice, config: undefined, all: true }), ...known.filter(isDeep)];
+  const otherConfigurations = known
+    .filter((one) => checkable.includes(one) && !chosen.includes(one))
+    .map((one) => ({ name: one.name, isDeep: isDeep(one) }));
   const phases = chosen.map((configuration) => {
-    const context = { path, program, unit, configuration, choice, isStandard: configuration === standard };
+    const context = {
+      path,
+      program,
+      unit,
+      configuration,
+      choice,
+      otherConfigurations,
+      isStandard: configuration === standard,
+    };
     return configuration.family ? selectFamily(context) : selectJob(context);
   });
   const diagnostics = uniqueDiagnostics(phases.flatMap((phase) => phase.diagnostics));
@@ -255,13 +269,14 @@ interface SelectionContext {
   readonly unit: Unit;
   readonly configuration: Configuration;
   readonly isStandard: boolean;
+  readonly otherConfigurations: Job["otherConfigurations"];
   readonly choice: SelectionOptions;
   readonly fallback?: Job["fallback"];
 }
 
 /** Selects a family, or a single job if all of its parameters are given. */
 function selectFamily(context: SelectionContext): Phase<Job | Family> {
-  const { path, program, unit, configuration, choice } = context;
+  const { path, program, unit, configuration, choice, otherConfigurations } = context;
   const { value: members = [], diagnostics } = membersOfFamily(program, unit, configuration, choice.settings);
   const [first] = members;
   if (first?.length === 0) return selectJob(context);
@@ -276,7 +291,8 @@ function selectFamily(context: SelectionContext): Phase<Job | Family> {
     return plain.value ? tried : plain;
   }
   const { name } = tried.value;
-  if (choice.families) return { value: { path, configuration, name, members, jobOf }, diagnostics: [] };
+  if (choice.families)
+    return { value: { path, configuration, name, members, jobOf, otherConfigurations }, diagnostics: [] };
   const message = `${name} is a family, but a single configuration is needed here`;
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }
@@ -318,6 +334,7 @@ function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<
     releasedTexts: () => program.releasedTexts ?? [],
     withReleasedText,
     fallback: context.fallback,
+    otherConfigurations: context.otherConfigurations,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],

@@ -32,6 +32,7 @@ export {
 } from "./analysis/loop-order.ts";
 export { renamableParts } from "./analysis/renamable.ts";
 export { canEnumerate, defaultSampleAbove, withSampling } from "./analysis/samplers.ts";
+export { sizeParametersOf } from "./analysis/size-parameters.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";

@@ -8,12 +8,13 @@ import { verdictKind } from "../../checker/counterexample/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/driver/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { fallbackNotes } from "./disk.ts";
-import { type Footnote, footnoteLines, modelNotes, selectedPropertiesNotes } from "./notes.ts";
+import { type Footnote, footnoteLines, listNote, modelNotes, selectedPropertiesNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonDiagnostic } from "./verdict/json.ts";
+import { heldProperties } from "./verdict/pass-scope.ts";
 import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
 
 /**
@@ -39,6 +40,9 @@ export class FamilySummary {
   readonly #family: Family;
   readonly #rows: Row[] = [];
   readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
+  readonly #cutBy = new Set<string>();
+  /** The properties that hold in every member so far. */
+  #held: readonly string[] = [];
   readonly #fallbacks = new Set<string>();
   #withoutCheckpoint = 0;
   #first: JobResult | undefined;
@@ -60,6 +64,11 @@ export class FamilySummary {
     this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
     for (const statistic of ["states", "cut", "collision"] as const)
       this.#total[statistic] += verdict.statistics[statistic] ?? 0;
+    // The value of a parameter may differ between members.
+    for (const { bound, parameters } of verdict.statistics.cutBy ?? [])
+      this.#cutBy.add(parameters.join(" and ") || bound);
+    const held = kind === "holds" ? heldProperties(result).properties : [];
+    this.#held = this.#first ? this.#held.filter((name) => held.includes(name)) : held;
     if (verdict.isRetraced) this.#total.retraced += 1;
     for (const note of fallbackNotes(result)) this.#fallbacks.add(note);
     if (result.disk?.isCheckpointMissing) this.#withoutCheckpoint += 1;
@@ -143,10 +152,22 @@ export class FamilySummary {
     const size = `${plural(states, "state")} in total${cuts}${retracedNote} · ${duration(seconds)}${allViolated ? "" : missedText(this.#total)}`;
     const job = this.#first?.job;
     const notes: readonly Footnote[] = job
-      ? [...(allViolated ? [] : selectedPropertiesNotes(job)), ...this.#searchNotes, ...modelNotes(job.model)]
+      ? [
+          ...(allViolated ? [] : [...selectedPropertiesNotes(job), ...this.#scopeNotes]),
+          ...this.#searchNotes,
+          ...modelNotes(job.model),
+        ]
       : [];
     const left = this.#left > 0 ? this.#leftText : undefined;
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
+  }
+
+  get #scopeNotes(): readonly Footnote[] {
+    const held = this.#left === 0 ? this.#held : [];
+    return [
+      ...listNote(`${plural(held.length, "property holds", "properties hold")}:`, held),
+      ...listNote("cut by", [...this.#cutBy]),
+    ];
   }
 
   get #searchNotes(): readonly Footnote[] {

@@ -42,6 +42,7 @@ export { formatCounterexample } from "./verdict/counterexample.ts";
 export { expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
+export { otherConfigurationLines, type PassOptions, passLines } from "./verdict/pass.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
   boundsText,

@@ -8,6 +8,7 @@ import { isResumable, type Job, type JobResult } from "../../checker/driver/inde
 import { type Model, namedOrders } from "../../language/ir/index.ts";
 import { diskText, diskWarnings, type EngineOptions, fallbackNotes, memoryAdvice } from "./disk.ts";
 import { guidedWalksText, simulationTexts, undecidedByWalks } from "./simulation.ts";
+import { firstItems } from "./text/lists.ts";
 import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { wrap } from "./text/width.ts";
@@ -30,7 +31,8 @@ const warning = (text: string): Footnote => ({ text, style: "warning" });
 export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: number): readonly string[] =>
   notes.flatMap(({ text, style }) => wrap(text, width - 4, "  ").map((line) => `  ${paint[style](line)}`));
 
-export function footnotesOf(result: JobResult, options: NoteOptions): readonly Footnote[] {
+/** With `isUnderPass`, it omits what `passLines` has already said. */
+export function footnotesOf(result: JobResult, options: NoteOptions, isUnderPass = false): readonly Footnote[] {
   const { only = [], symmetry } = options;
   const { job, verdict, simulation, expectation } = result;
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
@@ -42,6 +44,12 @@ export function footnotesOf(result: JobResult, options: NoteOptions): readonly F
     ...(result.guidedWalks ? [faint(guidedWalksText(result.guidedWalks))] : []),
     ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
     ...undecidedNotes(verdict),
+    ...(isUnderPass || verdict.findings.length > 0
+      ? []
+      : listNote(
+          "cut by",
+          verdict.statistics.cutBy?.map(({ bound }) => bound),
+        )),
     ...(simulation ? undecidedByWalks(job.model, verdict).map(warning) : []),
     ...fallbackNotes(result).map(warning),
     ...memoryNotes(result, options),
@@ -49,11 +57,15 @@ export function footnotesOf(result: JobResult, options: NoteOptions): readonly F
     ...refused.map(({ type, reason }) =>
       faint(`symmetry not used${type === undefined ? "" : ` for ${type}`}: ${reason}`),
     ),
-    ...modelNotes(job.model),
+    ...(isUnderPass ? orderNotes(job.model) : modelNotes(job.model)),
     ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
-    ...scenarioNotes(result),
+    ...scenarioNotes(result, isUnderPass),
   ];
 }
+
+/** A note that names the first few items, if there are any. */
+export const listNote = (title: string, items: readonly string[] = []): readonly Footnote[] =>
+  items.length === 0 ? [] : [faint([title, ...firstItems(items, 5)].join(" "))];
 
 export const selectedPropertiesNotes = ({ wanted }: Job): readonly Footnote[] =>
   wanted
@@ -87,12 +99,16 @@ function memoryNotes(result: JobResult, options: EngineOptions): readonly Footno
  * Notes about the model itself: unordered loops and rounds that run in name order, axioms that the model exempts itself
  * from, and parts that a variant removes.
  */
-export function modelNotes(model: Model): readonly Footnote[] {
+export const modelNotes = (model: Model): readonly Footnote[] => [
+  ...orderNotes(model),
+  ...exemptionTexts(model).map(warning),
+];
+
+function orderNotes(model: Model): readonly Footnote[] {
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
-  return [
-    ...(loops.length === 0 ? [] : [`run in name order only (too many orders to compare): ${loops.join(", ")}`]),
-    ...exemptionTexts(model),
-  ].map(warning);
+  return loops.length === 0
+    ? []
+    : [warning(`run in name order only (too many orders to compare): ${loops.join(", ")}`)];
 }
 
 export const exemptionTexts = ({ exceptions, removed }: Model): readonly string[] => [
@@ -107,10 +123,10 @@ function noPropertiesNotes(model: Model, verdict: Verdict): readonly Footnote[] 
   return [faint("the model declares no properties: only deadlocks, model errors and assertions were checked")];
 }
 
-function scenarioNotes({ job, runs }: JobResult): readonly Footnote[] {
+function scenarioNotes({ job, runs }: JobResult, isUnderPass: boolean): readonly Footnote[] {
   const failed = runs.filter(({ failure }) => failure).length;
   if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
-  if (runs.length > 0) return [faint(`${plural(runs.length, "scenario")} passed`)];
+  if (runs.length > 0) return isUnderPass ? [] : [faint(`${plural(runs.length, "scenario")} passed`)];
   if (job.skippedRuns === 0) return [];
   return [faint(`${plural(job.skippedRuns, "scenario")} skipped: scenarios run only with the file's default settings`)];
 }

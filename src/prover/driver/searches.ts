@@ -187,4 +187,5 @@ const checkerJob = ({ path, name, configuration }: ProofJob, model: Model): Job 
   withRuns: false,
   warnings: [],
   skippedRuns: 0,
+  otherConfigurations: [],
 });

@@ -3,6 +3,7 @@
  * does not match is printed in full, and all members appear in a summary. `--max-time` applies to the whole family; the
  * other limits apply to each member.
  */
+
 import { type checkJob, checkMembers, type Family, limitOf, Supervisor } from "../../../checker/driver/index.ts";
 import {
   allHold,
@@ -16,6 +17,7 @@ import {
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
+import { printOtherConfigurations } from "./print-result.ts";
 import { type CheckRequest, hidesProgress, memberRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 
@@ -68,5 +70,6 @@ export async function checkFamily(
     !allHold(results.checks.slice(first)) || summary.warnings.some(({ rule }) => rule === "released-text");
   if (request.json || request.asRun || (request.quiet && !isNotable)) return;
   print(summary.text(paint, width));
+  if (allHold(results.checks.slice(first))) printOtherConfigurations(family, request, context);
   for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
 }

@@ -1,6 +1,6 @@
 /** Formats the result of one configuration as text or JSON. */
 
-import { asRun, explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
+import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
   hasShortestTraces,
   type Job,
@@ -25,6 +25,9 @@ import {
   jsonDiagnostic,
   jsonResult,
   memoryAdvice,
+  otherConfigurationLines,
+  type PassOptions,
+  passLines,
   profileJson,
   profileText,
   simulationJson,
@@ -51,6 +54,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
     file: job.path,
     config: job.configuration.name,
     member: job.member,
+    otherConfigurations: job.otherConfigurations.map(({ name }) => name),
     trace: traces[0],
     again: traces.slice(1),
     witnesses: documents(witnessesOf(result)),
@@ -98,14 +102,17 @@ export function printResult(
   const comparison = expectationOf(result);
   const missed = asExpected ? undefined : comparison;
   const violated = verdict.findings.length > 0;
+  const isPass = verdictKind(verdict) === "holds";
   if (!request.quiet || !allHold(checks)) {
     if (asExpected && violated)
       print(
         `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict.symmetry, verdict.reduced))}`,
       );
+    else if (isPass) for (const line of passLines(result, checks, passOptions(request, context))) print(line);
     else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
-    for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
+    for (const line of footnoteLines(footnotesOf(result, request, isPass), paint, width)) print(line);
     for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
+    if (isPass && job.member.length === 0) printOtherConfigurations(job, request, context);
   }
   // A released text changes what the verdict is about, so `--quiet` does not hide it.
   for (const warning of result.warnings)
@@ -117,6 +124,26 @@ export function printResult(
   }
   if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
   if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
+}
+
+const checksAll = ({ all, config }: CheckRequest): boolean => all && config === undefined;
+
+const passOptions = (request: CheckRequest, { paint, width }: CommandContext): PassOptions => ({
+  paint,
+  width,
+  detail: request.verbose ? "full" : checksAll(request) ? "brief" : "normal",
+});
+
+/** Prints the configurations that were not checked, and how to check them. With `--all`, the final summary does that. */
+export function printOtherConfigurations(
+  { path, otherConfigurations }: Pick<Job, "path" | "otherConfigurations">,
+  request: CheckRequest,
+  context: CommandContext,
+): void {
+  if (checksAll(request)) return;
+  const command = againLine(context.host.command, "check", [path], { model: request.model });
+  for (const line of otherConfigurationLines(otherConfigurations, command, passOptions(request, context)))
+    context.print(line);
 }
 
 const locationOf = (job: Job) => {

@@ -35,6 +35,8 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   /** Folders to search for models that claim the theories. */
   readonly models: readonly string[];
   readonly quiet: boolean;
+  /** Shorten no list in a pass. */
+  readonly verbose?: boolean;
   /** Treat warnings as failures. */
   readonly strict: boolean;
   /** The URL of the job queue. It may contain a password, so it is never printed. */

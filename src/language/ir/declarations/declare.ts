@@ -16,6 +16,7 @@ import type {
   Unit,
 } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
+import { recordSize } from "../model/declared-sizes.ts";
 import type { Variable } from "../model/model.ts";
 import { showType } from "../model/relations.ts";
 import { never, type ProcessKind, type Type } from "../model/types.ts";
@@ -163,6 +164,7 @@ function declareProcesses(
         chosen.span,
       );
     else if (range) context.sizes?.members(kind, range.bounds);
+    if (!chosen && node.range) recordSize(kind, { declaration: node.span, size: node.range.span });
     if (names.kinds.has(node.name.text)) reportDuplicate(context, node.name);
     names.kinds.set(node.name.text, kind);
     context.listener?.typed(node.alias.span, { kind: "process", kinds: [kind] });

@@ -1,9 +1,9 @@
 /**
- * Records where the size of a type is written, so that a message can name the parameter that limits a value. It is kept
+ * Records where the size of a type or process is written, so that a message can name the parameter that limits a value. It is kept
  * apart from the types, which are compared and stored by structure.
  */
 import type { Span } from "../../../base/source/index.ts";
-import type { Type } from "./types.ts";
+import type { ProcessKind, Type } from "./types.ts";
 
 interface DeclaredSize {
   /** The type expression: `Seq<Entry, MaxLog>`. */
@@ -12,11 +12,11 @@ interface DeclaredSize {
   readonly size: Span;
 }
 
-const sizes = new WeakMap<Type, DeclaredSize>();
+const sizes = new WeakMap<Type | ProcessKind, DeclaredSize>();
 
-export function recordSize(type: Type, declared: DeclaredSize): void {
+export function recordSize(type: Type | ProcessKind, declared: DeclaredSize): void {
   sizes.set(type, declared);
 }
 
 /** Undefined for a type that was inferred, or that has no size of its own. */
-export const declaredSizeOf = (type: Type): DeclaredSize | undefined => sizes.get(type);
+export const declaredSizeOf = (type: Type | ProcessKind): DeclaredSize | undefined => sizes.get(type);

@@ -47,6 +47,8 @@ interface JsonExtras {
   readonly config: string;
   /** For a member of a family: the `--set` arguments that check this member alone. */
   readonly member?: readonly string[];
+  /** The names of the configurations that the command did not check. */
+  readonly otherConfigurations?: readonly string[];
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
   /** Witness behaviours for the `possible` properties, in property order. */
@@ -117,8 +119,10 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(verdict.mayHaveShorterTrace && { shortest: false }),
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
+    ...(statistics.cutBy?.length ? { cutBy: statistics.cutBy } : {}),
     within: boundsText(model, statistics),
     ...legacyResultFields,
+    ...(extras.otherConfigurations?.length ? { otherConfigurations: extras.otherConfigurations } : {}),
     ...(model.exceptions.length === 0
       ? {}
       : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),

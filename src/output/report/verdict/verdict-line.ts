@@ -41,15 +41,18 @@ export function boundsText(model: Model, statistics: Pick<Statistics, "cut">): s
   return `${bounds.join(", ")}${cut}`;
 }
 
-/**
- * Formats the probability of a fingerprint collision, rounded up: ` · P(missed) ≤ 2.9e-6`. Empty if whole states were
- * compared.
- */
-export function missedText({ collision = 0 }: Pick<Statistics, "collision">): string {
-  if (collision === 0) return "";
-  if (collision < 1e-9) return " · P(missed) < 1e-9";
+/** Formats the probability of a fingerprint collision, rounded up: `≤ 2.9e-6`. Undefined if whole states were compared. */
+export function collisionText({ collision = 0 }: Pick<Statistics, "collision">): string | undefined {
+  if (collision === 0) return undefined;
+  if (collision < 1e-9) return "< 1e-9";
   const unit = 10 ** Math.floor(Math.log10(collision) - 1);
-  return ` · P(missed) ≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
+  return `≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
+}
+
+/** Formats that probability as the last item of the statistics: ` · P(missed) ≤ 2.9e-6`. */
+export function missedText(statistics: Pick<Statistics, "collision">): string {
+  const risk = collisionText(statistics);
+  return risk === undefined ? "" : ` · P(missed) ${risk}`;
 }
 
 /**
@@ -89,7 +92,7 @@ function foundSoFar({ found = [] }: Verdict): string {
  * The suffix for a run that fails because of a scenario, a warning or an expectation, although the search found no
  * violation.
  */
-function otherChecksSuffix(checks: readonly Checked[]): string {
+export function otherChecksSuffix(checks: readonly Checked[]): string {
   const { verdict } = conclusionOf(checks);
   const others = checks.filter((check) => check.verdict === verdict).length;
   if (verdict === "holds") return "";

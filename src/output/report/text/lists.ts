@@ -1,0 +1,39 @@
+/** Lays out lists in a limited number of lines, without breaking their items. */
+
+import { count } from "./numbers.ts";
+import { displayWidth, wrap } from "./width.ts";
+
+/** Joins `pieces` with spaces into lines of at most `width` columns. Only a piece that is longer than a line is broken. */
+export function packLines(pieces: readonly string[], width: number): readonly string[] {
+  const lines: string[] = [];
+  for (const piece of pieces.flatMap((one) => wrap(one, width))) {
+    const last = lines.at(-1);
+    if (last !== undefined && displayWidth(`${last} ${piece}`) <= width) lines[lines.length - 1] = `${last} ${piece}`;
+    else lines.push(piece);
+  }
+  return lines;
+}
+
+/** Appends `separator` to every item but the last. */
+export const separated = (items: readonly string[], separator = ","): readonly string[] =>
+  items.map((item, at) => (at < items.length - 1 ? item + separator : item));
+
+/** The first `shown` items as pieces for `packLines`, followed by the number of the others: `A,`, `B`, `and 3 more`. */
+export const firstItems = (items: readonly string[], shown: number): readonly string[] => [
+  ...separated(items.slice(0, shown)),
+  ...(shown < items.length ? [`and ${count(items.length - shown)} more`] : []),
+];
+
+/** Lays out the longest list that fits in `maxLines`, but at least one item. `piecesOf` lists a number of the items. */
+export function fittingLines(
+  length: number,
+  piecesOf: (shown: number) => readonly string[],
+  width: number,
+  maxLines: number,
+): readonly string[] {
+  // An item takes at least three columns with its separator.
+  for (let shown = Math.min(length, Math.ceil((width * maxLines) / 3)); ; shown--) {
+    const lines = packLines(piecesOf(shown), width);
+    if (lines.length <= maxLines || shown <= 1) return lines;
+  }
+}

@@ -1,0 +1,99 @@
+/** What a search without violations has covered: its properties, its size, and the bounds that cut it. */
+
+import type { Verdict } from "../../../checker/counterexample/index.ts";
+import type { Job, JobResult } from "../../../checker/driver/index.ts";
+import {
+  cuttingBoundsOf,
+  type Fault,
+  type Model,
+  type Network,
+  type Parameter,
+  settingName,
+  sizeParametersOf,
+} from "../../../language/ir/index.ts";
+import { count, plural } from "../text/numbers.ts";
+
+/**
+ * The names of the properties that hold, with the model's own before the axioms of theories, and of the `reachable` and
+ * `possible` claims that are met. A claim says only that something can happen, so it is not counted as a property.
+ */
+export function heldProperties({ job: { model }, verdict }: JobResult) {
+  const verdicts = new Map(verdict.properties.map(({ name, verdict: found }) => [name, found]));
+  const held = [...model.properties, ...model.behaviours.properties].filter(
+    ({ name }) => verdicts.get(name) === "holds",
+  );
+  const isClaim = ({ kind }: (typeof held)[number]) => kind === "reachable" || kind === "possible";
+  const namesOf = (items: typeof held) => [...new Set(items.map(({ name }) => name))];
+  const isAxiom = (item: (typeof held)[number]) =>
+    item.kind === "liveness axiom" || ("theory" in item && !!item.theory);
+  const properties = held.filter((item) => !isClaim(item));
+  return {
+    properties: namesOf([...properties.filter((item) => !isAxiom(item)), ...properties]),
+    claims: namesOf(held.filter(isClaim)),
+  };
+}
+
+/** A verdict lists at least this many parameters. */
+const minParameters = 6;
+
+/** The parameters to list: all that set a size or that a configuration or the user has set, and others if there is room. */
+export function mainParameters({ model, settings }: Job): readonly Parameter[] {
+  const { parameters } = model;
+  if (parameters.length <= minParameters + 1) return parameters;
+  const names = new Set([...sizeParametersOf(model), ...settings.map(settingName)]);
+  const main = new Set(parameters.filter(({ name }) => names.has(name)));
+  for (const parameter of parameters) if (main.size < minParameters) main.add(parameter);
+  return parameters.filter((parameter) => main.has(parameter));
+}
+
+/** Describes the fault budgets and network capacities in words: `at most 1 restart`. */
+export const environmentTexts = (model: Model): readonly string[] => [
+  ...model.faults.map(faultText),
+  ...model.networks.flatMap((network) => capacityText(network, model) ?? []),
+];
+
+const faultNouns: Readonly<Record<Exclude<Fault["kind"], "attacker">, readonly [one: string, many: string]>> = {
+  crash: ["crash", "crashes"],
+  restart: ["restart", "restarts"],
+  loss: ["lost message", "lost messages"],
+  duplication: ["duplicated message", "duplicated messages"],
+  disconnect: ["disconnection", "disconnections"],
+  partition: ["partition", "partitions"],
+  pause: ["pause", "pauses"],
+  drift: ["clock drift", "clock drifts"],
+  byzantine: ["Byzantine process", "Byzantine processes"],
+};
+
+function faultText({ kind, total, atOnce, dropsReplies }: Fault): string {
+  if (kind === "attacker") return "an attacker";
+  if (kind === "loss" && total === undefined) return "any message loss";
+  const nouns = faultNouns[kind];
+  const remarks = [
+    ...(total !== undefined && atOnce !== undefined && atOnce < total ? [`${count(atOnce)} at once`] : []),
+    ...(dropsReplies ? ["drops replies"] : []),
+  ];
+  const budget =
+    total !== undefined
+      ? `at most ${plural(total, ...nouns)}`
+      : atOnce !== undefined
+        ? `at most ${plural(atOnce, ...nouns)} at once`
+        : `unlimited ${nouns[1]}`;
+  return remarks.length === 0 ? budget : `${budget} (${remarks.join(", ")})`;
+}
+
+function capacityText({ id, capacity, each, handshake }: Network, { networks }: Model): string | undefined {
+  if (capacity === undefined || handshake) return undefined;
+  const where = `${each ? " per channel" : ""}${networks.length > 1 ? ` on network ${id + 1}` : ""}`;
+  return `at most ${plural(capacity, "message")} in flight${where}`;
+}
+
+/** The bounds that cut steps. If the search could not tell, one item that lists the candidates. */
+export function cutBoundTexts(model: Model, { cut, cutBy }: Verdict["statistics"]): readonly string[] {
+  if (cut === 0) return [];
+  if (cutBy) return cutBy.map(({ bound }) => bound);
+  return [
+    cuttingBoundsOf(model)
+      .bounds.map(({ text }) => text)
+      .join(" or "),
+  ];
+}

@@ -1,0 +1,182 @@
+/**
+ * Formats a pass: the size at which the model holds, which properties hold, and what the search has left out. Lists are
+ * shortened so that it takes about ten lines.
+ */
+
+import { checksProperty, type Job, type JobResult } from "../../../checker/driver/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { verdictMark } from "../checks/conclusion.ts";
+import { firstItems, fittingLines, packLines, separated } from "../text/lists.ts";
+import { duration, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { crop, pad } from "../text/width.ts";
+import { cutBoundTexts, environmentTexts, heldProperties, mainParameters } from "./pass-scope.ts";
+import { collisionText, otherChecksSuffix, statisticsText } from "./verdict-line.ts";
+
+export interface PassOptions {
+  readonly paint: Paint;
+  readonly width: number;
+  /** `brief` is for one of many configurations. `full` shortens no list. */
+  readonly detail: "brief" | "normal" | "full";
+}
+
+/** The columns before the text of a row: the indent and the label. */
+const margin = 11;
+/** The width to which a name or a value is cropped in a shortened list. */
+const maxItemWidth = 48;
+const verboseHint = "(see --verbose)";
+
+function row(label: string, lines: readonly string[], style = (text: string) => text): readonly string[] {
+  return lines.map((line, at) => `  ${style(pad(at === 0 ? label : "", margin - 2) + line)}`);
+}
+
+export function passLines(result: JobResult, checks: readonly Checked[], options: PassOptions): readonly string[] {
+  const { paint, width, detail } = options;
+  const [first, ...rest] = packLines(headline(result.job, checks, detail), width - 2);
+  return [
+    `${verdictMark(checks, paint)} ${first}`,
+    ...rest.map((line) => `  ${line}`),
+    ...(detail === "brief" ? briefLines(result, options) : rows(result, options)),
+  ];
+}
+
+function headline(job: Job, checks: readonly Checked[], detail: PassOptions["detail"]): readonly string[] {
+  const { name, model } = job;
+  const listed = detail === "full" ? model.parameters : mainParameters(job);
+  const sizes = listed.map(({ name, shown }) => `${name}=${detail === "full" ? shown : crop(shown, maxItemWidth)}`);
+  const omitted = model.parameters.length - listed.length;
+  const pieces = [`${name} holds`, ...(sizes.length === 0 ? [] : ["for", ...separated(sizes)])];
+  if (omitted > 0) pieces.push(`and ${plural(omitted, "more parameter")}`);
+  if (omitted > 0 && detail === "normal") pieces.push(verboseHint);
+  const environment = detail === "brief" ? environmentTexts(model) : [];
+  const extended = environment.length === 0 ? pieces : [...pieces, "with", ...separated(environment)];
+  return extended.with(-1, extended.at(-1) + otherChecksSuffix(checks));
+}
+
+function rows(result: JobResult, { paint, width, detail }: PassOptions): readonly string[] {
+  const { job, verdict } = result;
+  const { model } = job;
+  const { cut, cutBy } = verdict.statistics;
+  const [room, isFull] = [width - margin, detail === "full"];
+  const isHintInHeadline = mainParameters(job).length < model.parameters.length;
+  /** Lists as many items as fit in `maxLines`, between `before` and `after`. */
+  const list = (items: readonly string[], maxLines: number, before: string[] = [], after: string[] = []) => {
+    if (items.length === 0) return [];
+    if (isFull) return packLines([...before, ...separated(items), ...after], room);
+    const cropped = items.map((item) => crop(item, room - 1));
+    const hint = (shown: number) => (shown < items.length && !isHintInHeadline ? [verboseHint] : []);
+    const piecesOf = (shown: number) => [...before, ...firstItems(cropped, shown), ...hint(shown), ...after];
+    return fittingLines(items.length, piecesOf, room, maxLines);
+  };
+  /** Lists what the model leaves out, with the reasons if there is room. */
+  const omissions = (items: readonly (readonly [name: string, reason: string])[]) => {
+    const texts = items.map(([name, reason]) => `${name}: ${reason}`);
+    if (isFull) return texts.flatMap((text) => packLines([text], room));
+    return items.length <= 2
+      ? texts.map((text) => crop(text, room))
+      : list(
+          items.map(([name]) => name),
+          2,
+        );
+  };
+  const { properties, claims } = heldProperties(result);
+  const exceptions = model.exceptions.map(({ axiom, theory, because }) => [`${axiom} of ${theory}`, because] as const);
+  const removed = model.removed.map(({ name, model: base, because }) => [`${name} of ${base}`, because] as const);
+  const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
+  const total = counted ? [] : [`(${plural(cut, "step")} not taken)`];
+  return [
+    ...row("with", packLines(separated(environmentTexts(model)), room)),
+    ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),
+    ...row(properties.length > 0 ? "also" : "holds", factLines(otherResults(result), room)),
+    ...row("reached", isFull ? list(claims, 1) : []),
+    ...row("skipped", omissions(exceptions), paint.warning),
+    ...row("without", omissions(removed), paint.warning),
+    ...row("cut by", list(counted ?? cutBoundTexts(model, verdict.statistics), 2, [], total)),
+    ...row("visited", factLines(searchTexts(result, isFull), room), paint.faint),
+  ];
+}
+
+const factLines = (facts: readonly string[], width: number) =>
+  packLines(separated(facts, " ·"), width).map((line) => line.replace(/ ·$/, ""));
+
+function briefLines(result: JobResult, { paint, width }: PassOptions): readonly string[] {
+  const { model } = result.job;
+  const { properties } = heldProperties(result);
+  const named = (title: string, items: readonly string[]) =>
+    items.length === 0
+      ? []
+      : [
+          `${title} ${firstItems(
+            items.map((item) => crop(item, maxItemWidth)),
+            3,
+          ).join(" ")}`,
+        ];
+  const facts = [
+    ...(properties.length === 0 ? [] : [plural(properties.length, "property holds", "properties hold")]),
+    ...otherResults(result),
+    ...named(
+      "skipped",
+      model.exceptions.map(({ axiom }) => axiom),
+    ),
+    ...named(
+      "without",
+      model.removed.map(({ name }) => name),
+    ),
+    ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
+  ];
+  const search = factLines(searchTexts(result, false), width - 2).map(paint.faint);
+  return [...factLines(facts, width - 2), ...search].map((line) => `  ${line}`);
+}
+
+/** What has passed besides the properties. Scenarios that failed or were skipped have a note of their own. */
+function otherResults(result: JobResult): readonly string[] {
+  const { job, runs } = result;
+  const { claims } = heldProperties(result);
+  return [
+    ...(checksProperty("deadlock", job) ? ["no deadlock"] : []),
+    ...(claims.length === 0 ? [] : [`${plural(claims.length, "reachability claim")} met`]),
+    ...(runs.length === 0 || runs.some(({ failure }) => failure) ? [] : [`${plural(runs.length, "scenario")} passed`]),
+  ];
+}
+
+function searchTexts({ verdict: { statistics, symmetry, reduced } }: JobResult, isFull: boolean): readonly string[] {
+  const risk = collisionText(statistics);
+  const isMerged = reduced !== undefined || Boolean(symmetry?.types.length);
+  return [
+    ...(isFull
+      ? statisticsText(statistics, symmetry, reduced).split(" · ")
+      : [plural(statistics.states, isMerged ? "representative state" : "state"), duration(statistics.seconds)]),
+    ...(risk === undefined ? [] : [`hash collision risk ${risk}`]),
+  ];
+}
+
+/**
+ * Formats the row about the configurations that a run has left out, or nothing if there are none. `command` is the
+ * command that checks the model, without an option that selects configurations.
+ */
+export function otherConfigurationLines(
+  others: Job["otherConfigurations"],
+  command: string,
+  { paint, width, detail }: PassOptions,
+): readonly string[] {
+  if (others.length === 0) return [];
+  const room = width - margin;
+  const names = others.map(({ name }) => name);
+  const quick = others.filter(({ isDeep }) => !isDeep).length;
+  const which = quick > 0 && quick < others.length ? "all but `deep`" : others.length === 1 ? "it" : "them";
+  const text = (listed: readonly string[]) =>
+    packLines(
+      [
+        `${plural(others.length, "other configuration")}${listed.length === 0 ? "." : ":"}`,
+        ...listed,
+        `To check ${which}:`,
+      ],
+      room,
+    );
+  const named = text(separated(names.with(-1, `${names.at(-1)}.`)));
+  return [
+    ...row("not run", detail === "full" || named.length === 1 ? named : text([]), paint.warning),
+    // The command is never wrapped, so that it can be pasted.
+    ...row("", [`${command} ${quick > 0 ? "--all" : "--config deep"}`]),
+  ];
+}
