@@ -45,6 +45,6 @@ it.each([
   const checkpoint = readCheckedJson<{ search: object }>(path)!;
   writeCheckedJson(path, { ...checkpoint, search: { ...checkpoint.search, ...change } });
   const { code, output } = await run(folder, "--resume");
-  expect([code, output]).toEqual([0, expect.stringMatching(/348 states · 801 transitions.*\n.*started again\n/)]);
+  expect([code, output]).toEqual([0, expect.stringMatching(/348 states · .*\n.*started again\n/)]);
   expect(output).not.toContain("resumed at");
 });

@@ -32,6 +32,7 @@ it("restarts the search of the checkpoint, and finds the counts of that release"
     "--disk",
     folder,
     "--resume",
+    "--verbose",
   ]);
   expect(text).toContain("3,003 states · 6,001 transitions");
   expect(text).toContain("the search started again");

@@ -83,12 +83,18 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const isFine = allHold(event.checks);
       // The report already summarizes the members of a family.
       if (isFine && job.member.length > 0) return {};
+      const others = job.otherConfigurations.map(({ name }) => name);
       const result = {
         name: job.name,
         verdict: verdictKind(verdict),
         property: finding && "property" in finding ? finding.property?.name : undefined,
         within: boundsText(job.model, statistics) || "the sizes in the model",
         only: job.wanted,
+        cutBy:
+          finding || !statistics.cutBy?.length
+            ? undefined
+            : statistics.cutBy.map(({ bound, steps }) => ({ bound, steps })),
+        otherConfigurations: finding || others.length === 0 ? undefined : others,
         asExpected: expectation?.met,
         states: statistics.states,
         limit,

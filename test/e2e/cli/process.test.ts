@@ -46,7 +46,7 @@ test("the entry point is an executable script", () => {
 test("checks a model, also with Windows line endings", () => {
   for (const file of ["small.spec", "windows.spec"]) {
     const { status, stdout, stderr } = run([file]);
-    expect(stdout).toMatch(/^✓ Small holds {2}4 states · 4 transitions · depth 4/);
+    expect(stdout).toMatch(/^✓ Small holds\n.*visited {2}4 states/s);
     expect([status, stderr]).toEqual([0, ""]);
   }
 });

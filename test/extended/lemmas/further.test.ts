@@ -16,7 +16,7 @@ const folder = "test/extended/lemmas/further";
 it.each(specsIn(folder))("%s holds at its default size", async (path) => {
   const host = createFakeHost(new Map([[path, textOf(path)]]), { environment: { NODE_DISABLE_COMPILE_CACHE: "1" } });
   const exit = await main([path], host);
-  expect([exit, host.written.map(({ text }) => text).join("")]).toEqual([0, expect.stringContaining(" holds for ")]);
+  expect([exit, host.written.map(({ text }) => text).join("")]).toEqual([0, expect.stringMatching(/^✓ \w+.* holds/)]);
 });
 
 it.each([

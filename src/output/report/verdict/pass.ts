@@ -83,7 +83,7 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
   const exceptions = model.exceptions.map(({ axiom, theory, because }) => [`${axiom} of ${theory}`, because] as const);
   const removed = model.removed.map(({ name, model: base, because }) => [`${name} of ${base}`, because] as const);
   const counted = isFull ? cutBy?.map(({ bound, steps }) => `${bound} (${plural(steps, "step")})`) : undefined;
-  const total = counted ? [] : [`(${plural(cut, "step")} not taken)`];
+  const total = counted ? [] : [`· ${plural(cut, "step")} not taken`];
   return [
     ...row("with", packLines(separated(environmentTexts(model)), room)),
     ...row("holds", list(properties, 2, [`${plural(properties.length, "property", "properties")}:`])),

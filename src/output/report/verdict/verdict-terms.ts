@@ -12,6 +12,11 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
     explanation:
       "A state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows, so only one of them needs to be explored. Checkers without this reduction report more states for the same model. See docs/models/symmetry.md.\n\n    check FILE --symmetry off      // count every state",
   },
+  representative: {
+    title: "A state that was explored on behalf of equivalent states",
+    explanation:
+      "States are equivalent if they differ only by a renaming of members, or only in dead data. The verdict covers all of them. `--verbose` shows which applies: see `orbits` and `reduced`.\n\n    check FILE --symmetry off --reduce off      // count every state",
+  },
   reduced: {
     title: "The counts are of states from which dead data was removed",
     explanation:
@@ -29,11 +34,11 @@ export const verdictTerms: Readonly<Record<string, Rule>> = {
   "P(missed)": {
     title: "An upper bound on the probability that a state was missed",
     explanation:
-      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+      "A pass calls this the hash collision risk. Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
   },
   cut: {
     title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:
-      "The verdict applies only within these bounds, and says nothing about states beyond them. Raise the bounds until larger ones reveal no new kinds of behaviour.",
+      "The verdict applies only within these bounds, and says nothing about states beyond them. `cut by` names the bounds that cut a step. Raise the bounds until larger ones reveal no new kinds of behaviour.",
   },
 };
