@@ -116,6 +116,16 @@ export interface CheckResult {
   };
   /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
   readonly within: string;
+  /** The bounds that cut steps, starting with the one that cut the most. Absent if none did, or after random walks. */
+  readonly cutBy?: readonly {
+    /** A parameter with its value, such as `MaxTerm = 2`, or else the source text and line of the bound. */
+    readonly bound: string;
+    /** The names of the parameters that set the bound. */
+    readonly parameters: readonly string[];
+    readonly steps: number;
+  }[];
+  /** The names of the model's other configurations, which this call did not check. Absent if there are none. */
+  readonly otherConfigurations?: readonly string[];
   readonly states: number;
   /** Present if the counts are of states without dead data: the variables and messages to which that applies. */
   readonly reduced?: {
