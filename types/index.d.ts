@@ -192,6 +192,8 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
+  /** Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`. */
+  readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -199,8 +201,8 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
 export interface ConformResult {
   readonly model: string;
   /**
-   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant or assertion fails. `unknown`:
-   * a limit was reached, or there was nothing to check. `damaged`: a log in Lockstep's format is partly unreadable.
+   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant, assertion or deadline fails. `unknown`:
+   * a limit was reached, there was nothing to check, or `strict` forbids an assumption. `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
   readonly events: number;
@@ -219,6 +221,10 @@ export interface ConformResult {
   }[];
   /** The conforming keys that have not reached a `terminal` state. */
   readonly unfinished: readonly string[];
+  /** The faults that the log needs, although no line shows them. The mapping's `loggedFaults` excludes them. */
+  readonly assumedFaults: readonly AssumedFaultItem[];
+  /** The keys that conform only in another order than that of their times and lines. See the mapping's `ordered`. */
+  readonly reorderedKeys: readonly string[];
   /** The keys that conform only if their identical lines are copies. The mapping's `repeats: false` makes them fail. */
   readonly assumedCopies: readonly string[];
   /** The conforming keys in which different lines have the same version, as after a lost update. */
@@ -1795,7 +1801,7 @@ export interface ProofScope {
 export interface LogEvent {
   /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
   readonly key?: string | number | bigint;
-  /** When the line was written: milliseconds, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  /** When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
   readonly time?: number | string | Date;
   /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
   readonly version?: number | string | bigint;
@@ -1834,6 +1840,23 @@ export interface Mapping {
   readonly lost?: number;
   /** Whether a line that is identical to an earlier one may be a copy of it (default true). */
   readonly repeats?: boolean;
+  /**
+   * Declares that the lines of each file, or those of each `node` within a file, are in the order in which their events
+   * happened, whatever their times say. `lag` then applies only between files or nodes.
+   */
+  readonly ordered?: "file" | "node";
+  /**
+   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any fault
+   * that the model declares, and the verdict lists those that it assumed.
+   */
+  readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
+  /**
+   * A key must be in a `terminal` state within this many milliseconds of its first event, and again of each event that
+   * leaves such a state.
+   */
+  readonly deadline?: number;
+  /** Declares that the system had finished when the log ended, so that every key must end in a `terminal` state. */
+  readonly complete?: boolean;
   /** Maps each logged action to one model action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
   /** Maps each logged variable to a model variable, or to none. */
@@ -1876,7 +1899,7 @@ interface KeyTotals {
 }
 /** The keys that fail for one cause. */
 interface KeyFailures {
-  readonly kind: "rejected" | "invariant" | "assertion";
+  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
   readonly cause: string;
   /** The guard, property or statement in the model, as `file:line`. */
   readonly source?: string;
@@ -1891,6 +1914,16 @@ interface KeyFailures {
     readonly reasons: readonly string[];
     readonly hints: readonly string[];
   };
+}
+/** A fault that the search had to assume, although no line shows it. */
+interface AssumedFaultItem {
+  /** Present if the mapping has `read`. If the events have no keys, it is `""`. */
+  readonly key?: string;
+  /** The kind of fault, such as `restart`. */
+  readonly fault: string;
+  readonly node?: string;
+  /** The line that follows the fault, as `file:line`. Absent if the fault follows the last line. */
+  readonly before?: string;
 }
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
 type ViewOf<Given> = "~data" extends keyof Given ? Given extends ServerStore<infer Data> ? Data : StoreOf<Given> : StoreOf<Given>;
