@@ -117,6 +117,12 @@ describe("damage is reported, and the lines after it are read", () => {
     expect(found.problems).toEqual([expect.stringMatching(/^2: /)]);
   });
 
+  it("if they are text, have a prefix or are indented", () => {
+    const found = read(`{"level":[\n\nstarting\nINFO ${first}\n{"level":\n${indented[1]}\nweb-1  | ${third}`);
+    expect(found).toMatchObject({ values: records, summary: { skipped: 2, damaged: 2 } });
+    expect(found.problems).toEqual(["1: this line is not JSON", "5: this line is not JSON"]);
+  });
+
   it("wherever the file is truncated", () => {
     for (const text of [second, JSON.stringify(records), JSON.stringify(records, null, 1), indented[1] ?? ""])
       for (let length = 1; length < text.length; length++)
