@@ -34,6 +34,8 @@ export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";
+export { ModelTraffic, messagesOn } from "./messages/model-traffic.ts";
+export { type MessageData, markLate, Traffic } from "./messages/traffic.ts";
 export { minimize, minimizeQuickly, type Traced } from "./minimize.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";

@@ -3,7 +3,7 @@
  * are the model's while the two agree, and the last step shows the values of the code.
  */
 
-import { sameEnvelope } from "../../../checker/counterexample/index.ts";
+import { ModelTraffic, sameEnvelope } from "../../../checker/counterexample/index.ts";
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import {
   comparedFields,
@@ -26,7 +26,6 @@ import { type Checked, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
-import { ModelTraffic } from "../run/envelopes.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";

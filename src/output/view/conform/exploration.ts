@@ -2,6 +2,7 @@
  * Converts the result of exploring async code to web UI data. Nodes and stores are lanes, a call and its answer are
  * messages, and the source listing shows the user's files. In a trace with statements, requests have lanes too.
  */
+import { markLate } from "../../../checker/counterexample/index.ts";
 import type { SourceLine, TraceCall, TraceStatement } from "../../../explore/index.ts";
 import {
   answerText,
@@ -21,7 +22,6 @@ import {
 import { emptyRun, startStep } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { LineRange, LiveResult, MessageData, RunData, StateData, StepData } from "../run/data.ts";
-import { markLate } from "../run/traffic.ts";
 import { codeVerdict, stepOf } from "./divergence.ts";
 import { type RequestLanes, requestLanes } from "./request-lanes.ts";
 import { statementSpans } from "./statement-spans.ts";

@@ -3,7 +3,7 @@
  * number, followed by the events that the model cannot explain.
  */
 
-import { messageText, stateAt, valueFormatter } from "../../../checker/counterexample/index.ts";
+import { markLate, messageText, stateAt, valueFormatter } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import { showJson } from "../../../traces/input/index.ts";
@@ -24,7 +24,6 @@ import type { CheckData, RemarkData, ResultData, RunData, StateData, StepData } 
 import { withFormula } from "../run/formula.ts";
 import { diagnosticData, lineRange } from "../run/line-ranges.ts";
 import { liveTrace } from "../run/trace-run.ts";
-import { markLate } from "../run/traffic.ts";
 import { affordableAlternatives, stepsWithAlternatives, withinBudget } from "./work-budget.ts";
 
 export const maxMovesShown = 100;

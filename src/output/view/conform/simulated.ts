@@ -3,6 +3,7 @@
  * influenced the violation, labelled with virtual milliseconds. A message is drawn if one of those events receives it,
  * or if the network lost it.
  */
+import { markLate } from "../../../checker/counterexample/index.ts";
 import { processesOf } from "../../../conformance/compare/index.ts";
 import {
   type CampaignResult,
@@ -25,7 +26,6 @@ import { count } from "../../report/index.ts";
 import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, NamedValue, OperationData, ResultData, RunData, StepData } from "../run/data.ts";
-import { markLate } from "../run/traffic.ts";
 import { codeVerdict, divergenceRun } from "./divergence.ts";
 
 const maxShown = 100;

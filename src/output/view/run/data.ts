@@ -2,7 +2,9 @@
  * The data that the web UI draws: plain, JSON-serializable, and worded as in the terminal. Treat every text as
  * untrusted. Steps are numbered from 1, and step 0 is the initial state.
  */
-import type { Trace } from "../../../checker/counterexample/index.ts";
+import type { MessageData, Trace } from "../../../checker/counterexample/index.ts";
+
+export type { MessageData };
 
 /** A 1-based, inclusive range of lines in a file. */
 export interface LineRange {
@@ -165,29 +167,6 @@ export interface StateData {
   /** `owner` is a lane, or empty for global variables. */
   readonly groups: readonly { readonly owner: string; readonly values: readonly NamedValue[] }[];
   readonly inFlight: readonly string[];
-}
-
-/** One message to one receiver, which may be the sender itself. `from` and `to` are lanes. */
-export interface MessageData {
-  readonly from: string;
-  readonly to: string;
-  /** `name` is the type, such as `Copy`, and `text` includes the fields: `Copy{version: 1}`. */
-  readonly name: string;
-  readonly text: string;
-  /** `doubled` means duplicated by a fault. `kept` means retained by a set network and received again. */
-  readonly origin: "sent" | "forged" | "doubled" | "kept";
-  /** For a `doubled` or `kept` message, the index of the original. */
-  readonly original?: number;
-  /** The step that sent it, or 0 if that precedes the first step shown. */
-  readonly begin: number;
-  /**
-   * The step that ended it. Equal to `begin` for a rendezvous, a forgery or an immediate drop or loss. Absent if it is
-   * still in flight.
-   */
-  readonly end?: number;
-  readonly fate: "received" | "lost" | "dropped" | "in flight";
-  /** Whether it was overtaken by a later message on the same channel. */
-  readonly late?: boolean;
 }
 
 /** A client operation, drawn as an interval on the client's lane. */

@@ -7,6 +7,7 @@ import {
   eventsOf,
   formatTrace,
   lastState,
+  messagesOn,
   stateAt,
   type Trace,
 } from "../../../checker/counterexample/index.ts";
@@ -15,7 +16,6 @@ import type { Model } from "../../../language/ir/index.ts";
 import { plural } from "../../report/index.ts";
 import { emptyRun, startStep, withLanes } from "./blank.ts";
 import type { LiveRun, OperationData, RunData, StepData } from "./data.ts";
-import { messagesOn } from "./envelopes.ts";
 import { readExpression } from "./expression.ts";
 import { alternativesIn, stateData } from "./state.ts";
 import { linesOfSteps } from "./step-lines.ts";

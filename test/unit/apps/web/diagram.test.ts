@@ -6,8 +6,8 @@ import { marks } from "../../../../src/apps/web/result/diagram/marks.ts";
 import { routesOf } from "../../../../src/apps/web/result/diagram/routes.ts";
 import { measure } from "../../../../src/apps/web/result/diagram/sheet.ts";
 import { tablesByKind } from "../../../../src/apps/web/result/tabulate.ts";
+import { Traffic } from "../../../../src/checker/counterexample/index.ts";
 import type { MessageData, RunData } from "../../../../src/output/view/run/index.ts";
-import { Traffic } from "../../../../src/output/view/run/traffic.ts";
 import { message, run, step } from "../../../e2e/web/runs.ts";
 
 /** The size of the result pane in a window 1440 pixels wide. */

@@ -1,6 +1,6 @@
 /** Tracks what happens to each message along a trace, according to the discipline of its network. */
 
-import { messageText, sameEnvelope, type Trace, valueFormatter } from "../../../checker/counterexample/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import {
   type Envelope,
   type ImmutableMap,
@@ -11,10 +11,12 @@ import {
   type Step,
   type Value,
   type Variant,
-} from "../../../checker/interpreter/index.ts";
-import type { Model } from "../../../language/ir/index.ts";
-import type { MessageData } from "./data.ts";
-import { type Addressed, Traffic } from "./traffic.ts";
+} from "../../interpreter/index.ts";
+import type { Trace } from "../behaviours/trace.ts";
+import { sameEnvelope } from "../match.ts";
+import { messageText } from "../text/label.ts";
+import { valueFormatter } from "../text/show.ts";
+import { type Addressed, type MessageData, Traffic } from "./traffic.ts";
 
 export function messagesOn({ initial, steps }: Trace, machine: Machine): readonly MessageData[] {
   const traffic = new ModelTraffic(machine);

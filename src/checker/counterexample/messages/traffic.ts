@@ -2,7 +2,29 @@
  * Matches sends with receipts. Messages have no identity, so among equal ones the oldest is matched first, which avoids
  * marking any as late unnecessarily.
  */
-import type { MessageData } from "./data.ts";
+
+/** One message to one receiver, which may be the sender itself. In a diagram, `from` and `to` are lanes. */
+export interface MessageData {
+  readonly from: string;
+  readonly to: string;
+  /** `name` is the type, such as `Copy`, and `text` includes the fields: `Copy{version: 1}`. */
+  readonly name: string;
+  readonly text: string;
+  /** `doubled` means duplicated by a fault. `kept` means retained by a set network and received again. */
+  readonly origin: "sent" | "forged" | "doubled" | "kept";
+  /** For a `doubled` or `kept` message, the index of the original. */
+  readonly original?: number;
+  /** The step that sent it, or 0 if that precedes the first step shown. */
+  readonly begin: number;
+  /**
+   * The step that ended it. Equal to `begin` for a rendezvous, a forgery or an immediate drop or loss. Absent if it is
+   * still in flight.
+   */
+  readonly end?: number;
+  readonly fate: "received" | "lost" | "dropped" | "in flight";
+  /** Whether it was overtaken by a later message on the same channel. */
+  readonly late?: boolean;
+}
 
 /** A message with its sender and receiver. */
 export type Addressed = Pick<MessageData, "from" | "to" | "name" | "text">;
