@@ -5,7 +5,7 @@
 
 import { type Span, spanText } from "../../base/source/index.ts";
 import { unreachable } from "../../base/support/index.ts";
-import { type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
+import { allCodeIn, type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
 import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
@@ -14,7 +14,7 @@ import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
 import { failingProperties } from "./failing-property.ts";
-import { type FormattedTrace, failedRow, formatTrace, type Row } from "./formatted-trace.ts";
+import { type FormattedTrace, failedRow, formatTrace, type Row, type Snapshot, snapshot } from "./formatted-trace.ts";
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
 import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
@@ -35,6 +35,8 @@ export interface Explanation {
   readonly doc?: string;
   readonly steps?: number;
   readonly formattedTrace?: FormattedTrace;
+  /** The last state without the variables that the violated formula does not read. Absent if it reads all or none. */
+  readonly relevantState?: Snapshot;
   readonly reason?: Reason;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
@@ -80,6 +82,7 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
         ...(finding.property.kind === "refinement"
           ? { image: explainRefinementViolation(finding.property, finding.trace, machine) }
           : {
+              relevantState: relevantState(finding.property, finding.trace, machine),
               reason: explain(
                 machine,
                 finding.property.formula,
@@ -186,6 +189,16 @@ export function explainFinding(finding: Finding, machine: Machine): Explanation 
     default:
       return unreachable(finding);
   }
+}
+
+function relevantState({ formula }: Property, trace: Trace, machine: Machine): Snapshot | undefined {
+  const code = allCodeIn(formula);
+  // The guards behind `enabled` are not among the formula's parts.
+  if (code.some(({ kind }) => kind === "enabled")) return undefined;
+  const read = new Set(code.flatMap((part) => (part.kind === "read" ? part.variable : [])));
+  const fields = machine.model.variables.filter(({ role }) => role === "field");
+  const unread = new Set(fields.filter((variable) => !read.has(variable)));
+  return unread.size > 0 && unread.size < fields.length ? snapshot(lastState(trace), machine, unread) : undefined;
 }
 
 function callerOf(failing: Span, trace: Trace, machine: Machine): Explanation["caller"] {

@@ -16,6 +16,7 @@ import {
 } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
+import { sendingSteps } from "./messages/references.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
@@ -62,6 +63,7 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
     });
   }
   const events = eventsOf(trace, machine);
+  const sentIn = sendingSteps(trace, machine);
   trace.steps.forEach((step, index) => {
     const before = stateAt(trace, index);
     rows.push({
@@ -69,7 +71,7 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
       process: actor(step.label),
       action: actionText(step.label, show),
       changes: stateChanges(trace.model, before, step.target, step.label.self, show),
-      messages: dispatches(step, show),
+      messages: dispatches(step, show, (envelope) => sentIn(envelope, index + 1)),
       history: events.filter((event) => event.step === index + 1).map(({ text }) => text),
       state: snapshot(step.target, machine),
     });
@@ -103,8 +105,12 @@ function initialChoices(trace: Trace, machine: Machine): readonly string[] {
   return lines;
 }
 
-export const snapshot = (state: State, machine: Machine): Snapshot => ({
-  groups: valuesByOwner(state, machine).map(({ owner, values }) => ({ owner, values: values.map(({ text }) => text) })),
+/** Formats a state, without the variables in `omitted`. */
+export const snapshot = (state: State, machine: Machine, omitted?: ReadonlySet<Variable>): Snapshot => ({
+  groups: valuesByOwner(state, machine, omitted).map(({ owner, values }) => ({
+    owner,
+    values: values.map(({ text }) => text),
+  })),
   inFlight: inFlightTexts(state, machine),
 });
 
@@ -122,6 +128,7 @@ interface ShownValue {
 export function valuesByOwner(
   state: State,
   machine: Machine,
+  omitted?: ReadonlySet<Variable>,
 ): readonly { readonly owner: string; readonly values: readonly ShownValue[] }[] {
   const { processes, variables } = machine.model;
   return [undefined, ...processes]
@@ -129,7 +136,7 @@ export function valuesByOwner(
       (kind?.members ?? [undefined]).map((owner) => ({
         owner: owner ?? "",
         values: variables
-          .filter(({ process }) => process === kind)
+          .filter((variable) => variable.process === kind && !omitted?.has(variable))
           .flatMap((variable) => shownValue(variable, state.get(variable, owner), machine) ?? []),
       })),
     )

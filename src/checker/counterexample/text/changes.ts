@@ -71,9 +71,30 @@ function variableChanges(
       return [ImmutableSet.isSet(after) && after.isEmpty() ? "the partition heals" : `cut off: ${show(after)}`];
     case "control":
       return [`${prefix}at ${show(before)} → ${show(after)}`];
-    default:
-      return differences(variable.type, before, after, `${prefix}${variable.name}`, show);
+    default: {
+      const change = [variable.type, before, after, `${prefix}${variable.name}`, show] as const;
+      return commonChange(...change) ?? differences(...change);
+    }
   }
+}
+
+/** Formats a map in which three or more entries change, all in the same way: `next[s1, s2, s3]: 1 → 2`. */
+function commonChange(
+  type: Type,
+  before: Value,
+  after: Value,
+  path: string,
+  show: Show,
+): readonly string[] | undefined {
+  if (type.kind !== "map" || !isMapValue(before) || !isMapValue(after)) return undefined;
+  const changed = [...after.entries].filter(([key, value]) => !is(before.entries.get(key), value));
+  if (changed.length < 3) return undefined;
+  const [key, to] = changed[0]!;
+  const from = before.entries.get(key);
+  if (from === undefined || !changed.every(([one, value]) => is(value, to) && is(before.entries.get(one), from)))
+    return undefined;
+  const keys = changed.map(([one]) => show(one, type.key)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return differences(type.value, from, to, `${path}[${keys.join(", ")}]`, show);
 }
 
 /** Formats a timer's value: stopped, expired, or the number of ticks remaining. */

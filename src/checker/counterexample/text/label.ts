@@ -65,23 +65,36 @@ export function arrow(envelope: Envelope, receivers: readonly string[], show: Sh
 export interface Dispatch {
   readonly kind: "sent" | "dropped" | "received" | "lost" | "duplicated";
   readonly text: string;
+  /** For a message of an earlier step: that step, and `text` with a reference to it instead of the fields. */
+  readonly brief?: { readonly sentIn: number; readonly text: string };
 }
 
-/** Lists the messages of a step: first those that it received, lost or duplicated, then those that it sent. */
-export function dispatches({ label, sent, discarded = [] }: Omit<Step, "target">, show: Show): readonly Dispatch[] {
-  const list = discarded.map((lost): Dispatch => ({ kind: "lost", text: `lost ${arrow(lost, [lost.to], show)}` }));
+/**
+ * Lists the messages of a step: first those that it received, lost or duplicated, then those that it sent. `sentIn`
+ * returns the step by which such a message can be referred to, if there is one.
+ */
+export function dispatches(
+  { label, sent, discarded = [] }: Omit<Step, "target">,
+  show: Show,
+  sentIn?: (envelope: Envelope) => number | undefined,
+): readonly Dispatch[] {
+  const earlier = (kind: Dispatch["kind"], envelope: Envelope): Dispatch => {
+    const { from, to, message } = envelope;
+    const step = sentIn?.(envelope);
+    const text = (content: string) =>
+      kind === "received" ? `received ${content} from ${from}` : `${kind} ${from} ─${content}→ ${to}`;
+    const brief = step === undefined ? undefined : { sentIn: step, text: `${text(message.name)} #${step}` };
+    return { kind, text: text(messageText(envelope, show)), ...(brief && { brief }) };
+  };
+  const list = discarded.map((lost) => earlier("lost", lost));
   const envelope = label.envelope;
   if (envelope) {
-    const text = messageText(envelope, show);
-    if (label.action.kind === "loss") list.push({ kind: "lost", text: `lost ${arrow(envelope, [envelope.to], show)}` });
-    else if (label.action.kind === "duplication") {
-      list.push({ kind: "duplicated", text: `duplicated ${arrow(envelope, [envelope.to], show)}` });
-    } else if (label.action.dropsReply)
-      list.push({
-        kind: "dropped",
-        text: `dropped ${text} from ${envelope.from}, which answers a request from before the crash`,
-      });
-    else list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
+    const text = `${messageText(envelope, show)} from ${envelope.from}`;
+    if (label.action.kind === "loss") list.push(earlier("lost", envelope));
+    else if (label.action.kind === "duplication") list.push(earlier("duplicated", envelope));
+    else if (label.action.dropsReply)
+      list.push({ kind: "dropped", text: `dropped ${text}, which answers a request from before the crash` });
+    else list.push(label.forged ? { kind: "received", text: `forged ${text}` } : earlier("received", envelope));
   }
   const handshakeEnvelope = label.handshake?.envelope;
   if (handshakeEnvelope)

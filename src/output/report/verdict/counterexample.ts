@@ -2,6 +2,7 @@
  * Formats a counterexample: the violated property and its location, a table of steps, the final state, why that state
  * is a violation, and the command to reproduce it. The report fits in 80 columns, and uses more if available.
  */
+
 import type { Span } from "../../../base/source/index.ts";
 import type {
   BlockedAction,
@@ -16,6 +17,7 @@ import type { Paint } from "../text/paint.ts";
 import { type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
+import { packedSteps, type StepLayout } from "./packed-steps.ts";
 import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
 export function formatCounterexample(explanation: Explanation, options: CounterexampleOptions): string {
@@ -28,7 +30,10 @@ export function formatCounterexample(explanation: Explanation, options: Countere
     const rows = story.rows.filter(({ number }) => number > 0);
     lines.push(...labelledStateLines("state", options.from, options));
     if (rows.length > 0) lines.push(...stepLines({ ...story, rows }, options));
-  } else if (story) lines.push(...stepLines(story, options), ...labelledStateLines("end", story.final, options));
+  } else if (story) {
+    const steps = stepLines(story, options);
+    lines.push(...steps, ...endLines(story.final, explanation.relevantState, steps.length, options));
+  }
   if (explanation.blocked.length > 0) lines.push(...blockedLines(explanation.blocked, options));
   lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
   // Never wrap the command, so that it can be pasted.
@@ -52,12 +57,40 @@ function heading(explanation: Explanation, { paint, width, shortest, path }: Cou
 
 const shortLocation = (span: Span) => formatLocation(span).replace(/:\d+$/, "");
 
-/**
- * Renders the table of steps. On narrow terminals, long messages go under the changes instead of in their own column.
- */
+/** A table of steps or a report of up to this many lines is never shortened. */
+const screenLines = 24;
+
+/** Renders the selected steps: as a table, or packed if the table is long and that saves a quarter of its lines. */
 function stepLines(story: FormattedTrace, options: CounterexampleOptions): readonly string[] {
-  const { paint, width, trace } = options;
+  const { paint, trace } = options;
   if (story.rows.length === 0) return [`  ${paint.faint("the initial state")}`];
+  const shown = story.rows.filter(
+    (row) => row.number >= (trace.first ?? 0) && row.number <= (trace.last ?? Number.POSITIVE_INFINITY),
+  );
+  const height = ({ steps }: StepLayout) => steps.flat().length;
+  const inColumns = tabulatedSteps(story, shown, options);
+  const packed = trace.full || height(inColumns) <= screenLines ? undefined : packedSteps(shown, options);
+  const { header, steps } = packed && height(packed) <= 0.75 * height(inColumns) ? packed : inColumns;
+  const skipped = (rows: number) => (rows > 0 ? [`  ${paint.faint(`… ${plural(rows, "step")} not shown`)}`] : []);
+  const before = story.rows.filter((row) => row.number < (trace.first ?? 0)).length;
+  return [
+    ...header,
+    ...skipped(before),
+    ...shown.flatMap((row, index) => [
+      ...(row.number - 1 === story.loop ? [loopMark(paint)] : []),
+      ...steps[index]!,
+      ...(trace.full ? stateLines(row.state, options, 6).map((text) => paint.faint(text)) : []),
+    ]),
+    ...skipped(story.rows.length - before - shown.length),
+  ];
+}
+
+/** Lays out steps in columns. On narrow terminals, long messages go under the changes instead of in their own column. */
+function tabulatedSteps(
+  story: FormattedTrace,
+  shown: readonly Row[],
+  { paint, width }: CounterexampleOptions,
+): StepLayout {
   const withMessages = story.rows.some((row) => row.messages.length > 0);
   const longest = Math.max(
     0,
@@ -87,23 +120,14 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
       ? [...start, { pieces: changes }, { pieces: messages, stacked: true, paint: paint.message }]
       : [...start, { pieces: changes }];
   };
-  const shown = story.rows.filter(
-    (row) => row.number >= (trace.first ?? 0) && row.number <= (trace.last ?? Number.POSITIVE_INFINITY),
-  );
   const lines = shown.map(line);
   const available = width - 2;
   // Messages that go under the changes count towards the width of that column.
   const measured = hasMessageColumn ? lines : lines.map((cells, index) => stackedWidth(cells, shown[index]));
   const widths = columnWidths([header, ...measured], available);
   const last = widths.length - 1;
-  const texts: string[] = rowLines(header, widths).map((text) => `  ${text}`);
-  const skipped = (rows: number) => (rows > 0 ? [`  ${paint.faint(`… ${plural(rows, "step")} not shown`)}`] : []);
-  const before = story.rows.filter((row) => row.number < (trace.first ?? 0)).length;
-  texts.push(...skipped(before));
-  const first = shown[0];
-  if (story.loop !== undefined && first && first.number === story.loop + 1) texts.push(loopMark(paint));
   const offset = widths.slice(0, last).reduce((sum, item) => sum + item + 2, 2);
-  shown.forEach((row, index) => {
+  const steps = shown.map((row, index) => {
     const cells = lines[index] ?? [];
     const own =
       row.changes.length === 0 && row.messages.length > 0 && !hasMessageColumn
@@ -118,12 +142,9 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
       own.push(...head.map((text) => `  ${text}`));
       messages.shift();
     }
-    texts.push(...own, ...messages.map((text) => `${" ".repeat(offset)}${paint.message(text)}`));
-    if (trace.full) texts.push(...stateLines(row.state, options, 6).map((text) => paint.faint(text)));
-    if (story.loop !== undefined && row.number === story.loop && index + 1 < shown.length) texts.push(loopMark(paint));
+    return [...own, ...messages.map((text) => `${" ".repeat(offset)}${paint.message(text)}`)];
   });
-  texts.push(...skipped(story.rows.length - before - shown.length));
-  return texts;
+  return { header: rowLines(header, widths).map((text) => `  ${text}`), steps };
 }
 
 /** On a narrow terminal a step's label wraps at 22 columns, but it may take 32 so that a word such as `timeout(job1)` stays whole. */
@@ -138,6 +159,23 @@ function stackedWidth(cells: Line, row: Row | undefined): Line {
   const longest = [changes.join(" · "), ...messages].reduce((a, b) => (displayWidth(b) > displayWidth(a) ? b : a), "");
   return [...cells.slice(0, -1), { pieces: [longest] }];
 }
+
+/** Renders the last state. If it is large and the report is long, only its `relevant` part is shown. */
+function endLines(
+  state: Snapshot,
+  relevant: Snapshot | undefined,
+  linesAbove: number,
+  options: CounterexampleOptions,
+): readonly string[] {
+  const { paint, width, trace } = options;
+  const whole = labelledStateLines("end", state, options);
+  if (!relevant || trace.full || linesAbove + whole.length <= screenLines) return whole;
+  const note = labelled("", "… and variables that the formula does not read (see --trace full)", width, paint.faint);
+  const part = [...labelledStateLines("end", relevant, options), ...note.map((line) => paint.faint(line))];
+  return part.length <= whole.length - minLinesSaved ? part : whole;
+}
+
+const minLinesSaved = 4;
 
 /** Renders a state, including in-flight messages. */
 function labelledStateLines(label: string, state: Snapshot, options: CounterexampleOptions): readonly string[] {
