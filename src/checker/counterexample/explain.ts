@@ -9,18 +9,17 @@ import { unreachable } from "../../base/support/index.ts";
 import {
   asWritten,
   type Binder,
-  boundBy,
   type ComparisonOperator,
   type Connective,
   type Expr,
   type Local,
-  mentions,
   partsOf,
   type SetOperator,
   type Type,
 } from "../../language/ir/index.ts";
 import type { Machine, State, Value } from "../interpreter/index.ts";
-import { type Closure, frameOfCall, isHiddenRead, isStateless, isWorthShowing } from "./reads.ts";
+import { OperandValues } from "./operand-values.ts";
+import { type Closure, frameOfCall, isStateless } from "./reads.ts";
 import { isVariant } from "./text/changes.ts";
 import { type Frame, inside, substitutedText } from "./text/expressions.ts";
 import { type Show, valueFormatter } from "./text/show.ts";
@@ -69,6 +68,8 @@ export function explainValue(
   const quantifiers = evaluator.quantifiers();
   const first = facts.find(({ span }) => quantifiers.every((outer) => inside(span, outer))) ?? facts[0];
   if (!first) return undefined;
+  const values = new OperandValues(machine, state, old);
+  for (const fact of facts) if (fact.expression) values.add(fact.expression, fact.scope, true);
   return {
     facts: [
       ...new Set(facts.map((fact) => (facts.length > 1 && needsParentheses(fact) ? `(${fact.text})` : fact.text))),
@@ -76,7 +77,7 @@ export function explainValue(
     bindings: evaluator.names(),
     boundAt: quantifiers.map((outer) => (inside(first.span, outer) ? undefined : outer)),
     span: first.span,
-    values: evaluator.values(facts),
+    values: values.lines(),
   };
 }
 
@@ -100,7 +101,6 @@ interface Fact {
 }
 
 const maxFacts = 6;
-const maxValues = 8;
 /** The symbol for the negation of each operator, if there is one. */
 const negatedOperators: Readonly<Record<ComparisonOperator | SetOperator, string | undefined>> = {
   "=": "≠",
@@ -308,44 +308,6 @@ class Descent {
     const opening = "(".repeat((between.match(/\(/g) ?? []).length);
     const closing = ")".repeat((between.match(/\)/g) ?? []).length);
     return `${closing === "" ? "" : "("}${substitutedText(left, scope, this.#machine)}${closing} ${operator} ${opening}${substitutedText(right, scope, this.#machine)}${opening === "" ? "" : ")"}`;
-  }
-
-  /** Returns `text = value` for each value that the facts read but do not state. */
-  values(facts: readonly Fact[]): readonly string[] {
-    const lines = new Map<string, string>();
-    const add = (expression: Expr, scope: Frame) => {
-      const value = this.#value(expression, scope);
-      const text = substitutedText(expression, scope, this.#machine);
-      if (value === undefined || value === true || value === false || lines.size >= maxValues) return;
-      const shown = this.#show(value, expression.type);
-      if (shown !== text) lines.set(text, shown);
-    };
-    // Variables bound by a comprehension or a pattern have no single value.
-    const inner = new Set<number>();
-    const collect = (expression: Expr, truth: boolean | undefined, scope: Frame): void => {
-      if (expression.kind === "quantifier") return;
-      if (expression.kind === "not") {
-        collect(expression.operand, truth === undefined ? undefined : !truth, scope);
-        return;
-      }
-      if (expression.kind === "compare") {
-        const equal =
-          (expression.operator === "=" && truth === true) || (expression.operator === "!=" && truth === false);
-        if (equal && (isStateless(expression.left) || isStateless(expression.right))) return;
-      }
-      // The nodes that a built-in such as `partitioned(p, q)` is lowered to share its source text, so showing their
-      // values would mislead.
-      if (isHiddenRead(expression)) return;
-      if (isWorthShowing(expression) && expression.type.kind !== "bool" && !mentions(expression, inner)) {
-        add(expression, scope);
-        return;
-      }
-      for (const { id } of boundBy(expression)) inner.add(id);
-      const below = expression.kind === "logic" && expression.operator === "and" && truth === true ? true : undefined;
-      for (const part of partsOf(expression)) collect(part, below, scope);
-    };
-    for (const fact of facts) if (fact.expression) collect(fact.expression, fact.truth, fact.scope);
-    return [...lines].map(([text, value]) => `${text} = ${value}`);
   }
 }
 

@@ -93,7 +93,7 @@ export function frameOfCall(
  * Whether this is a built-in such as `sent Vote` or `partitioned(p, q)`, which reads the state through nodes that have
  * no source text of their own.
  */
-const isBuiltIn = (expression: Expr): boolean =>
+export const isBuiltIn = (expression: Expr): boolean =>
   expression.kind === "sent" ||
   expression.kind === "enabled" ||
   (!isTemporal(expression) &&
