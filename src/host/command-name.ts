@@ -2,8 +2,9 @@
  * The command with which the user started Lockstep, for `again` lines and hints. `npx check` is used in a clone only: elsewhere npx
  * would offer to download the registry's `check`, which is an unrelated package.
  */
+
 import { basename, delimiter, dirname, isAbsolute, relative, resolve, sep } from "node:path";
-import { shellQuote } from "./shell-quote.ts";
+import { shellQuote } from "../base/options/index.ts";
 
 export interface Start {
   /** `process.argv[1]`: a link to the program, or the program itself. */

@@ -205,6 +205,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   "apps/web/server": ["language/ir", "output/view", "host", "node:"],
   "apps/web": [
     "base/source",
+    "base/options",
     "language",
     "checker/search",
     "checker/driver",

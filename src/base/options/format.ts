@@ -1,5 +1,7 @@
 /** Writes options as the user gives them, for advice, errors, `again` lines and the command lines of MCP tools. */
+
 import type { OptionSpec } from "./option.ts";
+import { shellQuote } from "./shell-quote.ts";
 import { type CommandName, type OptionName, type OptionValues, optionsOf } from "./table.ts";
 import { isOptionsObject, tagOf } from "./value-types.ts";
 
@@ -53,3 +55,14 @@ export const againValues = <Command extends CommandName>(
       return again && value !== undefined ? [[name, value]] : [];
     }),
   );
+
+/** Returns the command line that reproduces a result. */
+export function againLine<Name extends CommandName>(
+  program: string,
+  name: Name,
+  operands: readonly string[],
+  values: OptionValues<Name>,
+): string {
+  const words = [...(name === "check" ? [] : [name]), ...operands, ...flagsFor(name, againValues(name, values)).flat()];
+  return [program, ...words.map(shellQuote)].join(" ");
+}

@@ -1,7 +1,8 @@
 /** The option table, from which the library, the command line and MCP take names, validation, help and advice. */
 export { maxDataRange, parseWait } from "./cluster-options.ts";
-export { againValues, flagsFor, type OptionSyntax, optionNamer, valueText } from "./format.ts";
+export { againLine, againValues, flagsFor, type OptionSyntax, optionNamer, valueText } from "./format.ts";
 export { type OptionSpec, optionGroups } from "./option.ts";
+export { shellQuote } from "./shell-quote.ts";
 export { type CommandName, type OptionName, type OptionValues, optionsOf, optionTable } from "./table.ts";
 export { aliasConflict, mismatch, unknownName, validateOptions } from "./validate.ts";
 export { isOptionsObject } from "./value-types.ts";

@@ -52,7 +52,7 @@ export const check = {
   maxTime: { ...shared.maxTime, type: types.positiveSeconds, library: types.lenient(types.seconds, types.asNumber) },
   maxMemory: shared.maxMemory,
   ...group("Search", {
-    continue: { flag: "--continue", help: "continue after the first violation and report all of them" },
+    continue: { flag: "--continue", help: "continue after the first violation and report all of them", again: true },
     workers: {
       flag: "-w, --workers <n>",
       type: types.count,

@@ -2,10 +2,9 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { objectFiles } from "../../../src/api/internal/objects.ts";
 import { subcommands } from "../../../src/apps/cli/commands/index.ts";
-import { againLine } from "../../../src/apps/cli/invocation/flags.ts";
 import { main } from "../../../src/apps/cli/main.ts";
 import { commandTools } from "../../../src/apps/mcp/tools.ts";
-import { optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
+import { againLine, optionsOf, optionTable, validateOptions } from "../../../src/base/options/index.ts";
 import { byzantineCodeOf } from "../../../src/conformance/protocol/definition/index.ts";
 import { check, explore, lockstep, type Protocol, simulate } from "../../../src/index.ts";
 import { defaultLimits } from "../../../src/traces/logs/index.ts";

@@ -1,4 +1,5 @@
 /** `--disk` and `--resume`: holds the folder while a command's checks run, and builds the command that continues them. */
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
   type Family,
@@ -10,7 +11,6 @@ import {
 } from "../../../checker/driver/index.ts";
 import { openDiskFolder } from "../../../host/disk/disk-folder.ts";
 import type { Host } from "../../../host/host.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";

@@ -4,6 +4,7 @@
  */
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
   type Job,
@@ -14,7 +15,6 @@ import {
 } from "../../../checker/driver/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../host/files.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import type { CommandContext } from "../invocation/context.ts";

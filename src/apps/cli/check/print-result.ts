@@ -1,5 +1,6 @@
 /** Formats the result of one configuration as text or JSON. */
 
+import { againLine } from "../../../base/options/index.ts";
 import { asRun, explainFinding, type Finding, verdictKind } from "../../../checker/counterexample/index.ts";
 import {
   hasShortestTraces,
@@ -37,7 +38,6 @@ import {
   verdictMark,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { againLine } from "../invocation/flags.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
@@ -194,7 +194,7 @@ function optionsOfWalks({ model, wanted }: Job, { seed, depth, walks }: Simulati
     request.continue || request.all
       ? (wanted ?? [...model.properties.map(({ name }) => name), "deadlock"])
       : request.only;
-  return { simulate: true, guided: true, seed, depth, walks, only, reduce: undefined };
+  return { simulate: true, guided: true, seed, depth, walks, only, reduce: undefined, continue: undefined };
 }
 
 /**

@@ -2,11 +2,13 @@
  * Runs `check compare` on a protocol definition: a user's folder, external programs in any language, or a bundled
  * protocol.
  */
+
 import { dirname } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { suitedSearches } from "../../../api/internal/inherited-settings.ts";
 import { commandRunner } from "../../../api/internal/runner.ts";
 import { commandComparison, compareSearches, type SearchesRequest } from "../../../api/internal/searches.ts";
+import { againLine } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { memoryFor } from "../../../checker/driver/index.ts";
 import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
@@ -23,7 +25,6 @@ import {
 import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { againLine } from "../invocation/flags.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { compareOnAllCores } from "../jobs/local-searches.ts";
 import { measureCoverage, reportCoverage, startCoverage, validateCoverage } from "./code-coverage.ts";

@@ -3,7 +3,7 @@
 import { basename, resolve } from "node:path";
 import { savedFailureText, showPath } from "../../../api/exploration-report.ts";
 import { runExploration } from "../../../api/internal/exploration.ts";
-import { optionsOf } from "../../../base/options/index.ts";
+import { againLine, optionsOf } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { stoppedDiagnostic } from "../../../checker/driver/index.ts";
 import { Cancelled } from "../../../checker/search/index.ts";
@@ -28,7 +28,6 @@ import { type Checked, createProgressLine, type ExitCode, jsonDocument } from ".
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type AsyncSystem, loadSystems, type Overrides, withOverrides } from "../invocation/explore-module.ts";
-import { againLine } from "../invocation/flags.ts";
 import { concludeWhileLoading } from "../invocation/load-code.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import type { ReportRequest } from "../invocation/reports.ts";

@@ -2,11 +2,12 @@
  * `new NAME` writes a small, commented model that passes its checks. `new protocol NAME` writes a folder with a model
  * and its implementation. `new service` writes a file that explores the project in the current folder.
  */
+
 import { basename, join } from "node:path";
+import { shellQuote } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { errorMessage } from "../../../base/support/index.ts";
 import { readSource, saveText } from "../../../host/files.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

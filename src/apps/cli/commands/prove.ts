@@ -1,5 +1,7 @@
 /** `prove PATH…`: proves the selected claims of each model for all sizes, and prints each result. */
+
 import { findLemmas, queryWriter, solverFor } from "../../../api/internal/proofs.ts";
+import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import { encodeTrace, type Finding, findingKind } from "../../../checker/counterexample/index.ts";
 import { parseSettings, type SkippedModel, Supervisor } from "../../../checker/driver/index.ts";
@@ -27,7 +29,6 @@ import {
 } from "../../../prover/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { againLine } from "../invocation/flags.ts";
 import { withProgressLine } from "../invocation/progress-host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

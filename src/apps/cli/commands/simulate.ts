@@ -7,6 +7,7 @@ import type { Definition } from "../../../api/internal/definition.ts";
 import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
+import { againLine } from "../../../base/options/index.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import {
   endPrograms,
@@ -25,7 +26,6 @@ import {
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { againLine } from "../invocation/flags.ts";
 import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import type { ReportRequest } from "../invocation/reports.ts";

@@ -97,7 +97,7 @@ function validateInput(
 }
 
 function writeSite(read: ReadSite, folder: string, { host, printLine }: CommandContext): readonly Diagnostic[] {
-  const files = pageFiles(host).set("site.json", JSON.stringify(read()));
+  const files = pageFiles(host).set("site.json", JSON.stringify({ ...read(), paths: undefined }));
   const exists = (name: string) => host.kind(join(folder, name)) !== undefined;
   const taken = exists("site.json") && exists("isolation.js") ? undefined : [...files.keys()].find(exists);
   if (taken)

@@ -1,15 +1,6 @@
-/** The option table on the command line: declares its flags to commander, and writes `again` lines. */
+/** The option table on the command line: declares its flags to commander. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import {
-  againValues,
-  type CommandName,
-  flagsFor,
-  type OptionSpec,
-  type OptionValues,
-  optionGroups,
-  optionsOf,
-} from "../../../base/options/index.ts";
-import { shellQuote } from "../../../host/shell-quote.ts";
+import { type OptionSpec, optionGroups, optionsOf } from "../../../base/options/index.ts";
 
 export function addFlags(command: Command, name: string): Command {
   const specs = Object.values(optionsOf(name));
@@ -37,15 +28,4 @@ function optionOf(
     if (type.isValid(value)) return value;
     throw new InvalidArgumentError(`expected ${type.expectedText ?? type.expected}`);
   });
-}
-
-/** Returns the command line that reproduces a result. */
-export function againLine<Name extends CommandName>(
-  program: string,
-  name: Name,
-  operands: readonly string[],
-  values: OptionValues<Name>,
-): string {
-  const words = [...(name === "check" ? [] : [name]), ...operands, ...flagsFor(name, againValues(name, values)).flat()];
-  return [program, ...words.map(shellQuote)].join(" ");
 }

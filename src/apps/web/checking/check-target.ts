@@ -1,5 +1,6 @@
 /** Checks one target of a file, with the same result as the command line. */
 
+import { againLine } from "../../../base/options/index.ts";
 import { type Diagnostic, type Phase, reportableDiagnostics } from "../../../base/source/index.ts";
 import {
   type CheckerEnvironment,
@@ -24,7 +25,6 @@ import {
   type LiveResult,
   liveFamily,
   liveResult,
-  type Overrides,
   type TextLibrary,
 } from "../../../output/view/index.ts";
 import type { CheckRequest, Target } from "./protocol.ts";
@@ -45,11 +45,12 @@ const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15,
 
 /** Returns neither a value nor diagnostics if the file has only theories. */
 export async function checkTarget(
-  { path, limits, overrides = {}, command = "npx lockstep" }: CheckRequest,
+  order: CheckRequest,
   target: Target | undefined,
   library: TextLibrary,
   world: CheckerEnvironment,
 ): Promise<Phase<CheckedTarget>> {
+  const { path, limits, overrides = {} } = order;
   const config = target?.kind === "check" ? target.name : undefined;
   // A scenario is written for the file's own values.
   const { set = [], fault = [] } = target?.kind === "run" ? {} : overrides;
@@ -64,8 +65,9 @@ export async function checkTarget(
   const job = selected.value?.checks[0];
   if (!job || diagnostics.length > 0) return { diagnostics };
   const request = { ...defaultRequest, ...limits };
-  if (!isJob(job)) return checkWholeFamily(job, request, world);
-  if (target?.kind !== "run") return checkConfiguration(job, request, world, commandFor(job, command, overrides));
+  const againOf = (failed: Job) => commandFor(failed, order, library);
+  if (!isJob(job)) return checkWholeFamily(job, request, world, againOf);
+  if (target?.kind !== "run") return checkConfiguration(job, request, world, againOf(job));
   const { live, machine } = executeScenario(job, target.name);
   return { value: { live, subject: { job, machine } }, diagnostics };
 }
@@ -78,16 +80,25 @@ function theoryErrors(path: string, library: TextLibrary): readonly Diagnostic[]
   return program?.units.flatMap((unit) => (unit.kind === "theory" ? lower(program, unit, []).diagnostics : [])) ?? [];
 }
 
-/** Returns the command line for a job, or undefined if the path or a setting has characters that a shell could interpret. */
+/**
+ * Returns the command line for a job. Undefined if it would check another text, because a file has unsaved edits, or if
+ * it has a control character, which a link could use to attack the terminal.
+ */
 function commandFor(
-  { path, configuration: { name } }: Job,
-  command: string,
-  { set = [], fault = [] }: Overrides,
+  { path, model, member, configuration: { name } }: Job,
+  { terminal, overrides: { set = [], fault = [] } = {} }: CheckRequest,
+  library: TextLibrary,
 ): string | undefined {
-  if (!/^[\w.][\w./-]*\.spec$/.test(path)) return undefined;
-  if ([...set, ...fault].some((text) => /[^\w.=-]/.test(text))) return undefined;
-  const flags = [...set.map((text) => ` --set ${text}`), ...fault.map((text) => ` --fault ${text}`)];
-  return `${command} ${path}${name === "default" ? "" : ` --config ${name}`}${flags.join("")}`;
+  if (terminal && [...library.texts.keys()].some((file) => !terminal.saved.has(file))) return undefined;
+  const models = link(path, library).value?.units.filter(({ kind }) => kind === "model") ?? [];
+  const file = (terminal?.saved.get(path) ?? path).replace(/^-/, "./-");
+  const line = againLine(terminal?.command ?? "npx lockstep", "check", [file], {
+    model: models.length > 1 ? model.name : undefined,
+    config: name === "default" ? undefined : name,
+    set: [...member, ...set],
+    fault,
+  });
+  return /\p{C}/u.test(line) ? undefined : line;
 }
 
 async function checkConfiguration(
@@ -121,6 +132,7 @@ async function checkWholeFamily(
   family: Family,
   request: JobRequest,
   world: CheckerEnvironment,
+  againOf: (member: Job) => string | undefined,
 ): Promise<Phase<CheckedTarget>> {
   const summary = new FamilySummary(family);
   const watch = new Supervisor(world, request);
@@ -136,5 +148,6 @@ async function checkWholeFamily(
   } finally {
     watch.end();
   }
-  return { value: { live: liveFamily(summary, subject && liveResult(subject)), subject }, diagnostics: [] };
+  const shown = subject && liveResult(subject, { again: againOf(subject.job) });
+  return { value: { live: liveFamily(summary, shown), subject }, diagnostics: [] };
 }

@@ -26,8 +26,13 @@ export interface CheckRequest extends Sources {
    */
   readonly target?: string;
   readonly overrides?: Overrides;
-  /** The command that starts Lockstep in a terminal. */
-  readonly command?: string;
+  /** What a terminal needs to repeat the check. Absent on a static host. */
+  readonly terminal?: {
+    /** The command that starts Lockstep. */
+    readonly command: string;
+    /** The path on disk of each file whose text in the page is the same as there. */
+    readonly saved: ReadonlyMap<string, string>;
+  };
   /** In seconds and bytes. */
   readonly limits?: { readonly maxTime: number; readonly maxMemory: number };
 }

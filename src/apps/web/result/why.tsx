@@ -54,6 +54,16 @@ function Reads({ run, step }: { readonly run: RunData; readonly step: number }) 
   );
 }
 
+/** The command that reproduces the run. One click selects all of it, and its spaces are copied as they are. */
+const Command = ({ text }: { readonly text: string }) => (
+  <>
+    <dt>again</dt>
+    <dd>
+      <p class="command">{text}</p>
+    </dd>
+  </>
+);
+
 /** Returns the values that the formula reads in the last state, formatted as in the text report. */
 export const lastReads = ({ steps }: RunData): string[] => steps.at(-1)?.formula?.values.map(valueLine) ?? [];
 
@@ -88,9 +98,9 @@ export function Why({ reader, run }: Props) {
       {isStuck && <BlockedTable blocked={blocked} />}
       <dl>
         <Reads run={run} step={step} />
-        {remarks.map(({ label, ...remark }) => (
-          <Listed name={label} {...remark} />
-        ))}
+        {remarks.map(({ label, ...remark }) =>
+          label === "again" ? <Command text={remark.lines.join(" ")} /> : <Listed name={label} {...remark} />,
+        )}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}
       {canAsk && !onlyAsks && !isStuck && (

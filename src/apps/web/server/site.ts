@@ -7,7 +7,10 @@ import { type Overrides, type Site, textLibrary } from "../../../output/view/ind
 
 const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
-/** Reads the current site. `onInput` is called with the path of the model and of each dependency before it is read. */
+/**
+ * Reads the current site. `onInput` is called with the path of the model and of each dependency before it is read. The
+ * `paths` describe this machine, so an exported site must not contain them.
+ */
 export type ReadSite = (onInput?: (path: string) => void) => Site;
 
 export function siteReader(
@@ -28,17 +31,26 @@ export function siteReader(
   // one folder higher.
   const clashes = [...own].some(([name, filePath]) => resolve(name) !== resolve(filePath) && host.kind(name));
   const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
+  const fileOf = (name: string) => own.get(name) ?? resolve(base, name);
+  const shellPath = (name: string) => {
+    const below = relative(".", fileOf(name));
+    return below.split(sep)[0] === ".." ? resolve(below) : below;
+  };
+  const withPaths = (site: Site): Site => ({
+    ...site,
+    paths: Object.fromEntries(Object.keys(site.files).map((name) => [name, shellPath(name)])),
+  });
   return (onInput) => {
     const files = Object.fromEntries([...own].map(([name, filePath]) => [name, textAt(filePath) ?? ""]));
-    if (path === undefined) return { files };
+    if (path === undefined) return withPaths({ files });
     const library = textLibrary((name) => {
-      const filePath = own.get(name) ?? resolve(base, name);
+      const filePath = fileOf(name);
       onInput?.(filePath);
       return textAt(filePath);
     });
     const inPackage = nameIn(host.packageFolder, path);
     const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config, overrides };
     link(opened.path, { ...library, onFallback: host.onFallback });
-    return { files: { ...files, ...Object.fromEntries(library.texts) }, opened };
+    return withPaths({ files: { ...files, ...Object.fromEntries(library.texts) }, opened });
   };
 }

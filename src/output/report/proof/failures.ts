@@ -4,7 +4,7 @@ import { createMachine } from "../../../checker/interpreter/index.ts";
 import { actionName, type Claim, type ClaimResult, type ProofResult, type Violation } from "../../../prover/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { labelled } from "../text/table.ts";
+import { againLines, labelled } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatCounterexample } from "../verdict/counterexample.ts";
 import { boundTexts } from "../verdict/verdict-line.ts";
@@ -58,7 +58,7 @@ function outcomeLines(claim: ClaimResult, { job }: ProofResult, options: Failure
   const again = (step: string) => {
     const action = job.model.actions.some((one) => actionName(one) === step) ? [step] : [];
     const command = options.proveCommand?.({ only: [claim.name], action });
-    return command ? labelled("again", command, Number.POSITIVE_INFINITY, paint.faint) : [];
+    return againLines(command, paint);
   };
   if (claim.status === "unknown") {
     const loops = claim.approximatedLoops.map(placeText);

@@ -2,6 +2,7 @@
  * Lays out tables whose cells are lists of short pieces. Pieces share a line while they fit, and a piece that is too
  * long is wrapped. Column widths follow the content, and the widest columns shrink first if the terminal is too narrow.
  */
+import type { Paint } from "./paint.ts";
 import { displayWidth, pad, wrap } from "./width.ts";
 
 export interface Cell {
@@ -115,3 +116,7 @@ export function labelled(
     (line, index) => `  ${index === 0 ? paintLabel(pad(label, indent - 2)) : " ".repeat(indent - 2)}${line}`,
   );
 }
+
+/** Renders the command that reproduces a failure, if there is one. It is never wrapped, so that it can be pasted. */
+export const againLines = (command: string | undefined, paint: Paint): readonly string[] =>
+  command ? labelled("again", command, Number.POSITIVE_INFINITY, paint.faint) : [];

@@ -14,7 +14,7 @@ import type {
 import { excerpt, formatLocation } from "../text/diagnostics.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
-import { type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
+import { againLines, type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
 import { packedSteps, type StepLayout } from "./packed-steps.ts";
@@ -36,8 +36,7 @@ export function formatCounterexample(explanation: Explanation, options: Countere
   }
   if (explanation.blocked.length > 0) lines.push(...blockedLines(explanation.blocked, options));
   lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
-  // Never wrap the command, so that it can be pasted.
-  if (options.again) lines.push(...labelled("again", options.again, Number.POSITIVE_INFINITY, paint.faint));
+  lines.push(...againLines(options.again, paint));
   return lines.join("\n");
 }
 

@@ -5,7 +5,7 @@
 import type { DivergenceExplanation } from "../../../../conformance/compare/index.ts";
 import { plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { breaksIn, columnWidths, fill, type Line, labelled, rowLines, table } from "../../text/table.ts";
+import { againLines, breaksIn, columnWidths, fill, type Line, labelled, rowLines, table } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 
 type Row = DivergenceExplanation["rows"][number];
@@ -62,7 +62,7 @@ export function formatDivergence(
     ...details.map((line) => `  ${line}`),
     ...differenceLines(differences, paint, width),
     ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
-    ...(again === undefined ? [] : labelled("again", again, width, paint.faint)),
+    ...againLines(again, paint),
   ];
 }
 

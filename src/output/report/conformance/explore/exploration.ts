@@ -4,7 +4,7 @@ import type { OperationCase, OperationsOutcome } from "../../../../explore/opera
 import { verdictMark } from "../../checks/conclusion.ts";
 import { count, duration, plural } from "../../text/numbers.ts";
 import { createPaint, type Paint } from "../../text/paint.ts";
-import { labelled } from "../../text/table.ts";
+import { againLines, labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
 import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
@@ -214,11 +214,13 @@ function traceLines(trace: ExploredTrace, exploration: Exploration, paint: Paint
     eventWidth: trace.servers.size > 0 ? Math.floor(width / 2.2) : undefined,
     avoidsBreaks: trace.servers.size > 0 && width < minStatementColumnsWidth ? "between words" : "within words",
   } as const;
-  const remarks = Object.entries(traceRemarks(trace, exploration)).flatMap(([label, lines]) =>
-    lines.flatMap((line, at) =>
-      labelled(at === 0 ? label : "", line, width, label === "again" ? paint.faint : paint.strong),
+  const { again, ...others } = traceRemarks(trace, exploration);
+  const remarks = [
+    ...Object.entries(others).flatMap(([label, lines]) =>
+      lines.flatMap((line, at) => labelled(at === 0 ? label : "", line, width, paint.strong)),
     ),
-  );
+    ...againLines(again[0], paint),
+  ];
   if (options.isUndecided && trace.rows.length === 0) return [paint.warning(`? ${trace.title}`), ...remarks];
   return [...formatDivergence(trace, options, paint, width), ...remarks];
 }

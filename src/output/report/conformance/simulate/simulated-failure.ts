@@ -8,7 +8,7 @@ import type {
 import { formatLocation } from "../../text/diagnostics.ts";
 import { count } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
-import { labelled } from "../../text/table.ts";
+import { againLines, labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence, stepTable } from "../code/divergence.ts";
 import { reasonLines } from "../conform/reasons.ts";
@@ -35,7 +35,7 @@ export function failureLines(
     ...modelReasons(failure, width - 9).map(
       (line, at) => `  ${at === 0 ? paint.strong("why    ") : " ".repeat(7)}${line}`,
     ),
-    ...labelled("again", again, width, paint.faint),
+    ...againLines(again, paint),
   ];
 }
 
