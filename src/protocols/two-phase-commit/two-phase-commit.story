@@ -68,8 +68,7 @@ $ check lockstep two-phase-commit --model patient.spec --config default --set Ma
 |   model  if the code is right: Coordinator needs an action that does this;
 |          decision is written by `decision := Committed` in commit (line 16),
 |          `decision := Aborted` in abort (line 20)
-|   again  check compare two-phase-commit --model patient.spec --config default
-|          --set Managers=2
+|   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
 | ✗ two-phase-commit does not conform to TwoPhase for Managers=2
 |   31 product states · 72 steps of the code · 0.0 s
 |   test saved to again.test.ts
