@@ -95,3 +95,22 @@ test.each(readdirSync("counterexamples").filter((name) => name.endsWith(".itf.js
       expect(watched.values, name).toEqual(steps.map(({ formula }) => formula?.values[at]?.value));
   }
 });
+
+test("Raft's figure 8 leaves room for the verdict in 90 lines of 80 columns", () => {
+  const { machine, finding } = replayed("raft-figure-8.LeaderCompleteness.itf.json");
+  const options = {
+    width: 80,
+    paint: createPaint(false),
+    trace: { full: false },
+    shortest: true,
+    path: "figure-8.spec",
+  };
+  const explanation = explainFinding(finding, machine);
+  const printed = formatCounterexample(explanation, options);
+  expect(printed.split("\n").length).toBeLessThanOrEqual(80);
+  const facts = explanation.formattedTrace!.rows.flatMap(({ changes, messages }) => [
+    ...changes,
+    ...messages.filter(({ kind }) => kind === "sent").map(({ text }) => text),
+  ]);
+  expect(facts.filter((fact) => !printed.replace(/\s+/g, " ").includes(fact))).toEqual([]);
+});

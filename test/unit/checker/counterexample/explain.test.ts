@@ -99,7 +99,7 @@ describe("finding the sub-expression at fault", () => {
       "",
     ]);
     expect(why("invariant I: count(a in P where a.vote = Committed) < 2", "p1.commit", "p2.commit")[2]).toBe(
-      "count(a in P where a.vote = Committed) = 2",
+      "count(a in P where …) = 2 (p1, p2)",
     );
     expect(why("invariant I: forall a in P: a notin a.seen", "p2.abort")).toEqual([
       "p2 ∈ p2.seen",
@@ -113,6 +113,45 @@ describe("finding the sub-expression at fault", () => {
       "",
       "total = 4, old(total) = 2",
     ]);
+  });
+});
+
+describe("the values behind the facts", () => {
+  test.each([
+    [
+      "len(p3.seen ∪ { a for a in P where a.vote = Committed ∧ a.settled }) < 2",
+      "len({p1, p2, p3}) = 3, p3.seen = {p3}, { a for a in P where …} = {p1, p2}",
+    ],
+    ["total + len(log) < Limit", "total + len(log) = 6, total = 4, len(log) = 2, log = LOG, Limit = 3"],
+    [
+      "sum(len(a.seen) for a in P where a ≠ p1) = 0",
+      "sum(len(a.seen) for a in …) = 1, len(p2.seen) = 0, p2.seen = {}, len(p3.seen) = 1, p3.seen = {p3}",
+    ],
+    ["committed < 2", "committed = 2, count(a in P where …) = 2 (p1, p2)"],
+    ["∃ a ∈ P: a.vote = Aborted ∧ a.seen = {}", "p1.vote = Committed, p2.vote = Committed, p3.seen = {p3}"],
+    ["(∃ a ∈ P: a.seen ≠ {}) ⇔ total = 0", "p3.seen = {p3}, total = 4"],
+    [
+      "{ a for a in P where a.settled } ⊆ p3.seen",
+      "{ a for a in P where a.settled } = {p1, p2, p3}, p3.seen = {p3}, only on the left: {p1, p2}",
+    ],
+    [
+      "count(a in P where a.settled ∧ a.vote = Committed) = count(a in P where a.settled ∧ a.vote = Aborted)",
+      "count(a in P where a.settled ∧ a.vote = Committed) = 2 (p1, p2), count(a in P where a.settled ∧ a.vote = Aborted) = 1 (p3)",
+    ],
+  ])("%s", (formula, values) => {
+    const declarations = "param Limit = 3\ndefine committed = count(a in P where a.vote = Committed)";
+    expect(why(`${declarations}\ninvariant I: ${formula}`, "p1.commit", "p2.commit", "p3.abort")[2]).toBe(
+      values.replace("LOG", "[{term: 1, vote: Committed}, {term: 1, vote: Committed}]"),
+    );
+  });
+
+  test("cuts large values, and shows where they differ", () => {
+    const values = why(
+      "invariant I: [i for i in 1..99] = [if i = 77 then total else i for i in 1..99]",
+      "p1.commit",
+    )[2];
+    expect(values).toMatch(/^\[i for i in 1..99\] = \[1, 2, [\d, ]{80,100}…\] \(99 items\), /);
+    expect(values).toContain("first difference at [77]: 77 → 2");
   });
 });
 
