@@ -16,7 +16,7 @@ import {
 } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
-import { sendingSteps } from "./messages/references.ts";
+import { sendingSteps } from "./sending-steps.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";

@@ -34,9 +34,8 @@ export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope, sameLabel } from "./match.ts";
-export { ModelTraffic, messagesOn } from "./messages/model-traffic.ts";
-export { type MessageData, markLate, Traffic } from "./messages/traffic.ts";
 export { minimize, minimizeQuickly, type Traced } from "./minimize.ts";
+export { ModelTraffic, messagesOn } from "./model-traffic.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";
 export { modelToReplay, replay, replaySteps } from "./replay.ts";
@@ -46,6 +45,7 @@ export { differences } from "./text/changes.ts";
 export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";
 export { literalFormatter, valueFormatter } from "./text/show.ts";
+export { type MessageData, markLate, Traffic } from "./traffic.ts";
 export { couldFail } from "./trivial.ts";
 export {
   type Finding,

@@ -70,7 +70,7 @@ export class OperandValues {
         this.add(expression.operand, scope, isStated);
         break;
       case "logic":
-        this.#addLogic(expression, scope, value, isStated);
+        this.#addLogic(expression, scope, isStated);
         break;
       case "quantifier": {
         const { binders, body, quantifier } = expression;
@@ -126,12 +126,13 @@ export class OperandValues {
   }
 
   /** Adds the operand that decides the result alone, or else all of them. */
-  #addLogic({ operator, operands }: Expr & { kind: "logic" }, scope: Frame, value: Value, isStated: boolean): void {
+  #addLogic({ operator, operands }: Expr & { kind: "logic" }, scope: Frame, isStated: boolean): void {
     const decides = (operand: Expr, at: number) =>
       this.#value(operand, scope) === (operator === "implies" ? at > 0 : operator === "or");
-    const deciding = operator !== "iff" && value === (operator !== "and") ? operands.find(decides) : undefined;
+    const isShortCircuit = operator === "and" || operator === "or" || operator === "implies";
+    const deciding = isShortCircuit ? operands.find(decides) : undefined;
     for (const operand of deciding ? [deciding] : operands)
-      this.add(operand, scope, isStated && !deciding && operator !== "iff");
+      this.add(operand, scope, isStated && isShortCircuit && !deciding);
   }
 
   #addComparison(expression: Expr & { kind: "compare" }, scope: Frame, value: Value, isStated: boolean): void {

@@ -1,6 +1,6 @@
 /** Tracks what happens to each message along a trace, according to the discipline of its network. */
 
-import type { Model } from "../../../language/ir/index.ts";
+import type { Model } from "../../language/ir/index.ts";
 import {
   type Envelope,
   type ImmutableMap,
@@ -11,11 +11,11 @@ import {
   type Step,
   type Value,
   type Variant,
-} from "../../interpreter/index.ts";
-import type { Trace } from "../behaviours/trace.ts";
-import { sameEnvelope } from "../match.ts";
-import { messageText } from "../text/label.ts";
-import { valueFormatter } from "../text/show.ts";
+} from "../interpreter/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { sameEnvelope } from "./match.ts";
+import { messageText } from "./text/label.ts";
+import { valueFormatter } from "./text/show.ts";
 import { type Addressed, type MessageData, Traffic } from "./traffic.ts";
 
 export function messagesOn({ initial, steps }: Trace, machine: Machine): readonly MessageData[] {

@@ -1,10 +1,10 @@
 /** Finds the step that sent a message, so that a later step can refer to it instead of repeating its fields. */
 
-import type { Envelope, Machine } from "../../interpreter/index.ts";
-import type { Trace } from "../behaviours/trace.ts";
-import { messageText } from "../text/label.ts";
-import { valueFormatter } from "../text/show.ts";
+import type { Envelope, Machine } from "../interpreter/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
 import { messagesOn } from "./model-traffic.ts";
+import { messageText } from "./text/label.ts";
+import { valueFormatter } from "./text/show.ts";
 
 /**
  * Returns a function from a message that `step` receives, loses or duplicates to the step that sent it. Its result is
