@@ -3,7 +3,15 @@
  * members that a `count` counts, and what decides a quantifier for each member.
  */
 
-import { type Binder, boundBy, type Expr, isTooLargeToBuild, mentions, partsOf } from "../../language/ir/index.ts";
+import {
+  asWritten,
+  type Binder,
+  boundBy,
+  type Expr,
+  isTooLargeToBuild,
+  mentions,
+  partsOf,
+} from "../../language/ir/index.ts";
 import { ImmutableSet, is, List, type Machine, type State, type Value } from "../interpreter/index.ts";
 import { frameOfCall, isBuiltIn, isHiddenRead, isStateless, isWorthShowing } from "./reads.ts";
 import { abbreviate } from "./text/abbreviate.ts";
@@ -47,15 +55,16 @@ export class OperandValues {
     return lines.length > limits.lines ? [...lines.slice(0, limits.lines), "…"] : lines;
   }
 
-  /** Adds the values behind `expression`. `isStated` means that the reader already knows its own value. */
-  add(expression: Expr, scope: Frame, isStated: boolean): void {
+  /** Adds the values behind an expression. `isStated` means that the reader already knows its own value. */
+  add(lowered: Expr, scope: Frame, isStated: boolean): void {
+    const expression = asWritten(lowered);
     if (this.#lines.size > limits.lines || ++this.#visits > limits.visits) return;
     if (isStateless(expression) || isHiddenRead(expression)) return;
     if (expression.kind === "checked") {
       this.add(expression.operand, scope, isStated);
       return;
     }
-    const value = this.#value(expression, scope);
+    const value = this.#value(lowered, scope);
     if (value === undefined) this.#addParts(expression, scope);
     else if (places.has(expression.kind) || isBuiltIn(expression)) {
       if (!isStated) this.#put(expression, scope, value);

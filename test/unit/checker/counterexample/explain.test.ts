@@ -127,6 +127,7 @@ describe("the values behind the facts", () => {
       "sum(len(a.seen) for a in P where a ≠ p1) = 0",
       "sum(len(a.seen) for a in …) = 1, len(p2.seen) = 0, p2.seen = {}, len(p3.seen) = 1, p3.seen = {p3}",
     ],
+    ["(total, len(p3.seen)) < (4, 1)", "total = 4, len(p3.seen) = 1, p3.seen = {p3}"],
     ["committed < 2", "committed = 2, count(a in P where …) = 2 (p1, p2)"],
     ["∃ a ∈ P: a.vote = Aborted ∧ a.seen = {}", "p1.vote = Committed, p2.vote = Committed, p3.seen = {p3}"],
     ["(∃ a ∈ P: a.seen ≠ {}) ⇔ total = 0", "p3.seen = {p3}, total = 4"],
