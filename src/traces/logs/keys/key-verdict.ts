@@ -123,12 +123,14 @@ function mayHaveBegunEarlier(search: KeySearch, log: KeyedLog): boolean {
 
 /**
  * Excuses a failure that the start or the end of the log can explain. Lines are up to `lag` out of order, so within
- * `lag` of either end the log may have an event and lack the one before it.
+ * `lag` of either end the log may have an event and lack the one before it. That cannot happen to a log of one
+ * ordered sequence, and without a lag, the line that finishes a key does not precede its others.
  */
 function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefined {
   const { search } = failure;
   const { window, lag = 0, complete } = search.model.settings.mapping;
-  if (window === undefined || failsInAnyState(failure)) return undefined;
+  const isInOrder = log.sequences === 1 || (failure.overdue !== undefined && lag === 0);
+  if (window === undefined || isInOrder || failsInAnyState(failure)) return undefined;
   const { order } = search;
   const { events } = order;
   const timeAt = (index: number) => events[index]?.time ?? Number.NaN;

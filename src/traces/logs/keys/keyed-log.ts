@@ -60,6 +60,8 @@ export class KeyedLog {
   used = 0;
   events = 0;
   damaged = 0;
+  /** The number of files or nodes whose lines the mapping declares to be in order. */
+  sequences = 0;
   firstDamaged: DamagedLine | undefined;
   firstTime = Infinity;
   lastTime = -Infinity;
@@ -70,8 +72,7 @@ export class KeyedLog {
   readonly #reader: EventReader;
   readonly #contents = new Map<string, string>();
   /** The number of each sequence, by file and node. */
-  readonly #sequences = new Map<LogFile, Map<string, number>>();
-  #sequenceCount = 0;
+  readonly #sequenceIds = new Map<LogFile, Map<string, number>>();
   /** The files in which a record spans several lines or shares its line. */
   readonly #irregular = new Set<LogFile>();
 
@@ -171,8 +172,8 @@ export class KeyedLog {
         'this event has no `node`, which `ordered: "node"` needs',
         'add the node that wrote the line, or use `ordered: "file"`',
       );
-    const inFile = cached(this.#sequences, file, () => new Map<string, number>());
-    return cached(inFile, ordered === "node" ? (nodes?.[node!] ?? String(node)) : "", () => this.#sequenceCount++);
+    const inFile = cached(this.#sequenceIds, file, () => new Map<string, number>());
+    return cached(inFile, ordered === "node" ? (nodes?.[node!] ?? String(node)) : "", () => this.sequences++);
   }
 
   #apply(value: LogLine, text: string, file: string, line: number): readonly unknown[] {
