@@ -24,6 +24,9 @@ export const read: Mapping["read"] = (line) => line.action && line;
 export const checkOrders = (keys: Record<string, string>, mapping: Mapping = {}, options: ConformOptions = {}) =>
   conform(orderModel, { lines: linesOf(keys) }, { ...options, mapping: { read, ...mapping } });
 
+export const checkModel = (text: string, lines: object[], mapping: Mapping = {}, options: ConformOptions = {}) =>
+  conform({ file: "m.spec", text: `model M\n${text}` }, { lines }, { ...options, mapping: { read, ...mapping } });
+
 /** What became of each key that does not conform. */
 export const outcomes = ({ failures, undecided, unchecked }: ConformResult): Record<string, string> =>
   Object.fromEntries([

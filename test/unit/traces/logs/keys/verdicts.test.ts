@@ -1,11 +1,8 @@
 /** The verdict of each key: order, repeated and missing lines, limits, and the features of a model. */
 import { describe, expect, it } from "vitest";
-import { conform, type Mapping } from "../../../../../src/index.ts";
+import { conform } from "../../../../../src/index.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
-import { checkOrders, eventsOf, linesOf, orderModel, outcomes, read } from "./order-logs.ts";
-
-const checkModel = (text: string, lines: object[], mapping: Mapping = {}) =>
-  conform({ file: "m.spec", text: `model M\n${text}` }, { lines }, { mapping: { read, ...mapping } });
+import { checkModel, checkOrders, eventsOf, linesOf, orderModel, outcomes, read } from "./order-logs.ts";
 
 const account = `param Max = 3
   state balance: 0..Max = 0

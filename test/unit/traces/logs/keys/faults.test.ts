@@ -1,0 +1,141 @@
+/** Tests the faults that the search of a key assumes, and the verdicts of keys that faults do not explain. */
+import { describe, expect, it } from "vitest";
+import { bucketOf, runSeed } from "../../../../sample.ts";
+import { checkModel, eventsOf, linesOf, outcomes } from "./order-logs.ts";
+
+const worker = (faults: string, more = "") => `param MaxEpoch = 2
+  process Runner as runner {
+    durable isDone: Bool = False
+    durable epoch: 0..MaxEpoch = 0
+    volatile isHolding: Bool = False
+    action acquire when not isHolding { isHolding := True }
+    action write when isHolding and not isDone { isDone := True }
+    action release when isHolding { isHolding := False }
+    ${more}
+  }
+  ${faults}`;
+
+const keys = {
+  clean: "acquire write",
+  once: "acquire acquire",
+  twice: "acquire acquire acquire",
+  bad: "acquire release write",
+};
+
+describe.each([
+  ["restart", ["restart"]],
+  ["crash", ["crash", "restart"]],
+])("with `fault %s`", (kind, steps) => {
+  const model = worker(`fault ${kind} { total: 1 }`);
+
+  it("lists what a pass assumed, and fails it if strict", async () => {
+    const lines = linesOf({ clean: keys.clean, once: keys.once });
+    const assumedFaults = steps.map((fault) => ({ key: "once", fault, node: "runner", before: "log:4" }));
+    expect(await checkModel(model, lines)).toMatchObject({ verdict: "accepted", assumedFaults });
+    const strict = await checkModel(model, lines, {}, { strict: true });
+    expect(strict.verdict).toBe("unknown");
+    expect(strict.checks.filter(({ rule }) => rule === "assumed")).toMatchObject([{ file: "log", line: 4 }]);
+    expect(strict.report).toContain(`key once: ${kind} of runner before log:4`);
+  });
+
+  it("separates a budget that is too small from a violation", async () => {
+    const result = await checkModel(model, linesOf(keys));
+    expect(outcomes(result)).toEqual({ twice: "undecided", bad: "rejected" });
+    expect(result.failures).toMatchObject([{ cause: "`write` is not enabled: isHolding is false", lines: ["log:10"] }]);
+    expect(result.undecided[0]?.reason).toContain(`--fault ${kind}.total=2`);
+    expect(result.report).toMatch(/furthest failure.*✗ acquire {4}log:7/s);
+    const raised = await checkModel(model, linesOf(keys), {}, { set: { [`${kind}.total`]: 2 } });
+    expect(outcomes(raised)).toEqual({ bad: "rejected" });
+  });
+
+  it("counts logged faults towards the total", async () => {
+    const logged = `acquire ${steps.join(" ")} acquire`;
+    const result = await checkModel(
+      model,
+      linesOf({ logged: `${logged} ${steps.join(" ")}`, more: `${logged} acquire` }),
+    );
+    expect([outcomes(result), result.assumedFaults]).toEqual([{ more: "undecided" }, []]);
+  });
+
+  it("assumes none if faults are logged, and takes a restart for evidence of a crash", async () => {
+    const lines = linesOf({ ...keys, logged: "acquire restart acquire restart acquire" });
+    for (const loggedFaults of [true, ["restart"]] as const) {
+      const result = await checkModel(model, lines, { loggedFaults });
+      expect(outcomes(result)).toEqual({ once: "rejected", twice: "rejected", bad: "rejected" });
+      expect(result.assumedFaults).toEqual([]);
+    }
+  });
+});
+
+it("rejects a key although every restart leads to a new state", async () => {
+  const model = worker("fault restart { total: 1 }", "on restart { epoch += 1 }");
+  expect(outcomes(await checkModel(model, linesOf(keys)))).toEqual({ twice: "undecided", bad: "rejected" });
+});
+
+it("rejects a message that was never sent, however many duplicates there may be", async () => {
+  const model = `message Ping { n: 0..3 } from Node to Node
+    network unordered
+    process Node as node {
+      action ping(n in 0..3) { send Ping { n } to self }
+      on Ping { }
+    }
+    fault duplication { total: 1 }`;
+  const run = (key: string, ...received: number[]) => [
+    { key, action: "ping", args: { n: 1 } },
+    ...received.map((n) => ({ key, action: "on Ping", args: { n } })),
+  ];
+  const result = await checkModel(model, [...run("copied", 1, 1), ...run("forged", 1, 2)]);
+  expect(outcomes(result)).toEqual({ forged: "rejected" });
+  expect(result.assumedFaults).toMatchObject([{ key: "copied", fault: "duplication" }]);
+});
+
+it("prefers an order that the lag allows to a fault", async () => {
+  const lines = eventsOf("a", "acquire@0 acquire@10 release@12");
+  const result = await checkModel(worker("fault restart"), lines, { lag: 5 });
+  expect(result).toMatchObject({ assumedFaults: [], reorderedKeys: ["a"] });
+});
+
+it("assumes exactly the restarts that counting finds", async () => {
+  const model = `process Node as n[1..3] {
+      volatile isOn: Bool = False
+      action turnOn when not isOn { isOn := True }
+      action turnOff when isOn { isOn := False }
+    }
+    fault restart { total: 2 }`;
+  let draws = 0;
+  const below = (limit: number) => bucketOf(`${runSeed} ${draws++}`, limit);
+  const runs = Array.from({ length: 150 }, (_, key) =>
+    Array.from({ length: 1 + below(7) }, () => ({
+      key,
+      node: `n${1 + below(3)}`,
+      action: below(4) ? "turnOn" : "turnOff",
+    })),
+  );
+  const restartsOf = (run: (typeof runs)[number]) => {
+    const on = new Set<string>();
+    let restarts = 0;
+    for (const { node, action } of run) {
+      if (action === "turnOff" && !on.delete(node)) return "rejected";
+      if (action === "turnOn" && on.size === on.add(node).size) restarts += 1;
+    }
+    return restarts > 2 ? "undecided" : restarts;
+  };
+  const result = await checkModel(model, runs.flat());
+  const failed = outcomes(result);
+  const found = runs.map((_, key) => failed[key] ?? result.assumedFaults.filter((one) => one.key === `${key}`).length);
+  expect(found).toEqual(runs.map(restartsOf));
+  expect(new Set(found)).toEqual(new Set([0, 1, 2, "rejected", "undecided"]));
+});
+
+it("lists the faults that a log in Lockstep's format needs", async () => {
+  const logged = { variables: [], args: true, msg: false, pre: false, faults: false };
+  const lines = [
+    { trace: "lockstep/1", model: "M", constants: {}, nodes: ["runner"], logged, order: ["lines"] },
+    ...[1, 2].map((i) => ({ node: "runner", i, action: "acquire" })),
+    { end: { runner: 2 } },
+  ];
+  const check = (strict: boolean) => checkModel(worker("fault restart"), lines, { read: undefined }, { strict });
+  const assumedFaults = [{ fault: "restart", node: "runner", before: "log:3" }];
+  expect(await check(false)).toMatchObject({ verdict: "accepted", assumedFaults });
+  expect((await check(true)).report).toMatch(/--strict forbids.*assumed 1 restart/s);
+});
