@@ -1,6 +1,7 @@
 /** Finds the event at which a rejected key fails, and names the cause by which failing keys are grouped. */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
+import { cached } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { readsBeyondVariables, variablesOf } from "../../matching/index.ts";
 import { fixedLimitOf } from "../fixed-limit.ts";
@@ -9,13 +10,14 @@ import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isLate, unfinishedSinceOf } from "./deadline.ts";
+import type { EventContent } from "./event-reader.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
 import type { KeyEvent } from "./keyed-log.ts";
 import { lacksMessage, missingMessageText } from "./received-message.ts";
 
 export interface Cause {
-  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
+  readonly kind: "rejected" | "invariant" | "assertion";
   /** A description without the values of any one key: "`ship` is not enabled: status = Paid is false". */
   readonly text: string;
   readonly span: Span | undefined;
@@ -37,6 +39,8 @@ export interface KeyFailure {
    */
   readonly overdue?: { readonly duration: number | undefined; readonly isAtEnd: boolean };
   readonly cause: Cause;
+  /** The next events of the other nodes, if they are blocked too, and a blocked event may only wait for another. */
+  readonly alsoBlocked: readonly { readonly event: KeyEvent; readonly cause: Cause }[];
   /** The logged value that each member of a symmetric type stands for. */
   readonly loggedNames: ReadonlyMap<string, string>;
 }
@@ -45,14 +49,46 @@ export interface KeyFailure {
 export function failureOf(search: KeySearch): KeyFailure {
   const { model, order, allowance, result } = search;
   const from = result.stuck[0]!;
-  const [index] = order.next(from.within, allowance);
-  const event = order.events[index ?? order.events.length - 1]!;
-  const isOverdue = index === undefined || isLate(model, from, event.time);
-  const reason = isOverdue ? overdueReason(search, from, event) : blockedReason(model, from, event);
-  return { search, from, event, ...reason, loggedNames: model.values.loggedNames() };
+  const next = order.next(from.within, allowance).map((index) => order.events[index]!);
+  const [first = order.events.at(-1)!] = next;
+  const isOverdue = next.length === 0 || isLate(model, from, first.time);
+  const [culprit, ...alsoBlocked] = isOverdue ? [overdueReason(search, from, first)] : blockedEvents(model, from, next);
+  return { search, from, ...culprit!, alsoBlocked, loggedNames: model.values.loggedNames() };
 }
 
-type Reason = Omit<KeyFailure, "search" | "from" | "event" | "loggedNames">;
+type Reason = Omit<KeyFailure, "search" | "from" | "alsoBlocked" | "loggedNames">;
+
+const contentOf = ({ content }: KeyEvent) => JSON.parse(content) as EventContent;
+
+/**
+ * Explains the first of the events that may come next. If it waits for a message, the cause may be that another node
+ * cannot go on, so this explains the next event of each node, and puts the likeliest cause first: one that does not wait,
+ * or else one whose sender is not blocked.
+ */
+function blockedEvents(model: KeyModel, from: SearchNode, next: readonly KeyEvent[]): readonly Reason[] {
+  const first = blockedReason(model, from, next[0]!);
+  if (!isWaiting(first)) return [first];
+  const memberOf = (node: string | undefined) => node && model.moves.context.matcher.member(node);
+  const byNode = new Map([[memberOf(contentOf(first.event).node), first]]);
+  for (const event of next.filter(({ time }) => !isLate(model, from, time)))
+    cached(byNode, memberOf(contentOf(event).node), () => blockedReason(model, from, event));
+  const rankOf = (reason: Reason) => {
+    if (!isWaiting(reason)) return 0;
+    const sender = memberOf(contentOf(reason.event).received?.from);
+    return sender === undefined || byNode.has(sender) ? 2 : 1;
+  };
+  return [...byNode.values()].sort((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** Whether only the messages that have been sent so far block an event. */
+const isWaiting = ({ missing, violation, blocked: { problem, mismatches, refusals } }: Reason): boolean =>
+  missing !== undefined ||
+  (!violation &&
+    problem === undefined &&
+    mismatches.length === 0 &&
+    refusals.every(({ formula, failure, label }) =>
+      formula ? readsBeyondVariables(formula) : !failure && label.action.receives,
+    ));
 
 const withoutRefusals = (item: EventItem): BlockedEvent => ({
   node: item.event.node,
@@ -68,9 +104,10 @@ function overdueReason({ model, order, allowance }: KeySearch, from: SearchNode,
   const since = unfinishedSinceOf(from);
   const text = `not finished ${isLate(model, from, until) ? `within the \`deadline\` of ${deadline} ms` : "at the end of a `complete` log"}`;
   return {
+    event,
     blocked: withoutRefusals(model.itemsOf(event.content)[0]!),
     overdue: { duration: since === undefined ? undefined : until! - since, isAtEnd },
-    cause: { kind: "unfinished", text, span: model.machine.model.terminal[0]!.span },
+    cause: { kind: "rejected", text, span: model.machine.model.terminal[0]!.span },
   };
 }
 
@@ -82,6 +119,7 @@ function blockedReason(model: KeyModel, from: SearchNode, event: KeyEvent): Reas
     const { action } = items[0]!.event;
     const span = model.machine.model.actions.find(({ name }) => name === action)?.span;
     return {
+      event,
       blocked: withoutRefusals(items[0]!),
       missing: missingMessageText(matcher, items, from.state),
       cause: { kind: "rejected", text: `\`${action}\` receives a message that is not in flight`, span },
@@ -91,7 +129,7 @@ function blockedReason(model: KeyModel, from: SearchNode, event: KeyEvent): Reas
     const { nearest, ...blocked } = explainBlocked(model, from, item.event.node, item);
     const [explanation] = model.match(from, item, false).explanations;
     const violation = explanation && model.violationAlong(from.state, explanation.steps);
-    return { blocked, violation, cause: causeOf(item, blocked, violation) };
+    return { event, blocked, violation, cause: causeOf(item, blocked, violation) };
   });
   return candidates.find(({ cause }) => cause.kind !== "rejected") ?? candidates[0]!;
 }

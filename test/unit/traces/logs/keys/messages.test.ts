@@ -23,6 +23,21 @@ const check = (text: string, events: readonly object[], mapping: Mapping = {}) =
 const vote = (node: string, term?: number): LogEvent => ({ action: "vote", node, args: term ? { term } : {} });
 const count = (from?: string, term?: number): LogEvent => ({ action: "on Yes", from, args: term ? { term } : {} });
 
+it("blames the node that cannot go on, and not the one that waits for its message", async () => {
+  const model = election("set").replace(
+    "action vote(term in 0..MaxTerm) {",
+    "action vote(term in 0..MaxTerm) when term > 1 {",
+  );
+  const events = [
+    { ...count("v1", 1), node: "counter", time: 0 },
+    { ...vote("v1", 1), time: 3 },
+  ];
+  const { failures } = await check(model, events, { lag: 5 });
+  expect(failures).toMatchObject([
+    { lines: ["log:2"], example: { hints: [expect.stringContaining("Also blocked: log:1")] } },
+  ]);
+});
+
 describe.each(["set", "unordered", "fifo"])("on a network that is %s", (network) => {
   const model = election(network);
 
