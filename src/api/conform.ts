@@ -57,8 +57,9 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
 export interface ConformResult {
   readonly model: string;
   /**
-   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant, assertion or deadline fails. `unknown`:
-   * a limit was reached, there was nothing to check, or `strict` forbids an assumption. `damaged`: a log in Lockstep's format is partly unreadable.
+   * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
+   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids an assumption.
+   * `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
   readonly events: number;

@@ -41,10 +41,13 @@ export function withUnlimitedSilence(search: KeySearch): KeySearch | undefined {
   return partial.result.verdict === "rejected" ? partial : undefined;
 }
 
-/** Returns the settings with which the faults of an unlimited search are within the model's totals: `restart.total=2`. */
-export function neededTotals(accepted: KeySearch): readonly string[] {
+/** Says by how much an unlimited search exceeds the model's totals, for each kind of fault that does. */
+export function exceededTotals(accepted: KeySearch): readonly string[] {
   const { model, order, allowance } = accepted;
   return [...faultCountsOf(withFewestFaults(accepted, allowance.slack))]
     .filter(([kind, count]) => count > (allowance.faults?.get(kind) ?? Infinity))
-    .map(([kind, count]) => `${kind}.total=${count + loggedCount(model, order, kind)}`);
+    .map(([kind, count]) => {
+      const logged = loggedCount(model, order, kind);
+      return `needs --fault ${kind}.total=${count + logged} (${count} unlogged${logged > 0 ? `, ${logged} logged` : ""})`;
+    });
 }

@@ -4,7 +4,7 @@
  */
 
 import { asSorted, type EventOrder } from "./event-order.ts";
-import { faultBudgetsOf, neededTotals, withUnlimitedSilence } from "./fault-budgets.ts";
+import { exceededTotals, faultBudgetsOf, withUnlimitedSilence } from "./fault-budgets.ts";
 import { smallestLag } from "./key-assumptions.ts";
 import { failsInAnyState, failureOf, type KeyFailure, limitBehind } from "./key-failure.ts";
 import type { KeyModel } from "./key-model.ts";
@@ -64,9 +64,8 @@ const contradictionOf = ({ settings }: KeyModel): string =>
 /** The verdict of a key that fails within the limits on silent steps and faults, but may conform beyond them. */
 function beyondLimits(searches: readonly KeySearch[], accepted: KeySearch | undefined): KeyVerdict {
   const [limited] = searches;
-  const options = accepted ? neededTotals(accepted).map((setting) => `--fault ${setting}`) : [];
-  const limits =
-    options.length > 0 ? [`only ${options.join(" ")} would allow enough unlogged faults`] : limited!.result.limits;
+  const totals = accepted ? exceededTotals(accepted) : [];
+  const limits = totals.length > 0 ? totals : limited!.result.limits;
   const remedy = limited!.model.hasUnloggedFaults ? ["if the logs show every fault, add `loggedFaults: true`"] : [];
   const finished = searches.find(({ isExhausted, result }) => !isExhausted && result.stuck.length > 0);
   return { kind: "undecided", reason: [...limits, ...remedy].join("; "), furthest: finished && failureOf(finished) };
@@ -184,6 +183,8 @@ export interface KeyRemedies {
 }
 
 const stepsPerRemedy = 5000;
+/** A key with this many events that conform from an initial state is unlikely to have begun earlier. */
+const maxEventsForWindow = 10;
 
 export function remediesOf(failure: KeyFailure): KeyRemedies {
   const { search } = failure;
@@ -195,7 +196,8 @@ export function remediesOf(failure: KeyFailure): KeyRemedies {
   model.values.members.clear();
   const unordered = order.by === "time" ? repeat({ slack: Infinity }) : undefined;
   if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
-  if (!showsBeginning(search) && repeat({ partialStart: "unknown" }).isAccepted) return { window: true };
+  const isNearStart = !failure.missing && failure.from.explained < maxEventsForWindow;
+  if (isNearStart && !showsBeginning(search) && repeat({ partialStart: "unknown" }).isAccepted) return { window: true };
   if (order.by === "version") return {};
   const filled = repeat({ lost: { total: 1, before: () => 1 } });
   return filled.isAccepted ? { lost: filled.lost[0] } : {};

@@ -13,18 +13,15 @@ import { keysAssumptions, lostLinesAssumption } from "./keys-assumptions.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
 import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
 
-const rules = {
-  rejected: "rejected-trace",
-  invariant: "safety",
-  assertion: "assertion",
-  unfinished: "unfinished",
-} as const;
+const rules = { rejected: "rejected-trace", invariant: "safety", assertion: "assertion" } as const;
 
 const uncheckedNames: Readonly<Record<UncheckedReason, string>> = {
   "began earlier": "keys that began before the log",
   "cut off": "keys that lack a line at the end of the log",
   "lost lines": "keys that lost a line",
 };
+
+const isOverdue = ({ example }: FailureGroup): boolean => example.failure.overdue !== undefined;
 
 const subjectOf = ({ paths }: KeysReport, name: string) => ({ suite: logsName(paths), file: paths[0] ?? "", name });
 
@@ -46,18 +43,18 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       ...subjectOf(report, groups.length === 1 ? name : `${name}: ${group.cause.text}`),
       place: { file: group.example.failure.event.file.path, line: group.example.failure.event.line },
       verdict: "violated",
-      rule: rules[group.cause.kind],
+      rule: isOverdue(group) ? "unfinished" : rules[group.cause.kind],
       reason: groupTitle(report, group),
       details: () => exampleLines(report, group, createPaint(false), 100).join("\n"),
     }));
   };
   return [
-    ...checksOf(`conforms to ${fitted.whole.name}`, ({ cause }) => cause.kind === "rejected"),
+    ...checksOf(`conforms to ${fitted.whole.name}`, (group) => group.cause.kind === "rejected" && !isOverdue(group)),
     ...fitted.whole.properties.flatMap(({ kind, name }) =>
       checksOf(`${kind} ${name}`, ({ example }) => example.failure.violation?.property.name === name),
     ),
     ...checksOf(assertionsName, ({ cause }) => cause.kind === "assertion"),
-    ...(requiresFinish(report.mapping) ? checksOf("keys finish", ({ cause }) => cause.kind === "unfinished") : []),
+    ...(requiresFinish(report.mapping) ? checksOf("keys finish", isOverdue) : []),
     ...fitted.unevaluated.map(({ property: { kind, name, span }, isAboutHistory }) => ({
       ...subjectOf(report, `${kind} ${name}`),
       place: span,

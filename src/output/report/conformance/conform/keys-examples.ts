@@ -3,7 +3,7 @@
 import type { Refusal, State } from "../../../../checker/interpreter/index.ts";
 import type { Expr } from "../../../../language/ir/index.ts";
 import { showJson } from "../../../../traces/input/index.ts";
-import type { Mapping } from "../../../../traces/logs/index.ts";
+import { loggedNameOf, type Mapping } from "../../../../traces/logs/index.ts";
 import {
   type EventContent,
   type FailureGroup,
@@ -58,6 +58,10 @@ export const someKeys = ({ conformance }: KeysReport, keys: readonly string[]): 
     ? `${plural(keys.length, "key")}, ${keys.length > 1 ? "such as " : ""}${crop(keys[0] ?? "", maxKeyLength)}`
     : "the whole log";
 
+/** `: 3 keys, such as order-17`, to end a note. It is empty if the events have no keys. */
+export const inKeys = (report: KeysReport, keys: readonly string[]): string =>
+  report.conformance.log.hasKeys ? `: ${someKeys(report, keys)}` : "";
+
 export const groupTitle = ({ conformance }: KeysReport, { keys, cause }: FailureGroup): string =>
   conformance.log.hasKeys ? `${plural(keys.size, "key")}: ${cause.text}` : cause.text;
 
@@ -68,6 +72,8 @@ export const furthestTitle = (report: KeysReport, group: FailureGroup): string =
 export interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
   readonly action: string;
+  /** The process that performed it, if the event or the assumed step names one. */
+  readonly node?: string;
   readonly file?: string;
   readonly line?: number;
   /** The original line. */
@@ -76,20 +82,26 @@ export interface ExampleStep {
 
 /** Returns the steps of a group's example in the order in which the model took them, ending with the one that fails. */
 export function exampleSteps(
-  { conformance }: KeysReport,
+  { conformance, mapping }: KeysReport,
   { example: { failure } }: FailureGroup,
 ): readonly ExampleStep[] {
   const stepOf = (event: typeof failure.event): ExampleStep => {
-    const { action, args, received } = JSON.parse(event.content) as EventContent;
+    const { action, args, node, received } = JSON.parse(event.content) as EventContent;
     const values = Object.entries({ ...received?.fields, ...args }).map(([name, one]) => `${name}: ${showJson(one)}`);
     const sender = received?.from === undefined ? "" : ` from ${received.from}`;
     const call = (values.length === 0 ? action : `${action}(${values.join(", ")})`) + sender;
-    return { action: call, file: event.file.path, line: event.line, text: conformance.texts.get(event) ?? "" };
+    return {
+      action: call,
+      ...(node !== undefined && { node }),
+      file: event.file.path,
+      line: event.line,
+      text: conformance.texts.get(event) ?? "",
+    };
   };
   const before = movesBefore(failure).map(({ event, steps }) => {
     if (event) return stepOf(event);
     const { action, self } = steps[0]!.label;
-    return { action: action.process && action.process.members.length > 1 ? `${action.name} of ${self}` : action.name };
+    return { action: action.name, ...(self !== undefined && { node: loggedNameOf(mapping.nodes, self) }) };
   });
   return failure.overdue?.isAtEnd ? before : [...before, stepOf(failure.event)];
 }
@@ -149,8 +161,17 @@ function valuesText({ search, from }: KeyFailure, formulas: Expr | readonly Expr
   return crop(values.join(", "), 400);
 }
 
+const maxAlsoBlocked = 4;
+
+export const exampleHints = (report: KeysReport, group: FailureGroup): readonly string[] => [
+  ...group.example.failure.alsoBlocked
+    .slice(0, maxAlsoBlocked)
+    .map(({ event, cause }) => `Also blocked: ${event.file.path}:${event.line}, where ${cause.text}.`),
+  ...remedyHints(report, group),
+];
+
 /** Names the changes to the mapping with which the example would not fail. */
-export function exampleHints({ mapping }: KeysReport, { remedies = {} }: FailureGroup): readonly string[] {
+function remedyHints({ mapping }: KeysReport, { remedies = {} }: FailureGroup): readonly string[] {
   if (remedies.lag !== undefined) return [`With \`lag: ${remedies.lag}\`, these events conform in another order.`];
   if (remedies.window)
     return [
@@ -176,7 +197,8 @@ export function exampleLines(report: KeysReport, group: FailureGroup, paint: Pai
     failure.from.explained + Number(!failure.overdue?.isAtEnd) - steps.filter(({ file }) => file !== undefined).length;
   if (omitted > 0) lines.push(paint.faint(`    … ${plural(omitted, "earlier event")}`));
   for (const step of steps) {
-    const { action, file, line, text } = step;
+    const { node, file, line, text } = step;
+    const action = node === undefined ? step.action : `${node}: ${step.action}`;
     const place = file === undefined ? "not logged" : `${printable(file)}:${line}`;
     lines.push(`  ${step === steps.at(-1) ? paint.bad("✗") : " "} ${crop(action, width - 4)}    ${paint.faint(place)}`);
     if (text) lines.push(paint.faint(`      ${crop(text, maxLineLength)}`));

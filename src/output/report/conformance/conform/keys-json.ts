@@ -18,7 +18,9 @@ import { neverTaken, takenByName } from "./trace-lines.ts";
 
 /** The keys that fail for one cause. */
 export interface KeyFailures {
-  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
+  readonly kind: "rejected" | "invariant" | "assertion";
+  /** Set if the keys are `rejected` because they do not finish, as the mapping's `deadline` or `complete` requires. */
+  readonly isOverdue?: true;
   readonly cause: string;
   /** The guard, property or statement in the model, as `file:line`. */
   readonly source?: string;
@@ -40,6 +42,7 @@ const byReason = (lists: ReadonlyMap<string, readonly string[]>) =>
 
 const failuresJson = (report: KeysReport, group: FailureGroup): KeyFailures => ({
   kind: group.cause.kind,
+  ...(group.example.failure.overdue && { isOverdue: true }),
   cause: group.cause.text,
   ...(group.cause.span && { source: formatLocation(group.cause.span) }),
   keys: [...group.keys.keys()],

@@ -12,6 +12,7 @@ import {
   exampleLines,
   furthestTitle,
   groupTitle,
+  inKeys,
   type KeysReport,
   keyTotals,
   logsName,
@@ -32,8 +33,9 @@ export function keysText(report: KeysReport, paint: Paint, width: number): strin
   return [
     `${verdictMark(keysChecks(report), paint)} ${printable(verdict)}    ${paint.faint(figures.join(", "))}`,
     ...failureLines(report, paint, width),
+    ...styled(warnings, paint.warning),
     ...styled(notes, paint.faint),
-    ...styled([...warnings, ...undecided], paint.warning),
+    ...styled(undecided, paint.warning),
     ...furthestFailureLines(report, paint, width),
   ].join("\n");
 }
@@ -162,11 +164,11 @@ function inputNotes(report: KeysReport): readonly string[] {
     notes.push(`\`lost: ${lost}\` excuses no key, because ${count(neededLines)} lines would have to be lost`);
   if (sortedByTime.length > 0)
     notes.push(
-      `lines were reordered by their times: ${someKeys(report, sortedByTime)}; \`ordered\` in the mapping keeps the order of a file`,
+      `lines were reordered by their times${inKeys(report, sortedByTime)}; \`ordered\` in the mapping keeps the order of a file`,
     );
   if (interleaved.length > 0)
     notes.push(
-      `reordered events of different files or nodes, whose order the logs leave open: ${someKeys(report, interleaved)}`,
+      `some events of different files or nodes have equal times or none, and were ordered so that they conform${inKeys(report, interleaved)}`,
     );
   return notes;
 }
@@ -181,7 +183,7 @@ function modelNotes(report: KeysReport): readonly string[] {
       ? "`deadline` or `complete` in the mapping requires keys to finish"
       : "the `deadline` has not passed";
   if (results.unfinished.length > 0)
-    notes.push(`not yet in a terminal state: ${someKeys(report, results.unfinished)}; ${allowed}`);
+    notes.push(`not yet in a terminal state${inKeys(report, results.unfinished)}; ${allowed}`);
   if (results.failures.length > 0 || results.conforming === 0) return notes;
   const never = neverTaken({ fitted, path: results });
   if (never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);

@@ -15,7 +15,7 @@ it("fails the keys that finish late or not at all, allowing for the lag", async 
   const result = await checkOrders(keys, { lag: 10, deadline: 100 });
   expect(outcomes(result)).toEqual({ late: "unfinished", stuck: "unfinished", overdue: "unfinished" });
   expect(result).toMatchObject({
-    verdict: "violated",
+    verdict: "rejected",
     unfinished: ["recent"],
     failures: [{ lines: ["log:4", "log:6", "log:14"] }],
   });

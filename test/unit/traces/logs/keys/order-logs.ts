@@ -30,7 +30,7 @@ export const checkModel = (text: string, lines: object[], mapping: Mapping = {},
 /** What became of each key that does not conform. */
 export const outcomes = ({ failures, undecided, unchecked }: ConformResult): Record<string, string> =>
   Object.fromEntries([
-    ...failures.flatMap(({ keys, kind }) => keys.map((key) => [key, kind])),
+    ...failures.flatMap(({ keys, kind, isOverdue }) => keys.map((key) => [key, isOverdue ? "unfinished" : kind])),
     ...undecided.flatMap(({ keys }) => keys.map((key) => [key, "undecided"])),
     ...unchecked.flatMap(({ keys, reason }) => keys.map((key) => [key, reason])),
   ]);
