@@ -201,8 +201,9 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
 export interface ConformResult {
   readonly model: string;
   /**
-   * `rejected`: the model cannot explain an event. `violated`: it can, but an invariant, assertion or deadline fails. `unknown`:
-   * a limit was reached, there was nothing to check, or `strict` forbids an assumption. `damaged`: a log in Lockstep's format is partly unreadable.
+   * `rejected`: the model cannot explain an event, or a key does not finish. `violated`: it can, but an invariant or
+   * assertion fails. `unknown`: a limit was reached, there was nothing to check, or `strict` forbids an assumption.
+   * `damaged`: a log in Lockstep's format is partly unreadable.
    */
   readonly verdict: "accepted" | "rejected" | "violated" | "unknown" | "damaged";
   readonly events: number;
@@ -1899,7 +1900,9 @@ interface KeyTotals {
 }
 /** The keys that fail for one cause. */
 interface KeyFailures {
-  readonly kind: "rejected" | "invariant" | "assertion" | "unfinished";
+  readonly kind: "rejected" | "invariant" | "assertion";
+  /** Set if the keys are `rejected` because they do not finish, as the mapping's `deadline` or `complete` requires. */
+  readonly isOverdue?: true;
   readonly cause: string;
   /** The guard, property or statement in the model, as `file:line`. */
   readonly source?: string;
@@ -2186,6 +2189,8 @@ interface Ignored {
 interface ExampleStep {
   /** The action and its logged arguments: `pay(cents: 4999)`. */
   readonly action: string;
+  /** The process that performed it, if the event or the assumed step names one. */
+  readonly node?: string;
   readonly file?: string;
   readonly line?: number;
   /** The original line. */
