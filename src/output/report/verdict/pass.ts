@@ -72,12 +72,8 @@ function rows(result: JobResult, { paint, width, detail }: PassOptions): readonl
   const omissions = (items: readonly (readonly [name: string, reason: string])[]) => {
     const texts = items.map(([name, reason]) => `${name}: ${reason}`);
     if (isFull) return texts.flatMap((text) => packLines([text], room));
-    return items.length <= 2
-      ? texts.map((text) => crop(text, room))
-      : list(
-          items.map(([name]) => name),
-          2,
-        );
+    const names = items.map(([name]) => name);
+    return items.length <= 2 ? texts.map((text) => crop(text, room)) : list(names, 2);
   };
   const { properties, claims } = heldProperties(result);
   const exceptions = model.exceptions.map(({ axiom, theory, because }) => [`${axiom} of ${theory}`, because] as const);
@@ -102,26 +98,16 @@ const factLines = (facts: readonly string[], width: number) =>
 function briefLines(result: JobResult, { paint, width }: PassOptions): readonly string[] {
   const { model } = result.job;
   const { properties } = heldProperties(result);
-  const named = (title: string, items: readonly string[]) =>
-    items.length === 0
-      ? []
-      : [
-          `${title} ${firstItems(
-            items.map((item) => crop(item, maxItemWidth)),
-            3,
-          ).join(" ")}`,
-        ];
+  const named = (title: string, items: readonly string[]) => {
+    const cropped = items.map((item) => crop(item, maxItemWidth));
+    return items.length === 0 ? [] : [[title, ...firstItems(cropped, 3)].join(" ")];
+  };
+  const [skipped, removed] = [model.exceptions.map(({ axiom }) => axiom), model.removed.map(({ name }) => name)];
   const facts = [
     ...(properties.length === 0 ? [] : [plural(properties.length, "property holds", "properties hold")]),
     ...otherResults(result),
-    ...named(
-      "skipped",
-      model.exceptions.map(({ axiom }) => axiom),
-    ),
-    ...named(
-      "without",
-      model.removed.map(({ name }) => name),
-    ),
+    ...named("skipped", skipped),
+    ...named("without", removed),
     ...named("cut by", cutBoundTexts(model, result.verdict.statistics)),
   ];
   const search = factLines(searchTexts(result, false), width - 2).map(paint.faint);
