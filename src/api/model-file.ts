@@ -44,7 +44,13 @@ export function jobOf(
 
 /** Returns the path of a model, and the files among which it can be read. Throws if there is no such file. */
 export function locateModel(of: string | URL | ModelText, caller: Caller): { path: string; files: Files } {
-  if (typeof of === "object" && "text" in of) return { path: of.file, files: withText(of) };
+  if (typeof of === "object" && "text" in of) {
+    if (typeof of.file === "string") return { path: of.file, files: withText(of) };
+    const hint = 'name it for the report, as in `{ file: "model.spec", text }`';
+    throw diagnosticsError(caller, [
+      { rule: "usage", message: "a model that is given as `text` needs a `file`", hint },
+    ]);
+  }
   const path = pathOfModel(of, caller.file, disk);
   if (path !== undefined) return { path, files };
   const message = `cannot find the model \`${of}\` next to the calling file or in ${resolve(".")}`;
