@@ -8,6 +8,9 @@ import { faultCountsOf, withFewestFaults } from "./key-assumptions.ts";
 import type { KeyModel } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
 
+/** A rejection must try each event after every combination of faults, such as each subset of nodes restarting. */
+const unlimitedStepsPerEvent = 500;
+
 const loggedCount = ({ settings }: KeyModel, { events }: EventOrder, kind: string): number =>
   events.filter(({ content }) =>
     actionNamesOf(settings.mapping, (JSON.parse(content) as EventContent).action).includes(kind),
@@ -24,7 +27,7 @@ export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps[
 
 /**
  * Lifts the limits on silent steps and faults that left a search undecided. Returns a search that rejects the key for any
- * number of them, or else one that accepts it with more of them, or else nothing.
+ * number of them, or else the search without limits. Returns nothing if there is no limit to lift.
  *
  * Unlimited faults can reach infinitely many states, as duplication does, or a restart that increments a counter. Two
  * over-approximations can then still reject the key.
@@ -32,13 +35,14 @@ export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps[
 export function withUnlimitedSilence(search: KeySearch): KeySearch | undefined {
   const { model, order, allowance, result } = search;
   if (result.verdict !== "unknown" || !model.moves.hasSilent || allowance.partialStart) return undefined;
-  const unlimited = search.repeat({ hasUnlimitedSilence: true });
+  const maxSteps = allowance.maxSteps + unlimitedStepsPerEvent * order.events.length;
+  const unlimited = search.repeat({ hasUnlimitedSilence: true, maxSteps });
   if (unlimited.result.verdict !== "unknown") return unlimited;
   const retaining = model.withUnlimitedDuplicates();
   const retained = retaining && new KeySearch(retaining, order, unlimited.allowance);
   if (retained?.result.verdict === "rejected") return retained;
   const partial = search.repeat({ partialStart: "initial" });
-  return partial.result.verdict === "rejected" ? partial : undefined;
+  return partial.result.verdict === "rejected" ? partial : unlimited;
 }
 
 /** Says by how much an unlimited search exceeds the model's totals, for each kind of fault that does. */

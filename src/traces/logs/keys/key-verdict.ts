@@ -62,10 +62,10 @@ const contradictionOf = ({ settings }: KeyModel): string =>
     : "versions contradict times; raise `lag`, or give every event a `version`";
 
 /** The verdict of a key that fails within the limits on silent steps and faults, but may conform beyond them. */
-function beyondLimits(searches: readonly KeySearch[], accepted: KeySearch | undefined): KeyVerdict {
+function beyondLimits(searches: readonly KeySearch[], unlimited: KeySearch | undefined): KeyVerdict {
   const [limited] = searches;
-  const totals = accepted ? exceededTotals(accepted) : [];
-  const limits = totals.length > 0 ? totals : limited!.result.limits;
+  const totals = unlimited?.isAccepted ? exceededTotals(unlimited) : [];
+  const limits = totals.length > 0 ? totals : new Set([...limited!.result.limits, ...(unlimited?.result.limits ?? [])]);
   const remedy = limited!.model.hasUnloggedFaults ? ["if the logs show every fault, add `loggedFaults: true`"] : [];
   const finished = searches.find(({ isExhausted, result }) => !isExhausted && result.stuck.length > 0);
   return { kind: "undecided", reason: [...limits, ...remedy].join("; "), furthest: finished && failureOf(finished) };
