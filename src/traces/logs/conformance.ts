@@ -113,7 +113,7 @@ interface Round {
 
 function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
-  const finished = searchWithGuesses(round);
+  const finished = rejectedWithAnyFaults(round, searchWithGuesses(round));
   const { attempt } = finished;
   progress.decided = finished;
   if (attempt.result.verdict === "accepted") progress.decided = withoutFaultsIfPossible(round, finished);
@@ -140,6 +140,21 @@ const withRepeatLimit = (request: ConformanceRequest, { result }: LogSearch): Co
   ...request,
   limits: { ...request.limits, places: 2 * result.places + extraSearchNodes },
 });
+
+/** If the totals of the faults left a search undecided, returns one that rejects the log without them, if there is one. */
+function rejectedWithAnyFaults(round: Round, limited: FinishedPass): FinishedPass {
+  const { request, fitted, progress } = round;
+  const { result, moves } = limited.attempt;
+  if (result.verdict !== "unknown" || !moves.hasSpentBudget || result.places > request.limits.places) return limited;
+  progress.decided = limited;
+  const budgets = new Map([...fitted.budgets].map(([kind, total]) => [kind, total === 0 ? 0 : undefined]));
+  const unlimited = searchWithDuplicates({
+    ...round,
+    request: withRepeatLimit(request, limited.attempt),
+    fitted: { ...fitted, budgets },
+  });
+  return unlimited.attempt.result.verdict === "rejected" ? unlimited : limited;
+}
 
 /** The search assumes a fault at a dead end before it revises an earlier choice, so its path may have needless faults. */
 function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): FinishedPass {

@@ -82,6 +82,8 @@ export class Moves {
   readonly #nodeOf: ReadonlyMap<string, string>;
   /** Descriptions of the limits that cut off part of the search. */
   readonly limits = new Set<string>();
+  /** Whether one of them is the total of a fault. */
+  hasSpentBudget = false;
 
   /** Whether a silent step can send a message that another node may be waiting for. */
   readonly #silentSends: boolean;
@@ -369,9 +371,10 @@ export class Moves {
       if (steps.length === 0) continue;
       const budget = fault ? faults.get(action.kind) : undefined;
       if (budget !== undefined && searchNode.faults.get(action.kind, 0) >= budget) {
+        this.hasSpentBudget = true;
         const where = inGaps.has(action.kind) ? "inside gaps" : "without being logged";
         this.limits.add(
-          `${action.kind} may happen at most ${times(budget)} ${where}; --fault ${action.kind}.total=N allows more`,
+          `${action.kind} may ${budget === 0 ? "not happen again" : `happen at most ${times(budget)}`} ${where}; --fault ${action.kind}.total=N allows more`,
         );
         continue;
       }

@@ -89,6 +89,8 @@ export class Search {
   readonly #moves: SearchSpace;
   readonly #settings: SearchSettings;
   readonly #visited = new Set<string>();
+  /** The search nodes after faults without a budget. Those can form a cycle, as a crash and a restart do. */
+  readonly #afterUncounted = new Set<string>();
   /** Whether the search has backtracked since the last commit. Until it does, no search node can be revisited. */
   #hasBacktracked = false;
   /** The roots of the remaining search. */
@@ -130,6 +132,7 @@ export class Search {
         this.#nodesWithoutProgress = 0;
         this.#deepest = 0;
         this.#visited.clear();
+        this.#afterUncounted.clear();
         stack = [begin()];
         continue;
       }
@@ -142,7 +145,7 @@ export class Search {
       // This is the frame's last successor, so the search will never return to it.
       if (frame.taken === frame.successors.length && frame.silent === "done") stack.pop();
       const isForced = stack.length === 0;
-      if (!isForced && this.#hasBacktracked && this.#seen(searchNode)) continue;
+      if (!isForced && this.#hasBacktracked && this.#seen(searchNode, this.#visited)) continue;
 
       // Count the node before committing it, since the check may be stopped during the commit.
       this.#places += 1;
@@ -178,7 +181,10 @@ export class Search {
   #expandSilentSteps(frame: Frame): void {
     const { searchNode, successors, node } = frame;
     if (!searchNode) return;
-    const silent = this.#moves.silent(searchNode, node);
+    const isCounted = ({ faults, silent }: SearchNode) => faults !== searchNode.faults || silent !== searchNode.silent;
+    const silent = this.#moves
+      .silent(searchNode, node)
+      .filter((next) => isCounted(next) || !this.#seen(next, this.#afterUncounted));
     if (successors.length + silent.length === 0) this.#hasBacktracked = true;
     frame.successors = silent;
     frame.taken = 0;
@@ -255,12 +261,12 @@ export class Search {
   }
 
   /** Marks a search node as visited, and returns whether an equal one was visited before. */
-  #seen(searchNode: SearchNode): boolean {
+  #seen(searchNode: SearchNode, visited: Set<string>): boolean {
     const { state, positions, within, silent, faults, sends, resets } = searchNode;
     const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
     const hash = fingerprint(text + this.#moves.stateKey(state));
-    if (this.#visited.has(hash)) return true;
-    this.#visited.add(hash);
+    if (visited.has(hash)) return true;
+    visited.add(hash);
     return false;
   }
 

@@ -8,7 +8,6 @@ import { cached } from "../../../base/support/index.ts";
 import { isEvaluatorLimit, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { type ObservingMachine, variablesOf } from "../../matching/index.ts";
 import { nodeActionKinds } from "../event-parser.ts";
-import { fingerprint } from "../fingerprint.ts";
 import type { SilentSteps } from "../moves.ts";
 import type { SearchSpace } from "../search.ts";
 import type { Move, SearchNode } from "../search-node.ts";
@@ -59,8 +58,6 @@ export class KeyMoves implements SearchSpace {
   readonly #order: EventOrder;
   readonly #allowance: Allowance;
   readonly #silent: SilentSteps;
-  /** The search nodes that silent steps have reached. Unlimited faults, such as a crash and a restart, form cycles. */
-  readonly #afterSilence = new Set<string>();
   #steps = 0;
 
   constructor(model: KeyModel, order: EventOrder, allowance: Allowance) {
@@ -127,12 +124,7 @@ export class KeyMoves implements SearchSpace {
 
   #afterSilentSteps(from: SearchNode): readonly SearchNode[] {
     if (this.#allowance.partialStart) return [];
-    if (this.#allowance.hasUnlimitedSilence) return this.#silentClosure(from);
-    const seen = this.#afterSilence;
-    return this.#afterSilentStep(from).filter(
-      ({ within, silent, faults, state }) =>
-        seen.size < seen.add(fingerprint(`${within} ${silent} ${[...faults]} ${this.stateKey(state)}`)).size,
-    );
+    return this.#allowance.hasUnlimitedSilence ? this.#silentClosure(from) : this.#afterSilentStep(from);
   }
 
   /** The steps of the next event's node come first. Those of other nodes would mostly be assumed without need. */

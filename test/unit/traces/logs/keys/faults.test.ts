@@ -127,14 +127,22 @@ it("assumes exactly the restarts that counting finds", async () => {
   expect(new Set(found)).toEqual(new Set([0, 1, 2, "rejected", "undecided"]));
 });
 
-it("lists the faults that a log in Lockstep's format needs", async () => {
+const logOf = (text: string) => {
   const logged = { variables: [], args: true, msg: false, pre: false, faults: false };
-  const lines = [
-    { trace: "lockstep/1", model: "M", constants: {}, nodes: ["runner"], logged, order: ["lines"] },
-    ...[1, 2].map((i) => ({ node: "runner", i, action: "acquire" })),
-    { end: { runner: 2 } },
-  ];
-  const check = (strict: boolean) => checkModel(worker("fault restart"), lines, { read: undefined }, { strict });
+  const events = text.split(" ").map((action, at) => ({ node: "runner", i: at + 1, action }));
+  const header = { trace: "lockstep/1", model: "M", constants: {}, nodes: ["runner"], logged, order: ["lines"] };
+  return [header, ...events, { end: { runner: events.length } }];
+};
+
+it.each(["restart", "crash"])("rejects a log in Lockstep's format that no %s explains", async (kind) => {
+  const check = (text: string) => checkModel(worker(`fault ${kind} { total: 1 }`), logOf(text), { read: undefined });
+  expect((await check(keys.bad)).verdict).toBe("rejected");
+  expect((await check(keys.twice)).report).toMatch(/undecided.*--fault/s);
+});
+
+it("lists the faults that a log in Lockstep's format needs", async () => {
+  const check = (strict: boolean) =>
+    checkModel(worker("fault restart"), logOf(keys.once), { read: undefined }, { strict });
   const assumedFaults = [{ fault: "restart", node: "runner", before: "log:3" }];
   expect(await check(false)).toMatchObject({ verdict: "accepted", assumedFaults });
   expect((await check(true)).report).toMatch(/--strict forbids.*assumed 1 restart/s);
