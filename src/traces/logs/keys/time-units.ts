@@ -33,7 +33,8 @@ export class TimeUnits {
   /** The first time in each unit other than milliseconds, and the first that is no recent date. */
   readonly #first = new Map<TimeUnit, number>();
   #other: number | undefined;
-  /** Whether the times are compared with a duration or a date. */
+  #firstUnit: TimeUnit | undefined;
+  /** Whether the times are compared with a duration, a date, or times in another unit. */
   #needsUnit: boolean;
 
   /** `durations` are those of the mapping, in milliseconds. Without any, only the order of the times matters. */
@@ -44,7 +45,8 @@ export class TimeUnits {
   /** Records a time. A `Date` or an ISO 8601 time is in milliseconds. Throws if the units are unclear. */
   add(time: number, isDate: boolean): void {
     const unit = unitOf(time);
-    this.#needsUnit ||= isDate;
+    this.#firstUnit ??= unit;
+    this.#needsUnit ||= isDate || (unit !== undefined && unit !== this.#firstUnit);
     if (unit === undefined || (isDate && unit !== "milliseconds")) this.#other ??= time;
     else if (unit !== "milliseconds" && !this.#first.has(unit)) this.#first.set(unit, time);
     if (!this.#needsUnit || this.#other === undefined || this.#first.size === 0) return;

@@ -134,3 +134,8 @@ it.each<[object, string]>([
 ])("refuses the mapping %j", async (mapping, message) => {
   await expect(checkOrders({ a: "create:5" }, mapping)).rejects.toThrow(message);
 });
+
+it("refuses times in two units next to a number that is no date", async () => {
+  const files = ["create:5@0 pay:5@1772359250", "ship@1772359200000"];
+  await expect(checkFiles(files, { lag: 0 })).rejects.toThrow("the unit of `time` is unclear");
+});
