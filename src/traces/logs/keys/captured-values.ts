@@ -1,6 +1,7 @@
 /**
  * Converts the strings in a logged value to the integers and Booleans that the model's type has in their place, because a
- * regular expression captures only text. Any other mismatch is left for the matcher, as a value outside the model.
+ * regular expression captures only text. For the same reason, 7 and "7" name the same id or process. Any other mismatch
+ * is left for the matcher, as a value outside the model.
  */
 
 import { isRecord } from "../../../base/support/index.ts";
@@ -37,6 +38,10 @@ function convert(type: Type | undefined, value: unknown, subject: string): unkno
       return integerOf(value, subject);
     case "bool":
       return typeof value === "string" ? booleanOf(value, subject) : value;
+    case "process":
+      return typeof value === "number" ? String(value) : value;
+    case "symmetric":
+      return typeof value === "string" && String(Number(value)) === value && /^\d/.test(value) ? Number(value) : value;
     case "option":
       if (type.item.kind !== "option" || !isRecord(value) || !("Some" in value))
         return convert(type.item, value, subject);

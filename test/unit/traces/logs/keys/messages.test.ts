@@ -111,3 +111,18 @@ it.each<[object, string]>([
 ])("refuses %j", async (event, message) => {
   await expect(check(election("set"), [{}], { read: () => event as LogEvent })).rejects.toThrow(message);
 });
+
+it("takes a number and its digits for the same id or process", async () => {
+  const model = `model M
+    type Id = symmetric id[1..2]
+    state owner: Option<(Id, Node)> = None
+    process Node as n[1..2] { action idle { } }
+    action take(id in Id, at in Node) { owner := Some((id, at)) }
+    action give(id in Id, at in Node) when owner = Some((id, at)) { owner := None }`;
+  const run = (id: string) => [
+    { action: "take", args: { id: 7, at: 2 } },
+    { action: "give", args: { id, at: "2" } },
+  ];
+  expect((await check(model, run("7"), { nodes: { 2: "n2" } })).report).toBe("");
+  expect((await check(model, run("07"), { nodes: { 2: "n2" } })).verdict).toBe("rejected");
+});
