@@ -16,3 +16,6 @@ export const stripColours = (text: string): string => text.replace(controlSequen
 
 /** The line without ANSI colour codes, and without the prefix of `docker compose logs` or `kubectl logs`. */
 export const stripDecoration = (text: string): string => stripColours(text).replace(prefix, "");
+
+/** The prefix that `stripDecoration` removes, such as `web-1  | `. */
+export const decorationOf = (text: string): string => prefix.exec(stripColours(text))![0];

@@ -26,6 +26,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly embedded: boolean;
       /** The time in the enclosing record, or else the time in the prefix of the record's last line. */
       readonly loggedAt: Json | undefined;
+      /** The record's last line as it was written, with its prefix. */
+      readonly raw: string;
     }
   | {
       readonly problem: string;
@@ -66,6 +68,8 @@ const maxUnscanned = 64 * 1024;
 const separators = /[\s,]*/y;
 const arrayStart = /\[[\s[]*(?:[{\]]|$)/y;
 const objectStart = /\{\s*(?:["}]|$)/y;
+/** An empty object in a text line is not a record. Loggers print one for an empty context: `{} order shipped`. */
+const emptyObject = /^\s*\{\}(?!\s*[,{])/;
 /** Matches an object field as Node or Python prints it. */
 const unquotedField = /^\s*(?:[\w$]+|'[^']*'): /;
 /** In a format with text lines: the start of an array of objects, and a later line of it. */
@@ -76,6 +80,23 @@ const fieldLine = /^\s*"[^"]*(?:"\s*:|$)/;
 const literalLine = /^\s+[\w.-]+$/;
 /** Of the unclosed objects inside a damaged one, only the innermost are scanned again, so that reading takes linear time. */
 const maxRescanned = 16;
+
+const maxAppendedStarts = 32;
+
+/**
+ * Finds a whole record at the end of a line that is damaged from `start` on. A process that dies in the middle of a line
+ * leaves no newline, so the next process appends its first record to that line.
+ */
+function appendedRecordAt(text: string, start: number): number | undefined {
+  if (!text.endsWith("}") || text.length > maxUnscanned) return undefined;
+  let at = start;
+  for (let tried = 0; tried < maxAppendedStarts; tried++) {
+    at = text.indexOf('{"', at + 1);
+    if (at < 0) break;
+    if (!("problem" in parseJson(text.slice(at)))) return at;
+  }
+  return undefined;
+}
 
 class RecordReader<T> {
   readonly #format: JsonFormat<T>;
@@ -146,13 +167,14 @@ class RecordReader<T> {
   /** Whether a line is text for `interpretText`. Many text lines begin with `[`, so only the first may open an array. */
   #isText({ number, text, illegible }: Line): boolean {
     const start = text.search(/\S/);
+    if (!illegible && !this.#array && emptyObject.test(text)) return true;
     if (illegible || start < 0 || matchesAt(objectStart, text, start)) return false;
     return !(this.#array ? arrayPart.test(text) : number === 1 && objectArrayStart.test(text));
   }
 
   #textEntry(line: number, text: string): JsonEntry<T> {
     this.#ledger.use(line);
-    return { line, text, value: this.#format.interpretText!(text), embedded: false, loggedAt: undefined };
+    return { line, text, value: this.#format.interpretText!(text), embedded: false, loggedAt: undefined, raw: text };
   }
 
   /** Blames an array in a format with text lines on its first line, unless a damaged line in it is the cause. */
@@ -218,7 +240,7 @@ class RecordReader<T> {
     if ("problem" in parsed) {
       if (embedded && line.terminated && !this.#hasPrefixes) yield* this.#readText(line, prefix, prefix === 0);
       else yield this.#notJson(line, parsed.problem);
-      return undefined;
+      return hasText && end === "broken" ? appendedRecordAt(text, at) : undefined;
     }
     const entry = this.#entry(parsed, source, number, number, embedded);
     if (entry) yield entry;
@@ -344,7 +366,14 @@ class RecordReader<T> {
     this.#hasPrefixes ||= embedded;
     this.#rawRecordText = this.#rawText;
     const { value, unwrapped, loggedAt = timeInPrefix(this.#rawText) } = found;
-    return { line, text: unwrapped ?? text, value, embedded: embedded || unwrapped !== undefined, loggedAt };
+    return {
+      line,
+      text: unwrapped ?? text,
+      value,
+      embedded: embedded || unwrapped !== undefined,
+      loggedAt,
+      raw: this.#rawText,
+    };
   }
 
   #notJson(line: Line, problem = "is not JSON"): JsonEntry<T> {

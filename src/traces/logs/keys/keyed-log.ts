@@ -6,7 +6,7 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { InputError, Ledger } from "../../input/index.ts";
+import { decorationOf, InputError, type JsonEntry, Ledger } from "../../input/index.ts";
 import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
@@ -39,6 +39,8 @@ export interface DamagedLine {
   readonly line: number;
   readonly problem: string;
 }
+
+type ReadLine = Extract<JsonEntry<LogLine>, { readonly value: LogLine }>;
 
 const maxCopiedEvents = 8;
 const maxLowestContents = 20;
@@ -93,7 +95,7 @@ export class KeyedLog {
         entry += 1;
         // An unclosed array has no text, and is reported after the lines that follow its bracket.
         const lines = text === "" ? 1 : ledger.lines - line + 1;
-        if ("value" in found) this.#addLine(found.value, text, file, line, entry, lines);
+        if ("value" in found) this.#addLine(found, file, entry, lines);
         else if (found.truncated && this.#mapping.window !== undefined) this.#skip("(cut off)", path, line, lines);
         else {
           this.damaged += lines;
@@ -144,9 +146,10 @@ export class KeyedLog {
     return new Map(events.map((event) => [event, textsIn(event.file).get(event.entry) ?? ""]));
   }
 
-  #addLine(value: LogLine, text: string, file: LogFile, line: number, entry: number, lines: number): void {
+  #addLine(found: ReadLine, file: LogFile, entry: number, lines: number): void {
+    const { value, text, line } = found;
     let part = 0;
-    for (const given of this.#apply(value, text, file.path, line)) {
+    for (const given of this.#apply(found, file.path)) {
       const event = given ? this.#reader.read(given) : undefined;
       if (!event) continue;
       const { time, version, id } = event;
@@ -176,9 +179,9 @@ export class KeyedLog {
     return cached(inFile, ordered === "node" ? (nodes?.[node!] ?? String(node)) : "", () => this.sequences++);
   }
 
-  #apply(value: LogLine, text: string, file: string, line: number): readonly unknown[] {
+  #apply({ value, text, line, raw }: ReadLine, file: string): readonly unknown[] {
     try {
-      const result = this.#mapping.read?.(value, { file, line, text });
+      const result = this.#mapping.read?.(value, { file, line, text, prefix: raw[0] === "{" ? "" : decorationOf(raw) });
       return Array.isArray(result) ? result : [result];
     } catch (error) {
       const kind = typeof value === "string" ? "a string, because it is not a JSON object" : "a parsed JSON object";

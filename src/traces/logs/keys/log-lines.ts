@@ -10,6 +10,7 @@ import {
   parseJson,
   readJson,
   readLines,
+  stripColours,
 } from "../../input/index.ts";
 
 export interface LogFile {
@@ -31,7 +32,9 @@ function withoutDockerEnvelope(record: JsonObject): { readonly value: LogLine } 
   if (typeof log !== "string" || (stream !== "stdout" && stream !== "stderr")) return { value: record };
   const parsed = log.startsWith("{") ? parseJson(log) : undefined;
   if (parsed && "value" in parsed && isObject(parsed.value)) return { value: parsed.value };
-  return log.startsWith('{"') ? { problem: "the record in `log` is incomplete" } : { value: log.trimEnd() };
+  return log.startsWith('{"')
+    ? { problem: "the record in `log` is incomplete" }
+    : { value: stripColours(log).trimEnd() };
 }
 
 export const readLogLines = ({ open }: LogFile, ledger: Ledger): Iterable<JsonEntry<LogLine>> =>

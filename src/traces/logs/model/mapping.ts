@@ -44,7 +44,7 @@ export interface Mapping {
   readonly read?: (
     // biome-ignore lint/suspicious/noExplicitAny: the caller knows the shape of its records, as with `JSON.parse`.
     line: any,
-    source: { readonly file: string; readonly line: number; readonly text: string },
+    source: { readonly file: string; readonly line: number; readonly text: string; readonly prefix?: string },
   ) => LogEvent | readonly LogEvent[] | undefined | null | false;
   /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
   readonly lag?: number;

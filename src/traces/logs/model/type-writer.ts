@@ -55,7 +55,7 @@ export interface Mapping {
   /** Finds the events in a JSON record or a text line of a service's own log. */
   readonly read?: (
     line: any,
-    source: { readonly file: string; readonly line: number; readonly text: string },
+    source: { readonly file: string; readonly line: number; readonly text: string; readonly prefix?: string },
   ) => LogEvent | readonly LogEvent[] | undefined | null | false;
   /** How long before its \`time\` an event may have happened, in milliseconds. */
   readonly lag?: number;

@@ -113,3 +113,19 @@ it.each([
   const mapping = { read: (line) => (line.action ? line : undefined), lag: 10 };
   expect(await conform(orderModel, { lines }, { mapping })).toMatchObject({ verdict });
 });
+
+it.each([
+  ["an empty context", "{} ship", ["{} ship", ""]],
+  ["a separator before an empty object", "ship | {}", ["ship | {}", "ship | "]],
+  ["the prefix of a container", 'web-1  | {"a":1}', [{ a: 1 }, "web-1  | "]],
+  ["colours in Docker's files", JSON.stringify({ log: "\x1b[32mship\x1b[0m\n", stream: "stdout" }), ["ship", ""]],
+  ["a record after a torn one", '{"msg":"hea{"a":{"b":1}}', [{ a: { b: 1 } }, ""]],
+])("passes a line with %s to `read`", async (_name, line, expected) => {
+  const calls: unknown[] = [];
+  await conform(
+    orderModel,
+    { lines: [line] },
+    { mapping: { read: (one, { prefix }) => void calls.push([one, prefix]) } },
+  );
+  expect(calls).toEqual([expected]);
+});
