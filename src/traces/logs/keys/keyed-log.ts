@@ -62,6 +62,8 @@ export class KeyedLog {
   used = 0;
   events = 0;
   damaged = 0;
+  /** The number of incomplete lines at the ends of an excerpt's files. They are skipped. */
+  cutOff = 0;
   /** The number of files or nodes whose lines the mapping declares to be in order. */
   sequences = 0;
   firstDamaged: DamagedLine | undefined;
@@ -96,8 +98,10 @@ export class KeyedLog {
         // An unclosed array has no text, and is reported after the lines that follow its bracket.
         const lines = text === "" ? 1 : ledger.lines - line + 1;
         if ("value" in found) this.#addLine(found, file, entry, lines);
-        else if (found.truncated && this.#mapping.window !== undefined) this.#skip("(cut off)", path, line, lines);
-        else {
+        else if (found.truncated && this.#mapping.window !== undefined && !this.#mapping.complete) {
+          this.cutOff += lines;
+          this.#skip("(cut off)", path, line, lines);
+        } else {
           this.damaged += lines;
           this.firstDamaged ??= { file: path, line, problem: found.problem };
         }

@@ -86,6 +86,7 @@ export function lostLinesAssumption(report: KeysReport): Assumption | undefined 
     log.damaged > 0 &&
       log.damaged <= (report.mapping.lost ?? 0) &&
       `\`lost\` excuses ${plural(log.damaged, "damaged line")}`,
+    log.cutOff > 0 && `\`window\` excuses ${plural(log.cutOff, "line")} that the end of a file cuts off`,
     results.missingVersions > 0 && `conforming keys lack ${plural(results.missingVersions, "version")}`,
   ].filter(Boolean);
   return parts.length === 0 ? undefined : { name: "no lost line", text: parts.join("; "), place: log.firstDamaged };

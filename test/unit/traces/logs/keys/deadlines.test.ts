@@ -1,6 +1,7 @@
 /** Tests the mappings that require keys to finish. */
 import { expect, it } from "vitest";
-import { checkModel, checkOrders, linesOf, outcomes } from "./order-logs.ts";
+import { conform } from "../../../../../src/index.ts";
+import { checkModel, checkOrders, linesOf, orderModel, outcomes, read } from "./order-logs.ts";
 
 const keys = {
   prompt: "create:5@0 cancel@110",
@@ -68,4 +69,15 @@ it("lets a silent action or one of several outcomes finish a key", async () => {
 
 it.each(["", "terminal when True"])("refuses a model that does not say when a key is finished: %s", async (text) => {
   await expect(checkModel(`action go { } ${text}`, [], { complete: true })).rejects.toThrow("does not say when");
+});
+
+it("does not skip a last line that is cut off, if the log is complete or the check is strict", async () => {
+  const text = '{"action":"create","args":{"cents":1}}\n{"action":"cancel"}\n{"action":"canc';
+  const verdictOf = async (complete: boolean, strict: boolean) =>
+    (await conform(orderModel, { text }, { mapping: { read, window: 0, complete }, strict })).verdict;
+  expect(await Promise.all([verdictOf(false, false), verdictOf(true, false), verdictOf(false, true)])).toEqual([
+    "accepted",
+    "unknown",
+    "unknown",
+  ]);
 });
