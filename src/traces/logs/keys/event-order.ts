@@ -7,6 +7,7 @@
  * events of one line. A time that goes backwards within a sequence counts as the latest time before it. Sequences
  * without times and versions all have rank 0, so they may interleave in any way.
  */
+import { cached } from "../../../base/support/index.ts";
 import type { KeyEvent } from "./keyed-log.ts";
 
 /** The slack that allows only the sorted order, even among equal ranks. */
@@ -31,6 +32,8 @@ export function withTaken(taken: Taken, index: number): Taken {
   while (taken[run] === index + run) run += 1;
   return run === taken.length ? [index + run] : [index + run, ...taken.slice(run)];
 }
+
+const noIndexes: readonly number[] = [];
 
 /** The lines whose order is known, or is at least a fact of the log: a declared sequence, or else a file. */
 const writerOf = ({ sequence, file }: KeyEvent) => sequence ?? file;
@@ -57,9 +60,9 @@ export class EventOrder {
   readonly invertsLines: boolean;
   /** The ranks that differ from the event's own time. */
   readonly #raised: ReadonlyMap<KeyEvent, number> | undefined;
-  /** For each index, that of the previous event in its sequence, or -1. */
-  readonly #previous: readonly number[];
-  /** The index of the last event of each declared sequence. */
+  /** For each index, those of the events directly before it. An event with copies may be in several sequences. */
+  readonly #previous: readonly (readonly number[])[];
+  /** The index of the last event of each declared sequence. Empty if sequences may share events. */
   #lastIndexes: readonly number[] = [];
   /** For each index, the lowest version from there on. */
   #lowestVersions: readonly number[] | undefined;
@@ -83,7 +86,7 @@ export class EventOrder {
       });
     this.#previous =
       sequence === undefined
-        ? this.events.map((_, index) => (this.#continuesLine(index) ? index - 1 : -1))
+        ? this.events.map((_, index) => (this.#continuesLine(index) ? [index - 1] : noIndexes))
         : this.#linkSequences(logged);
     this.invertsLines =
       this.by === "time" &&
@@ -102,7 +105,7 @@ export class EventOrder {
     return this.events.every(({ version = highest }, index) => {
       if (version < highest) return false;
       highest = version;
-      return this.#previous[index]! < index;
+      return this.#previous[index]!.every((previous) => previous < index);
     });
   }
 
@@ -154,7 +157,7 @@ export class EventOrder {
     let end = first;
     for (let at = 1; unseen > 0 && end < events.length && this.rankOf(events[end]!) <= latest; end++) {
       if (taken[at] === end) at += 1;
-      else if (!open.add(end).has(this.#previous[end]!)) unseen -= 1;
+      else if (!open.add(end).has(this.#previous[end]![0]!)) unseen -= 1;
     }
     let lowestVersion = this.#lowestVersionFrom(end);
     for (const index of open) lowestVersion = Math.min(lowestVersion, events[index]!.version ?? Infinity);
@@ -162,9 +165,9 @@ export class EventOrder {
     const kinds = new Set<string>();
     return [...open].filter((index) => {
       const event = events[index]!;
-      const previous = this.#previous[index]!;
       if (keepsLines && writers.size === writers.add(writerOf(event)).size) return false;
-      if (open.has(previous) || previous >= end || (event.version ?? lowestVersion) > lowestVersion) return false;
+      if (this.#previous[index]!.some((previous) => open.has(previous) || previous >= end)) return false;
+      if ((event.version ?? lowestVersion) > lowestVersion) return false;
       if (keepsLines || event.sequence !== undefined || this.#continuesLine(index + 1)) return true;
       return kinds.size < kinds.add(`${this.possibleCopies.has(event)} ${event.version} ${event.content}`).size;
     });
@@ -177,17 +180,20 @@ export class EventOrder {
     return Math.max(0, event.version! - (this.events[index - 1]?.version ?? lowest - 1) - 1);
   }
 
-  #linkSequences(logged: readonly KeyEvent[]): readonly number[] {
-    const indexes = new Map(this.events.map((event, index) => [event, index]));
-    const previous = this.events.map(() => -1);
-    const last = new Map<KeyEvent["sequence"], number>();
+  /** A certain copy stands for its original, unless its sequence has had that event already. */
+  #linkSequences(logged: readonly KeyEvent[]): readonly (readonly number[])[] {
+    const nameOf = (event: KeyEvent) => (event.isUnique ? (event.identity ?? event) : event);
+    const indexes = new Map(this.events.map((event, index) => [nameOf(event), index]));
+    const previous = this.events.map((): number[] => []);
+    const sequences = new Map<KeyEvent["sequence"], { last?: number; readonly members: Set<number> }>();
     for (const event of logged) {
-      const index = indexes.get(event);
-      if (index === undefined) continue;
-      previous[index] = last.get(event.sequence) ?? -1;
-      last.set(event.sequence, index);
+      const index = indexes.get(nameOf(event))!;
+      const sequence = cached(sequences, event.sequence, () => ({ members: new Set() }));
+      if (sequence.members.size === sequence.members.add(index).size) continue;
+      if (sequence.last !== undefined) previous[index]!.push(sequence.last);
+      sequence.last = index;
     }
-    this.#lastIndexes = [...last.values()];
+    if (logged.length === this.events.length) this.#lastIndexes = [...sequences.values()].map(({ last }) => last!);
     return previous;
   }
 

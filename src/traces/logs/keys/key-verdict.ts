@@ -58,7 +58,7 @@ function inAnyOrder(model: KeyModel, order: EventOrder, allowance: Allowance): K
 
 const contradictionOf = ({ settings }: KeyModel): string =>
   settings.mapping.ordered
-    ? "versions contradict the times or the order of lines; a version went backwards, or `ordered` or `lag` is wrong"
+    ? "the order of some lines contradicts their versions, or their copies in another file"
     : "versions contradict times; raise `lag`, or give every event a `version`";
 
 /** The verdict of a key that fails within the limits on silent steps and faults, but may conform beyond them. */

@@ -139,3 +139,9 @@ it("refuses times in two units next to a number that is no date", async () => {
   const files = ["create:5@0 pay:5@1772359250", "ship@1772359200000"];
   await expect(checkFiles(files, { lag: 0 })).rejects.toThrow("the unit of `time` is unclear");
 });
+
+it("keeps the order of a file whose line is a copy from another file", async () => {
+  const mapping: Mapping = { ordered: "file", read: (line) => ({ ...line, id: line.action }) };
+  expect((await checkFiles(["create:5 pay:5", "pay:5 ship pay:5"], mapping)).report).toBe("");
+  expect(outcomes(await checkFiles(["create:5 pay:5", "ship pay:5"], mapping))).toEqual({ a: "rejected" });
+});
