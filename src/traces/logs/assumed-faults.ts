@@ -5,7 +5,7 @@ import type { SearchNode } from "./search-node.ts";
 import { isAssumedFault } from "./silent-steps.ts";
 
 export interface AssumedFault<Line> {
-  readonly kind: Action["kind"];
+  readonly kind: Action["kind"] | "forgery" | "byzantine";
   /** The affected process, if there is one. */
   readonly member: string | undefined;
   /** The line that the path takes next. Undefined if there is none. */
@@ -16,12 +16,21 @@ export class AssumedFaults<Line> {
   readonly all: AssumedFault<Line>[] = [];
   /** The number of faults that a line has followed. */
   #placed = 0;
+  readonly #listsForgeries: boolean;
+
+  /** A log in Lockstep's format declares its adversary, so the messages that it forges are not assumed. */
+  constructor({ listsForgeries = false } = {}) {
+    this.#listsForgeries = listsForgeries;
+  }
 
   /** Takes the next move of the path. `line` is the line that the move explains, if any. */
   follow({ via }: SearchNode, line: Line | undefined): void {
     const label = via?.kind === "silent" ? via.steps[0]?.label : undefined;
     if (label && isAssumedFault(label.action))
       this.all.push({ kind: label.action.kind, member: label.self, before: undefined });
+    for (const { label } of line ? via!.steps : [])
+      if (label.forged && this.#listsForgeries)
+        this.all.push({ kind: "forgery", member: label.envelope?.from, before: undefined });
     while (line && this.#placed < this.all.length) this.all[this.#placed++]!.before = line;
   }
 }

@@ -11,10 +11,12 @@ import { KeySearch } from "./key-search.ts";
 /** A rejection must try each event after every combination of faults, such as each subset of nodes restarting. */
 const unlimitedStepsPerEvent = 500;
 
-const loggedCount = ({ settings }: KeyModel, { events }: EventOrder, kind: string): number =>
-  events.filter(({ content }) =>
-    actionNamesOf(settings.mapping, (JSON.parse(content) as EventContent).action).includes(kind),
+function loggedCount({ settings, machine }: KeyModel, { events }: EventOrder, kind: string): number {
+  const name = machine.model.actions.find((action) => action.kind === kind)?.name;
+  return events.filter(({ content }) =>
+    actionNamesOf(settings.mapping, (JSON.parse(content) as EventContent).action).includes(name!),
   ).length;
+}
 
 /** A key may have any number of logged faults, but they count towards the model's total: only the rest may be assumed. */
 export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps["faults"] =>

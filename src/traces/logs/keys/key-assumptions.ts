@@ -53,9 +53,9 @@ export function faultCountsOf({ faults }: KeySearch): Map<string, number> {
 /** Allows a search only the faults of `path`, and one fewer of the kind `reduced`. */
 function limitedTo(path: KeySearch, reduced?: string) {
   const counts = [...faultCountsOf(path)].map(([kind, count]) => [kind, count - Number(kind === reduced)] as const);
-  // Drift is a silent action, which has no budget.
+  const { faults: budgeted } = path.model.moves.context.silent;
   return {
-    faults: new Map(counts.filter(([kind, count]) => count > 0 && kind !== "drift")),
+    faults: new Map(counts.filter(([kind, count]) => count > 0 && budgeted.has(kind))),
     hasUnlimitedSilence: false,
   };
 }

@@ -114,7 +114,9 @@ function overdueReason({ model, order, allowance }: KeySearch, from: SearchNode,
 function blockedReason(model: KeyModel, from: SearchNode, event: KeyEvent): Reason {
   const items = model.itemsOf(event.content);
   const { matcher } = model.moves.context;
-  const possible = items.filter((item) => model.partial.has(from.state) || !lacksMessage(matcher, item, from.state));
+  const possible = items.filter(
+    (item) => model.partial.has(from.state) || !lacksMessage(matcher, item, from.state, model.hasAdversary),
+  );
   if (possible.length === 0) {
     const { action } = items[0]!.event;
     const span = model.machine.model.actions.find(({ name }) => name === action)?.span;

@@ -9,6 +9,7 @@ import { asSearchable, type Failure, type Machine, type State, type Step } from 
 import { eachStatement, type Property } from "../../../language/ir/index.ts";
 import { Ledger } from "../../input/index.ts";
 import { readsBeyondVariables } from "../../matching/index.ts";
+import { byzantineNodes } from "../byzantine.ts";
 import type { Item } from "../log/items.ts";
 import type { Survey } from "../log/survey.ts";
 import type { Matches } from "../matcher.ts";
@@ -76,6 +77,10 @@ export class KeyModel {
   readonly partial: PartialStates;
   /** Whether the model has a fault that the mapping allows to happen without an event. */
   readonly hasUnloggedFaults: boolean;
+  /** Whether those include Byzantine processes or an attacker, which can forge the message that an event receives. */
+  readonly hasAdversary: boolean;
+  /** The starts with the fewest Byzantine processes: none, unless the model names them. */
+  readonly honestStarts: readonly SearchNode[];
   readonly #items = new Map<string, readonly EventItem[]>();
   readonly #searchable: ReturnType<typeof asSearchable>;
   #retaining: KeyModel | undefined;
@@ -90,16 +95,21 @@ export class KeyModel {
     const search = prepareSearch(request, emptySurvey(), { ...fitted, lean, budgets }, genuineErrors, {});
     ({ machine: this.machine, moves: this.moves, values: this.values } = search.partial());
     const { actions, faults } = this.moves.context.silent;
-    this.hasUnloggedFaults = faults.size > 0 || actions.some(isAssumedFault);
+    const { attacker, byzantine } = this.machine.model;
+    this.hasAdversary = Boolean(attacker || byzantine) && settings.mapping.loggedFaults !== true;
+    this.hasUnloggedFaults = faults.size > 0 || actions.some(isAssumedFault) || this.hasAdversary;
     this.#searchable = asSearchable(this.machine);
     this.partial = new PartialStates(
       this.moves,
       this.values,
       search.starts.map(({ state }) => state),
     );
+    const byzantineCount = ({ state }: SearchNode) => byzantineNodes(this.machine.model, state).size;
     this.starts = search.starts
       .filter(({ state }) => !this.#violationIn(state))
-      .map((start) => ({ ...start, positions: [0], within: [0] }));
+      .map((start) => ({ ...start, positions: [0], within: [0] }))
+      .sort((one, other) => byzantineCount(one) - byzantineCount(other));
+    this.honestStarts = this.starts.filter((start) => byzantineCount(start) === byzantineCount(this.starts[0]!));
     const violated = this.starts.length === 0 && this.#violationIn(search.starts[0]!.state);
     if (violated) throw new NoInitialState(undefined, `${violated.property.name} is violated before any event`);
   }
@@ -153,6 +163,12 @@ export class KeyModel {
       before = target;
     }
     return undefined;
+  }
+
+  /** The processes that are Byzantine in a state, although the model does not require it. */
+  assumedByzantine(state: State): readonly string[] {
+    const { model } = this.machine;
+    return [...byzantineNodes(model, state).subtract(byzantineNodes(model, this.starts[0]!.state))];
   }
 
   /** Whether the model declares terminal states and this is not one. With unknown variables, that must be certain. */

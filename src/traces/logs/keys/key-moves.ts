@@ -95,6 +95,7 @@ export class KeyMoves implements SearchSpace {
     const model = this.#model;
     const found: SearchNode[] = [];
     if (!this.#mayContinue()) return found;
+    const mayForge = model.hasAdversary && this.#allowance.faults !== undefined;
     for (const index of this.#order.next(from.within, this.#allowance)) {
       const event = this.#order.events[index]!;
       if (this.#order.possibleCopies.has(event) && !this.#allowance.hasNoCopies) {
@@ -106,6 +107,7 @@ export class KeyMoves implements SearchSpace {
         if (limit !== undefined) this.limits.add(limit);
         this.#steps += explanations.length || 1;
         for (const { steps, target } of explanations) {
+          if (!mayForge && steps.some(({ label }) => label.forged)) continue;
           if (!this.#satisfiesProperties(from.state, steps)) continue;
           const faults = withClock(model, from.faults, target, event);
           found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target, faults));

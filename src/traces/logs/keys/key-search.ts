@@ -29,7 +29,7 @@ export class KeySearch {
   copies = 0;
   /** The greatest difference in rank by which an event overtook another. */
   overtaking = 0;
-  readonly #assumed = new AssumedFaults<KeyEvent>();
+  readonly #assumed = new AssumedFaults<KeyEvent>({ listsForgeries: true });
   #highestRank = -Infinity;
   readonly #recent: SearchNode[] = [];
 
@@ -46,6 +46,9 @@ export class KeySearch {
         for (const searchNode of path) this.#follow(searchNode);
       },
     }).run(startsOf(model, allowance));
+    const { last } = this.result;
+    for (const member of last && allowance.faults ? model.assumedByzantine(last.state) : [])
+      this.#assumed.all.push({ kind: "byzantine", member, before: order.events[0] });
     this.doubt = moves.doubt;
     this.isExhausted = moves.isExhausted;
   }
@@ -90,7 +93,10 @@ export class KeySearch {
   }
 }
 
-function startsOf({ starts, partial }: KeyModel, { partialStart }: Allowance): readonly SearchNode[] {
+function startsOf(model: KeyModel, allowance: Allowance): readonly SearchNode[] {
+  const { partial } = model;
+  const { partialStart } = allowance;
+  const starts = model.hasAdversary && allowance.faults ? model.starts : model.honestStarts;
   if (partialStart === "unknown") return [{ ...starts[0]!, state: partial.start }];
   return partialStart ? starts.map((start) => ({ ...start, state: partial.from(start.state) })) : starts;
 }

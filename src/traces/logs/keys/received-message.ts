@@ -23,11 +23,16 @@ export function viewsOf(model: Model, mapping: Mapping, received: ReceivedMessag
 }
 
 /** Whether an event names a message that is not in flight and cannot be forged. */
-export function lacksMessage({ machine, views }: Matcher, { event }: Receipt, state: State): boolean {
+export function lacksMessage(
+  { machine, views }: Matcher,
+  { event }: Receipt,
+  state: State,
+  mayForge: boolean,
+): boolean {
   const pattern = event.msg?.received && views.patternIfValid(event.msg.received);
   if (!pattern) return false;
   const isInFlight = state.envelopes(pattern.message.network).some(({ envelope }) => pattern.fits(envelope));
-  return !isInFlight && !isForged(machine.model, state, pattern);
+  return !isInFlight && !(mayForge && isForged(machine.model, state, pattern));
 }
 
 const maxShown = 4;

@@ -35,6 +35,7 @@ export const faultItemOf = <Line>(
 });
 
 const maxFaultsShown = 4;
+const prepositions: Readonly<Record<string, string>> = { forgery: "in the name of ", byzantine: "" };
 
 /** `crash of n2 before a.log:7, restart of n2 before a.log:9` */
 export function faultPlacesText(faults: readonly AssumedFaultItem[]): string {
@@ -42,19 +43,24 @@ export function faultPlacesText(faults: readonly AssumedFaultItem[]): string {
     .slice(0, maxFaultsShown)
     .map(
       ({ fault, node, before }) =>
-        `${fault}${node ? ` of ${node}` : ""} ${before ? `before ${before}` : "after the last line"}`,
+        `${fault}${node ? ` ${prepositions[fault] ?? "of "}${node}` : ""} ${before ? `before ${before}` : "after the last line"}`,
     );
   const more = faults.length - shown.length;
   return shown.join(", ") + (more > 0 ? `, and ${more} more, listed by --json` : "");
 }
 
+const faultNouns: Readonly<Record<string, readonly [one: string, many?: string]>> = {
+  crash: ["crash", "crashes"],
+  loss: ["loss", "losses"],
+  forgery: ["forgery", "forgeries"],
+  byzantine: ["Byzantine process", "Byzantine processes"],
+};
+
 /** `1 crash and 2 restarts` */
 export function faultCountsText(faults: readonly AssumedFaultItem[]): string {
   const kinds = [...new Set(faults.map(({ fault }) => fault))];
   const countOf = (kind: string) => faults.filter(({ fault }) => fault === kind).length;
-  return kinds
-    .map((kind) => plural(countOf(kind), kind, /(sh|ss)$/.test(kind) ? `${kind}es` : `${kind}s`))
-    .join(" and ");
+  return kinds.map((kind) => plural(countOf(kind), ...(faultNouns[kind] ?? [kind]))).join(" and ");
 }
 
 export const assumptionLines = ({ text, lines = [] }: Assumption): readonly string[] => [

@@ -147,3 +147,23 @@ it("lists the faults that a log in Lockstep's format needs", async () => {
   expect(await check(false)).toMatchObject({ verdict: "accepted", assumedFaults });
   expect((await check(true)).report).toMatch(/--strict forbids.*assumed 1 restart/s);
 });
+
+it.each([
+  ["byzantine", ["forgery", "byzantine"]],
+  ["attacker { }", ["forgery"]],
+])("lists the message that `fault %s` must have forged", async (fault, kinds) => {
+  const model = `message Vote from Node to Node
+    network set
+    process Node as n[1..3] { action cast(peer in Node) { send Vote to peer } on Vote { } }
+    fault ${fault}`;
+  const count = { action: "on Vote", node: "n2", from: "n1" };
+  const lines = [
+    { key: "cast", action: "cast", node: "n1" },
+    { key: "cast", ...count },
+    { key: "forged", ...count },
+  ];
+  const { assumedFaults } = await checkModel(model, lines);
+  expect(assumedFaults).toMatchObject(kinds.map((fault) => ({ key: "forged", fault, node: "n1" })));
+  const { failures } = await checkModel(model, lines, { loggedFaults: true });
+  expect(failures).toMatchObject([{ keys: ["forged"], cause: expect.stringContaining("not in flight") }]);
+});
