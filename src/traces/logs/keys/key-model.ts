@@ -84,6 +84,7 @@ export class KeyModel {
   readonly #items = new Map<string, readonly EventItem[]>();
   readonly #searchable: ReturnType<typeof asSearchable>;
   #retaining: KeyModel | undefined;
+  #faultless: KeyModel | undefined;
 
   constructor(fitted: FittedModel, settings: KeySettings, genuineErrors: ReadonlySet<string>) {
     this.fitted = fitted;
@@ -198,6 +199,14 @@ export class KeyModel {
       genuineErrors,
     );
     return this.#retaining;
+  }
+
+  /** Returns this model without unlogged faults. A search with unknown variables cannot count them. */
+  withoutUnloggedFaults(): KeyModel {
+    const { fitted, settings, genuineErrors } = this;
+    if (this.moves.context.silent.faults.size === 0) return this;
+    this.#faultless ??= new KeyModel({ ...fitted, budgets: new Map() }, settings, genuineErrors);
+    return this.#faultless;
   }
 
   #impliesCrash(logged: string): boolean {

@@ -37,6 +37,8 @@ export class KeyResults {
   readonly taken = new Map<number, number>();
   /** The keys that conform only with faults that no line shows. */
   readonly assumedFaults = new Map<string, readonly AssumedFault<KeyEvent>[]>();
+  /** The keys at the edges of an excerpt that need such faults as well. Their number is not known. */
+  readonly excusedWithFaults: string[] = [];
   /** The keys that conform only in another order than that of their times and lines, with the first event that moves. */
   readonly reordered = new Map<string, KeyEvent>();
   /** The lag that those keys need. */
@@ -100,6 +102,7 @@ export class KeyResults {
       if (verdict.furthest) addToGroup(this.#furthest, key, verdict.furthest);
     } else if (verdict.kind === "needs lost lines") this.#addLoss(key, verdict.lines, verdict.failure);
     else cached(this.unchecked, verdict.kind, () => []).push(key);
+    if ("needsFaults" in verdict && verdict.needsFaults) this.excusedWithFaults.push(key);
   }
 
   /** Settles the keys that need lost lines: they are excused only if the mapping declares enough for all of them. */

@@ -18,8 +18,8 @@ export type KeyVerdict =
   | { readonly kind: "fails"; readonly failure: KeyFailure }
   /** `furthest` is where the key fails within the limits on silent steps and faults. */
   | { readonly kind: "undecided"; readonly reason: string; readonly furthest?: KeyFailure | undefined }
-  /** The key lacks lines from before or after the mapping's `window`. */
-  | { readonly kind: "began earlier" | "cut off" }
+  /** The key lacks lines from before or after the mapping's `window`, and may need unlogged faults as well. */
+  | { readonly kind: "began earlier" | "cut off"; readonly needsFaults?: boolean }
   /** The key conforms if `lines` lines were lost. Whether that is plausible depends on how many all keys need. */
   | { readonly kind: "needs lost lines"; readonly lines: number; readonly failure: KeyFailure };
 
@@ -44,8 +44,13 @@ export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog):
   const unlimited = withUnlimitedSilence(limited);
   const search = unlimited?.result.verdict === "rejected" ? unlimited : limited;
   if (mayHaveBegunEarlier(limited, log)) {
-    const resumed = limited.repeat({ partialStart: "unknown" });
-    return resumed.isAccepted ? { kind: "began earlier" } : verdictOfUnaccepted(resumed, log);
+    const resume = (within: KeyModel) => new KeySearch(within, order, { ...allowance, partialStart: "unknown" });
+    const plain = resume(model.withoutUnloggedFaults());
+    if (plain.isAccepted) return { kind: "began earlier" };
+    // If faults explain the key from an initial state, the start of the log is no excuse for exceeding their totals.
+    if (unlimited?.isAccepted) return beyondLimits([limited, faultless], unlimited);
+    const resumed = plain.model === model ? plain : resume(model);
+    return resumed.isAccepted ? { kind: "began earlier", needsFaults: true } : verdictOfUnaccepted(resumed, log);
   }
   if (search.result.verdict === "rejected" || !model.moves.hasSilent) return verdictOfUnaccepted(search, log);
   return beyondLimits([limited, faultless], unlimited);
@@ -137,10 +142,13 @@ function atEdgeOfWindow(failure: KeyFailure, log: KeyedLog): KeyVerdict | undefi
     order.by === "version" ? order.missingBefore(index, log.lowestVersion) : Infinity;
   const isEarly = appearsEarly(search, log);
   const atStart = (index: number) => (timeAt(index - 1) - lag <= log.firstTime ? roomBefore(index) : 0);
-  if (isEarly && fillGaps(search, maxGuessedLines, atStart).filled.isAccepted) return { kind: "began earlier" };
+  const excuse = (kind: "began earlier" | "cut off", room: (index: number) => number) => {
+    const { filled } = fillGaps(search, maxGuessedLines, room);
+    return filled.isAccepted ? { kind, needsFaults: filled.faults.length > 0 } : undefined;
+  };
   const atEnd = (index: number) => (timeAt(index) + lag >= log.lastTime ? roomBefore(index) : 0);
   const isLate = !complete && events.some((_, index) => atEnd(index) > 0);
-  return isLate && fillGaps(search, maxGuessedLines, atEnd).filled.isAccepted ? { kind: "cut off" } : undefined;
+  return (isEarly ? excuse("began earlier", atStart) : undefined) ?? (isLate ? excuse("cut off", atEnd) : undefined);
 }
 
 const occurrenceOf = (model: KeyModel, content: string): Occurrence =>

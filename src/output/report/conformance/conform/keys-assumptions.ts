@@ -24,7 +24,9 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
 }
 
 export function keysAssumptions(report: KeysReport): readonly Assumption[] {
-  return [faultAssumption(report), orderAssumption(report), copyAssumption(report)].filter((one) => one !== undefined);
+  return [faultAssumption(report), excuseAssumption(report), orderAssumption(report), copyAssumption(report)].filter(
+    (one) => one !== undefined,
+  );
 }
 
 function faultAssumption(report: KeysReport): Assumption | undefined {
@@ -44,6 +46,15 @@ function faultAssumption(report: KeysReport): Assumption | undefined {
     text: `assumed ${faultCountsText(all)} that no line shows${log.hasKeys ? `, in ${plural(keys.length, "key")}` : ""}; if the logs show every fault, add \`loggedFaults: true\` to the mapping`,
     lines,
     place: before && placeOf(before),
+  };
+}
+
+function excuseAssumption(report: KeysReport): Assumption | undefined {
+  const { excusedWithFaults } = report.conformance.results;
+  if (excusedWithFaults.length === 0) return undefined;
+  return {
+    name: "no unlogged fault in a key that is not checked",
+    text: `\`window\` is an excuse only together with unlogged faults, in any number: ${someKeys(report, excusedWithFaults)}`,
   };
 }
 

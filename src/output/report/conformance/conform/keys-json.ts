@@ -83,6 +83,7 @@ export function keysJson(report: KeysReport) {
     unchecked: byReason(results.unchecked),
     unfinished: results.unfinished,
     assumedFaults: assumedFaultsOf(report),
+    excusedWithFaults: results.excusedWithFaults,
     reordered: { keys: results.reordered.size, lag: results.neededLag },
     reorderedKeys: [...results.reordered.keys()],
     sortedByTime: results.sortedByTime,

@@ -167,3 +167,15 @@ it.each([
   const { failures } = await checkModel(model, lines, { loggedFaults: true });
   expect(failures).toMatchObject([{ keys: ["forged"], cause: expect.stringContaining("not in flight") }]);
 });
+
+it("does not let an excerpt hide faults", async () => {
+  const lines = linesOf({ ...keys, early: "write release", both: "write acquire" });
+  const result = await checkModel(worker("fault restart { total: 1 }"), lines, { window: 0 }, { strict: true });
+  expect(outcomes(result)).toEqual({
+    twice: "undecided",
+    bad: "rejected",
+    early: "began earlier",
+    both: "began earlier",
+  });
+  expect(result.report).toMatch(/together with unlogged faults, in any number: 1\s+key,\s+both/);
+});
