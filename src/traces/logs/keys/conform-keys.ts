@@ -107,7 +107,8 @@ class KeysCheck {
       const error = this.#log.add(file, checkpoint);
       if (error) throw new Refused([error]);
     }
-    this.#log.convertTimes();
+    const error = this.#log.finish(files);
+    if (error) throw new Refused([error]);
     this.#results = new KeyResults(mapping.lost ?? 0, this.#log.damaged);
     this.#phase = "search";
     for (const [key, events] of this.#log.keys) this.#checkKey(key, events);

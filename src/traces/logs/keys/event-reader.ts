@@ -41,6 +41,8 @@ export interface ValidEvent {
   readonly time: number | undefined;
   readonly version: number | undefined;
   readonly id: string | undefined;
+  /** Whether the event is a crash or a restart, which needs no key. */
+  readonly isProcessFault: boolean;
 }
 
 const eventFields = ["key", "time", "version", "action", "args", "set", "node", "from", "id"];
@@ -107,6 +109,7 @@ export class EventReader {
       }),
       time,
       version,
+      isProcessFault: actions.every(({ kind }) => kind === "crash" || kind === "restart"),
       id: event.id == null ? undefined : identifierOf("`id`", event.id),
     };
   }

@@ -14,6 +14,7 @@ import type { LogEvent, Mapping } from "../model/mapping.ts";
 import { EventReader, type ValidEvent } from "./event-reader.ts";
 import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
 import { MappingError } from "./mapping-error.ts";
+import { addSharedFaults } from "./shared-faults.ts";
 import { inMilliseconds, type TimeUnit } from "./time-units.ts";
 
 export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
@@ -74,6 +75,8 @@ export class KeyedLog {
   readonly lowestContents = new Set<string>();
   readonly #mapping: Mapping;
   readonly #reader: EventReader;
+  /** The events without a key. If others have keys, these are the crashes and restarts that affect all keys. */
+  readonly #keyless: KeyEvent[] = [];
   readonly #contents = new Map<string, string>();
   /** The number of each sequence, by file and node. */
   readonly #sequenceIds = new Map<LogFile, Map<string, number>>();
@@ -123,11 +126,20 @@ export class KeyedLog {
     return this.#reader.timeUnits.converted;
   }
 
-  /** Converts all times to milliseconds. Call it once, after the last file. */
-  convertTimes(): void {
+  /** Call it once, after the last file. Returns an error if a key cannot be ordered with the faults of all keys. */
+  finish(files: readonly LogFile[]): Diagnostic | undefined {
+    this.#convertTimes();
+    if (this.#keyless.length === 0) return undefined;
+    if (this.hasKeys) return addSharedFaults(this.keys, this.#keyless, files, this.#mapping.lag ?? 0);
+    this.hasKeys = false;
+    this.keys.set("", this.#keyless);
+    return undefined;
+  }
+
+  #convertTimes(): void {
     if (this.timeUnits.length === 0) return;
     [this.firstTime, this.lastTime] = [Infinity, -Infinity];
-    for (const events of this.keys.values())
+    for (const events of [this.#keyless, ...this.keys.values()])
       for (const event of events as { time: number | undefined }[]) {
         if (event.time === undefined) continue;
         event.time = inMilliseconds(event.time);
@@ -164,7 +176,9 @@ export class KeyedLog {
       const sequence = this.#sequenceOf(file, given as LogEvent);
       if (time === undefined && this.#mapping.deadline !== undefined)
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
-      this.#addEvent(event.key, { content, time, version, file, line, entry, sequence, identity, isUnique });
+      const added = { content, time, version, file, line, entry, sequence, identity, isUnique };
+      if (event.key !== undefined || !event.isProcessFault) this.#checkKeyed(event.key);
+      this.#addEvent(event.key, added);
       part += 1;
     }
     if (part > 0) this.used += lines;
@@ -196,17 +210,22 @@ export class KeyedLog {
     }
   }
 
-  #addEvent(key: string | undefined, event: KeyEvent): void {
+  #checkKeyed(key: string | undefined): void {
     this.hasKeys ??= key !== undefined;
     if (this.hasKeys !== (key !== undefined))
-      throw new MappingError("only some events have a `key`", "give every event a key, or none");
-    const events = this.keys.get(key ?? "");
-    if (events) {
-      checkComparable(events[0]!, event);
-      // `push` reserves room for 16 more events, which most keys never have.
-      if (events.length < maxCopiedEvents) this.keys.set(key ?? "", events.concat(event));
-      else events.push(event);
-    } else this.keys.set(detached(key ?? ""), [event]);
+      throw new MappingError(
+        "only some events have a `key`",
+        "give every event a key, or none; only a crash or a restart may lack one",
+      );
+  }
+
+  #addEvent(key: string | undefined, event: KeyEvent): void {
+    const events = key === undefined ? this.#keyless : this.keys.get(key);
+    if (events?.[0]) checkComparable(events[0], event);
+    if (!events) this.keys.set(detached(key!), [event]);
+    // `push` reserves room for 16 more events, which most keys never have.
+    else if (key !== undefined && events.length < maxCopiedEvents) this.keys.set(key, events.concat(event));
+    else events.push(event);
     this.events += 1;
     this.firstTime = Math.min(this.firstTime, event.time ?? Infinity);
     this.lastTime = Math.max(this.lastTime, event.time ?? -Infinity);

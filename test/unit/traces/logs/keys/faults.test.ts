@@ -179,3 +179,18 @@ it("does not let an excerpt hide faults", async () => {
   });
   expect(result.report).toMatch(/together with unlogged faults, in any number: 1\s+key,\s+both/);
 });
+
+it.each([true, false])("applies a restart without a key to the keys around it (with times: %s)", async (hasTimes) => {
+  const order = ["over", "over", "across", undefined, "across", "after", "after"];
+  const lines = order.map((key, time) => ({
+    ...(key ? { key, action: "acquire" } : { action: "restart" }),
+    ...(hasTimes && { time }),
+  }));
+  const result = await checkModel(worker("fault crash"), lines, { loggedFaults: true, lag: 0 });
+  expect([outcomes(result), result.keys?.total]).toEqual([{ over: "rejected", after: "rejected" }, 3]);
+});
+
+it("refuses a restart without a key that nothing orders", async () => {
+  const lines = [{ action: "restart" }, ...eventsOf("a", "acquire@1")];
+  await expect(checkModel(worker("fault crash"), lines, { lag: 0 })).rejects.toThrow("nothing orders");
+});
