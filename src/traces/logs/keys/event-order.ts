@@ -188,7 +188,7 @@ export class EventOrder {
     const sequences = new Map<KeyEvent["sequence"], { last?: number; readonly members: Set<number> }>();
     for (const event of logged) {
       const index = indexes.get(nameOf(event))!;
-      const sequence = cached(sequences, event.sequence, () => ({ members: new Set() }));
+      const sequence = cached(sequences, event.sequence, () => ({ members: new Set<number>() }));
       if (sequence.members.size === sequence.members.add(index).size) continue;
       if (sequence.last !== undefined) previous[index]!.push(sequence.last);
       sequence.last = index;

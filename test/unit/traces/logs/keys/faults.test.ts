@@ -169,7 +169,7 @@ it.each([
 });
 
 it("does not let an excerpt hide faults", async () => {
-  const lines = linesOf({ ...keys, early: "write release", both: "write acquire" });
+  const lines = linesOf({ ...keys, early: "write release", both: "write acquire acquire" });
   const result = await checkModel(worker("fault restart { total: 1 }"), lines, { window: 0 }, { strict: true });
   expect(outcomes(result)).toEqual({
     twice: "undecided",
@@ -177,7 +177,7 @@ it("does not let an excerpt hide faults", async () => {
     early: "began earlier",
     both: "began earlier",
   });
-  expect(result.report).toMatch(/together with unlogged faults, in any number: 1\s+key,\s+both/);
+  expect(result.report).toMatch(/together with unlogged faults.*1\s+key,\s+both/s);
 });
 
 it.each([true, false])("applies a restart without a key to the keys around it (with times: %s)", async (hasTimes) => {

@@ -117,11 +117,11 @@ it("takes a number and its digits for the same id or process", async () => {
     type Id = symmetric id[1..2]
     state owner: Option<(Id, Node)> = None
     process Node as n[1..2] { action idle { } }
-    action take(id in Id, at in Node) { owner := Some((id, at)) }
-    action give(id in Id, at in Node) when owner = Some((id, at)) { owner := None }`;
+    action take(id in Id, host in Node) { owner := Some((id, host)) }
+    action give(id in Id, host in Node) when owner = Some((id, host)) { owner := None }`;
   const run = (id: string) => [
-    { action: "take", args: { id: 7, at: 2 } },
-    { action: "give", args: { id, at: "2" } },
+    { action: "take", args: { id: 7, host: 2 } },
+    { action: "give", args: { id, host: "2" } },
   ];
   expect((await check(model, run("7"), { nodes: { 2: "n2" } })).report).toBe("");
   expect((await check(model, run("07"), { nodes: { 2: "n2" } })).verdict).toBe("rejected");
