@@ -3,19 +3,17 @@
 import { actionNamesOf } from "../model/mapping.ts";
 import type { SilentSteps } from "../moves.ts";
 import type { EventOrder } from "./event-order.ts";
-import type { EventContent } from "./event-reader.ts";
 import { faultCountsOf, withFewestFaults } from "./key-assumptions.ts";
 import type { KeyModel } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
+import { contentOf } from "./keyed-log.ts";
 
 /** A rejection must try each event after every combination of faults, such as each subset of nodes restarting. */
 const unlimitedStepsPerEvent = 500;
 
 function loggedCount({ settings, machine }: KeyModel, { events }: EventOrder, kind: string): number {
   const name = machine.model.actions.find((action) => action.kind === kind)?.name;
-  return events.filter(({ content }) =>
-    actionNamesOf(settings.mapping, (JSON.parse(content) as EventContent).action).includes(name!),
-  ).length;
+  return events.filter((event) => actionNamesOf(settings.mapping, contentOf(event).action).includes(name!)).length;
 }
 
 /** A key may have any number of logged faults, but they count towards the model's total: only the rest may be assumed. */

@@ -10,10 +10,10 @@ import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isLate, unfinishedSinceOf } from "./deadline.ts";
-import type { EventContent } from "./event-reader.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
-import type { KeyEvent } from "./keyed-log.ts";
+import { contentOf, type KeyEvent } from "./keyed-log.ts";
+import { mayStillBeSent } from "./pending-sends.ts";
 import { lacksMessage, missingMessageText } from "./received-message.ts";
 
 export interface Cause {
@@ -52,31 +52,27 @@ export function failureOf(search: KeySearch): KeyFailure {
   const next = order.next(from.within, allowance).map((index) => order.events[index]!);
   const [first = order.events.at(-1)!] = next;
   const isOverdue = next.length === 0 || isLate(model, from, first.time);
-  const [culprit, ...alsoBlocked] = isOverdue ? [overdueReason(search, from, first)] : blockedEvents(model, from, next);
+  const [culprit, ...alsoBlocked] = isOverdue
+    ? [overdueReason(search, from, first)]
+    : blockedEvents(search, from, next);
   return { search, from, ...culprit!, alsoBlocked, loggedNames: model.values.loggedNames() };
 }
 
 type Reason = Omit<KeyFailure, "search" | "from" | "alsoBlocked" | "loggedNames">;
 
-const contentOf = ({ content }: KeyEvent) => JSON.parse(content) as EventContent;
-
 /**
  * Explains the first of the events that may come next. If it waits for a message, the cause may be that another node
  * cannot go on, so this explains the next event of each node, and puts the likeliest cause first: one that does not wait,
- * or else one whose sender is not blocked.
+ * or else one whose message no remaining event can send.
  */
-function blockedEvents(model: KeyModel, from: SearchNode, next: readonly KeyEvent[]): readonly Reason[] {
+function blockedEvents(search: KeySearch, from: SearchNode, next: readonly KeyEvent[]): readonly Reason[] {
+  const { model } = search;
   const first = blockedReason(model, from, next[0]!);
   if (!isWaiting(first)) return [first];
-  const memberOf = (node: string | undefined) => node && model.moves.context.matcher.member(node);
-  const byNode = new Map([[memberOf(contentOf(first.event).node), first]]);
+  const byNode = new Map([[contentOf(first.event).node, first]]);
   for (const event of next.filter(({ time }) => !isLate(model, from, time)))
-    cached(byNode, memberOf(contentOf(event).node), () => blockedReason(model, from, event));
-  const rankOf = (reason: Reason) => {
-    if (!isWaiting(reason)) return 0;
-    const sender = memberOf(contentOf(reason.event).received?.from);
-    return sender === undefined || byNode.has(sender) ? 2 : 1;
-  };
+    cached(byNode, contentOf(event).node, () => blockedReason(model, from, event));
+  const rankOf = (reason: Reason) => (isWaiting(reason) ? 1 + Number(mayStillBeSent(search, from, reason.event)) : 0);
   return [...byNode.values()].sort((one, other) => rankOf(one) - rankOf(other));
 }
 

@@ -11,7 +11,7 @@ import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";
-import { EventReader, type ValidEvent } from "./event-reader.ts";
+import { type EventContent, EventReader, type ValidEvent } from "./event-reader.ts";
 import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
 import { MappingError } from "./mapping-error.ts";
 import { addSharedFaults } from "./shared-faults.ts";
@@ -26,6 +26,8 @@ export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" 
   /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
   readonly isUnique: boolean;
 }
+
+export const contentOf = ({ content }: KeyEvent): EventContent => JSON.parse(content) as EventContent;
 
 /** A number of lines with something in common, and the first of them. */
 export interface LineCount {
