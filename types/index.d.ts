@@ -1829,6 +1829,7 @@ export interface Mapping {
     readonly file: string;
     readonly line: number;
     readonly text: string;
+    readonly prefix?: string;
   }) => LogEvent | readonly LogEvent[] | undefined | null | false;
   /** How long before its `time` an event may have happened, in milliseconds. There is no default. */
   readonly lag?: number;
