@@ -1,14 +1,14 @@
 /**
- * Names the bounds of a model for the verdict: by the parameters that set them, as in `MaxTerm = 2`, or else by their
- * source text and line.
+ * Names the bounds of a model for the verdict: by the parameters that are their limit, as in `MaxTerm = 2`, or else by
+ * their source text and line.
  */
 
 import { positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
-import type { Action, Expr, Model, Network } from "../model/model.ts";
-import { partsOf } from "../model/parts.ts";
+import type { Action, Expr, Model, Network, Parameter } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
+import { limitSpansOf } from "./limit-spans.ts";
 
 /** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
 export interface Bound {
@@ -46,7 +46,8 @@ export class BoundNames {
 
   /** Names a false condition, or a domain that lacks a value. */
   ofExpression(expression: Expr): Bound {
-    return cached(this.#byCause, expression, () => this.#named(sizeSpansIn(expression), expression.span));
+    const limits = () => limitSpansOf(expression, (spans) => this.#parametersIn(spans));
+    return cached(this.#byCause, expression, () => this.#named(limits(), expression.span));
   }
 
   ofFailure({ overflow, exceeded, span }: Excess): Bound {
@@ -64,7 +65,7 @@ export class BoundNames {
     return cached(this.#byCause, network, () =>
       // A model that declares no network has a default one, whose span is that of its first message.
       spanText(network.span).startsWith("network")
-        ? this.#named([network.span], network.span)
+        ? this.#named([capacitySpanIn(network.span)], network.span)
         : this.#interned(`the default network's capacity of ${network.capacity}`, []),
     );
   }
@@ -80,12 +81,18 @@ export class BoundNames {
 
   /** Names a bound by the parameters that occur in `spans`. Numbers take precedence over switches. */
   #named(spans: readonly Span[], fallback: Span): Bound {
-    const words = new Set(spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))));
-    const all = this.#model.parameters.filter(({ name }) => words.has(name));
+    const all = this.#parametersIn(spans);
     const numbers = all.filter(({ shown }) => Number.isSafeInteger(Number(shown)));
     const settings = (numbers.length > 0 ? numbers : all).map(({ name, shown }) => ({ name, value: shown }));
     const text = settings.map(({ name, value }) => `${name} = ${value}`).join(" and ");
     return this.#interned(text || this.#quoted(fallback), settings);
+  }
+
+  #parametersIn(spans: readonly Span[]): readonly Parameter[] {
+    const texts = spans.map((span) => spanText(span).replace(/\/\/.*/g, ""));
+    // The limit of a range such as `First..3` is the number.
+    const words = new Set(texts.flatMap((text) => (/\.\.\s*[1-9]\d*\]?$/.test(text) ? [] : wordsOfText(text))));
+    return this.#model.parameters.filter(({ name }) => words.has(name));
   }
 
   #quoted(span: Span): string {
@@ -99,23 +106,9 @@ export class BoundNames {
     cached(this.#byText, text, () => ({ text, settings }));
 }
 
-/**
- * The source text in which the limit of an expression may be written: the expression and the definitions that it
- * applies. For the values of a type, it is the size of that type.
- */
-function sizeSpansIn(expression: Expr): readonly Span[] {
-  const size = expression.kind === "domain" ? declaredSizeOf(expression.of)?.size : undefined;
-  if (size) return [size];
-  const spans = new Set([expression.span]);
-  const visit = (part: Expr): void => {
-    // A constant may have been folded from another declaration.
-    if (part.kind === "literal") spans.add(part.span);
-    if (part.kind === "apply" && !spans.has(part.define.body.span)) {
-      spans.add(part.define.body.span);
-      visit(part.define.body);
-    }
-    for (const inner of partsOf(part)) visit(inner);
-  };
-  visit(expression);
-  return [...spans];
+/** The part of a network's declaration that has its capacity, and not its number of rounds. */
+function capacitySpanIn(declaration: Span): Span {
+  const found = /\bcapacity\b.*?(?=\brounds\b|$)/s.exec(spanText(declaration));
+  const start = declaration.start + (found?.index ?? 0);
+  return { ...declaration, start, end: start + (found?.[0].length ?? 0) };
 }
