@@ -13,7 +13,7 @@ import { type Declared, declare, type TypeSubstitution } from "./declarations/de
 import { ImportedValues } from "./declarations/imported-values.ts";
 import { reportClashingMembers } from "./declarations/imports.ts";
 import { initializers } from "./declarations/initial-values.ts";
-import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
+import { checkAssumptions, lowerStructured, namesUsedBy, shownParameters } from "./declarations/parameters.ts";
 import { attackerOf } from "./environment/attacker.ts";
 import { observeResets } from "./environment/disconnect.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
@@ -161,6 +161,7 @@ function lowerUnit(
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given || sizes ? [] : lowerRuns(context, program, unit, declared, settings),
     deprecations: context.deprecations,
+    namesUsedBy: (name) => namesUsedBy(unit, name),
     query: (node) => lowerQuery(context, declared.names, node),
   };
   elaborateUnused(context, declared);

@@ -5,19 +5,30 @@ import type { Model } from "../model/model.ts";
 import { innerTypesOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import { cuttingBoundsOf } from "./cutting-bounds.ts";
+import { sizeSpansIn } from "./limit-spans.ts";
 
-/** The names of the parameters that occur in a process's range, a stored type's size, a network, a fault or a bound. */
+/**
+ * The names of the parameters that occur in a process's range, a stored type's size, a network, a fault, a bound, or the
+ * range of an initial choice or of an action's parameter, either directly or through definitions and other parameters.
+ */
 export function sizeParametersOf(model: Model): ReadonlySet<string> {
-  const { parameters, processes, variables, messages, networks, faults } = model;
+  const { parameters, processes, variables, messages, networks, faults, actions, constraints } = model;
   const types = new Set<Type>([...variables, ...messages.flatMap(({ fields }) => fields)].map(({ type }) => type));
   for (const type of types) for (const inner of innerTypesOf(type)) types.add(inner);
+  const choices = [
+    ...variables.flatMap(({ initial }) => (initial.mode === "value" ? [] : initial.value)),
+    ...actions.flatMap((action) => action.parameters.map(({ domain }) => domain)),
+  ].filter(({ kind }) => kind === "domain" || kind === "range");
+  const limits = [...choices, ...constraints, ...actions.flatMap(({ bound }) => bound ?? [])];
   const spans = [
     ...[...processes, ...types].flatMap((sized) => declaredSizeOf(sized)?.size ?? []),
     ...[...networks, ...faults].map(({ span }) => span),
+    ...limits.flatMap(sizeSpansIn),
   ];
   const words = new Set([
-    ...spans.flatMap((span) => wordsOfText(spanText(span))),
+    ...spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))),
     ...cuttingBoundsOf(model).bounds.flatMap(({ settings }) => settings.map(({ name }) => name)),
   ]);
+  for (const word of words) for (const used of model.namesUsedBy?.(word) ?? []) words.add(used);
   return new Set(parameters.map(({ name }) => name).filter((name) => words.has(name)));
 }

@@ -130,6 +130,11 @@ export function shownParameters(program: Program, unit: Unit, names: Names, sett
   });
 }
 
+export const namesUsedBy = ({ declarations }: Unit, name: string): readonly string[] =>
+  declarations.flatMap((node) =>
+    (node.kind === "define" || node.kind === "param") && node.name.text === name ? namesIn(node.value) : [],
+  );
+
 export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantNames, sizes?: SizeRecorder): void {
   for (const node of unit.declarations) {
     if (node.kind !== "assume") continue;
@@ -149,9 +154,14 @@ export function checkAssumptions(context: Reporter, unit: Unit, names: ConstantN
         { found: values.join(", ") },
       );
     } else if (value !== true) {
-      context.report("constant-expected", node.condition.span, "an assumption can refer only to parameters", {
-        expected: "comparisons and boolean operators on parameters",
-      });
+      context.report(
+        "constant-expected",
+        node.condition.span,
+        "an assumption must be a simple condition on parameters",
+        {
+          expected: "arithmetic, comparisons and boolean operators on integers and booleans; no tuples, sets or state",
+        },
+      );
     }
   }
 }

@@ -3,7 +3,7 @@
  * variables are declared before any code is lowered, because code can call `up(p)`. The actions that change them are in
  * `fault-actions.ts`.
  */
-import type { Span } from "../../../base/source/index.ts";
+import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import type { Declared, MutableVariable } from "../declarations/declare.ts";
 import { expression } from "../expressions/expected.ts";
@@ -134,7 +134,7 @@ export function declareEnvironment(
       add(name, type, "known", { mode: "value", value }, attack.span),
     );
   const { attacker } = names.hidden;
-  const faults = plans.map(describe);
+  const faults = plans.map((plan) => describe(plan, settings.faults.get(plan.kind)?.values.get("who")?.span));
   if (attacker) faults.push({ kind: "attacker", of: attacker.messages.map(({ name }) => name), span: attacker.span });
   return { plans, faults, hidden };
 }
@@ -155,7 +155,7 @@ function removeLimitsSetToAny(context: Context, names: Names, { faults }: Settin
     }
 }
 
-const describe = (plan: FaultPlan): Fault => ({
+const describe = (plan: FaultPlan, who: Span | undefined): Fault => ({
   kind: plan.kind,
   of:
     plan.kind === "loss" || plan.kind === "duplication"
@@ -164,6 +164,8 @@ const describe = (plan: FaultPlan): Fault => ({
   atOnce: plan.atOnce,
   total: plan.total,
   ...(plan.dropping && { dropsReplies: plan.dropping.replies }),
+  ...(plan.kind === "crash" && !plan.restarts && { isPermanent: true }),
+  ...(plan.kind === "byzantine" && who && { who: spanText(who).replace(/\s+/g, " ") }),
   span: plan.span,
 });
 

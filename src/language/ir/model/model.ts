@@ -87,6 +87,8 @@ export interface Model {
   readonly runs: readonly Run[];
   /** Warnings about deprecated syntax in the model and the files that it uses. */
   readonly deprecations: readonly Deprecation[];
+  /** The names that occur in the value of the top-level definition or the parameter with this name. */
+  readonly namesUsedBy?: (name: string) => readonly string[];
   /** Type-checks an ad hoc expression about a state or step, in the scope of this model. */
   readonly query?: (expression: Expression) => Phase<Expr>;
 }
@@ -199,6 +201,10 @@ export interface Fault {
   readonly total?: number;
   /** For a crash or restart: the names of the replies that it drops, if there are any. */
   readonly dropsReplies?: readonly string[];
+  /** Set for a crash with `restart: False`. */
+  readonly isPermanent?: true;
+  /** The source text of a Byzantine fault's `who`. */
+  readonly who?: string;
   readonly span: Span;
 }
 

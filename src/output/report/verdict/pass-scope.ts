@@ -46,9 +46,9 @@ export function mainParameters({ model, settings }: Job): readonly Parameter[] {
   return parameters.filter((parameter) => main.has(parameter));
 }
 
-/** Describes the fault budgets and network capacities in words: `at most 1 restart`. */
+/** Describes the faults with their restrictions, and the network capacities: `at most 1 restart (only Client)`. */
 export const environmentTexts = (model: Model): readonly string[] => [
-  ...model.faults.map(faultText),
+  ...model.faults.map((fault) => faultText(fault, model)),
   ...model.networks.flatMap((network) => capacityText(network, model) ?? []),
 ];
 
@@ -64,21 +64,32 @@ const faultNouns: Readonly<Record<Exclude<Fault["kind"], "attacker">, readonly [
   byzantine: ["Byzantine process", "Byzantine processes"],
 };
 
-function faultText({ kind, total, atOnce, dropsReplies }: Fault): string {
+function faultText(fault: Fault, model: Model): string {
+  const { kind, of, total, atOnce, dropsReplies, isPermanent, who } = fault;
+  const messages = model.messages.filter(({ isNotice }) => !isNotice);
+  const isOnMessages = kind === "loss" || kind === "duplication" || kind === "attacker";
+  const restriction = (words: string, names: readonly string[], all: readonly { readonly name: string }[]) =>
+    all.every(({ name }) => names.includes(name)) ? [] : [`${words} ${names.join(" and ") || "none"}`];
+  const forged = model.byzantine?.forges.map(({ name }) => name) ?? [];
+  const isStaggered = kind !== "byzantine" && total !== undefined && atOnce !== undefined && atOnce < total;
+  const remarks = [
+    ...(who ? [] : restriction("only", of, isOnMessages ? messages : model.processes)),
+    ...(kind === "byzantine" ? restriction("forging only", forged, messages) : []),
+    ...(isStaggered ? [`${count(atOnce)} at once`] : []),
+    ...(isPermanent ? ["no restart"] : []),
+    ...(dropsReplies ? [`drops ${dropsReplies.join(" and ")}`] : []),
+  ];
+  if (remarks.length === 0) return budgetText(fault);
+  return `${budgetText(fault).replace(/^any /, "")} (${remarks.join(", ")})`;
+}
+
+function budgetText({ kind, total, atOnce, who }: Fault): string {
   if (kind === "attacker") return "an attacker";
   if (kind === "loss" && total === undefined) return "any message loss";
   const nouns = faultNouns[kind];
-  const remarks = [
-    ...(total !== undefined && atOnce !== undefined && atOnce < total ? [`${count(atOnce)} at once`] : []),
-    ...(dropsReplies ? ["drops replies"] : []),
-  ];
-  const budget =
-    total !== undefined
-      ? `at most ${plural(total, ...nouns)}`
-      : atOnce !== undefined
-        ? `at most ${plural(atOnce, ...nouns)} at once`
-        : `unlimited ${nouns[1]}`;
-  return remarks.length === 0 ? budget : `${budget} (${remarks.join(", ")})`;
+  if (kind === "byzantine") return who ? `the ${nouns[1]} ${who}` : `at most ${plural(atOnce ?? 1, ...nouns)}`;
+  if (total !== undefined) return `at most ${plural(total, ...nouns)}`;
+  return atOnce === undefined ? `unlimited ${nouns[1]}` : `at most ${plural(atOnce, ...nouns)} at once`;
 }
 
 function capacityText({ id, capacity, each, handshake }: Network, { networks }: Model): string | undefined {
