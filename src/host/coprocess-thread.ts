@@ -93,8 +93,10 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   const ending = () => {
     const { exitCode: code, signalCode: by } = child;
     if (by) return `was killed by ${by}`;
-    if (code === 127) return "cannot be started: command not found";
-    if (code === 126) return "cannot be started: it is not executable";
+    // The program itself may exit with the same codes as the shell that fails to start it.
+    const isFromShell = hasShell && earlyErrors?.startsWith("sh: ");
+    if (isFromShell && code === 127) return "cannot be started: command not found";
+    if (isFromShell && code === 126) return "cannot be started: it is not executable";
     return code === null ? "closed its standard output" : `exited with code ${code}`;
   };
   child.on("close", () => fail(ending()));

@@ -5,7 +5,8 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 const limits = { lines: 5, lineLength: 300 };
 
 /** Stack frames, and the other lines that Node and Python print around an error's message. */
-const noise = /^(?:\s|[}^]+$|node:internal\/|Node\.js v|Traceback \()/;
+const noise =
+  /^(?:\s+(?:at \S+(?: .*)?(?:\)|:\d+)(?: \{)?$|File "|from \S+:\d+)|\s*[}^~]+\s*$|node:internal\/|Node\.js v|Traceback \(|stack backtrace:)/;
 
 /** The last lines of a program's standard error, joined into one, without stack traces. */
 export function errorSummary(stderr: string): string {
@@ -15,7 +16,12 @@ export function errorSummary(stderr: string): string {
     .filter((line) => line.trim() !== "");
   // The last frame of a Python traceback is the place of the error.
   const place = all.findLastIndex((line) => /^\s+File "/.test(line));
-  const messages = all.filter((line, at) => at === place || !noise.test(line));
+  let isNoise = false;
+  const messages = all.filter((line, at) => {
+    // An indented line belongs to the line above it, which may be a frame or a message.
+    isNoise = noise.test(line) || (isNoise && /^\s/.test(line));
+    return at === place || !isNoise;
+  });
   return (messages.length > 0 ? messages : all)
     .slice(-limits.lines)
     .map((line) => (line.length > limits.lineLength ? `${line.slice(0, limits.lineLength)}…` : line).trim())

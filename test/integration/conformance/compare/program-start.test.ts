@@ -26,6 +26,7 @@ const files = {
       *'"n":0'*'"go"'*) echo '{"state":{"n":1},"store":{"n":1}}';;
       *) echo '{}';;
     esac; done`,
+  "quitting.sh": `read line; echo '{"n":0}'; read line; exit 127`,
   "definition.mjs": `import { program } from ${JSON.stringify(path.resolve("dist/index.js"))};
     export default { model: "m.spec", processes: { Node: program("node missing.mjs") } };`,
 };
@@ -69,6 +70,12 @@ it.each(["compare", "simulate"])("%s reports a failure to recover as a finding",
   expect(errors).toMatch(/^starting\n(?:starting\n)*cannot recover\n/);
 });
 
+it("does not take a program's own exit code 127 for a missing command", () => {
+  const { exit, output } = run("compare", "m.spec", "--run", "Node=sh quitting.sh");
+  expect(exit).toBe(12);
+  expect(output).toContain("exited with code 127");
+});
+
 it("the library reports a program that never answers", async () => {
   const words = ["sh", "-c", "echo waiting for a lock >&2; sleep 60"] as const;
   const processes = { Node: programProcess("server", () => new Coprocess(words, cwd, 1)) };
@@ -86,6 +93,11 @@ it.each([
   ["panic: no config\n\ngoroutine 1 [running]:\nmain.main()\n\t/a/main.go:5 +0x1\n", "panic: no config"],
   ["1\n2\n3\n4\n5\n6\n7\n", "3 · 4 · 5 · 6 · 7"],
   ["  indented\n", "indented"],
+  [
+    "Error: bad config:\n  port must be a number\n  at least 1\n",
+    "Error: bad config: · port must be a number · at least 1",
+  ],
+  ["Error: no\n  why\n    at f (a.js:1:2)\n    at a.js:3:4 {\n  code: 'E'\n}\n", "Error: no · why"],
 ])("summarizes standard error without its stack trace (%#)", (stderr, summary) => {
   expect(errorSummary(stderr)).toBe(summary);
 });
