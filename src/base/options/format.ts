@@ -63,6 +63,10 @@ export function againLine<Name extends CommandName>(
   operands: readonly string[],
   values: OptionValues<Name>,
 ): string {
-  const words = [...(name === "check" ? [] : [name]), ...operands, ...flagsFor(name, againValues(name, values)).flat()];
+  // A path must not look like an option, or like a subcommand where none precedes it.
+  const paths = operands.map((path) =>
+    /^-./.test(path) || (name === "check" && /^[a-z]+$/.test(path)) ? `./${path}` : path,
+  );
+  const words = [...(name === "check" ? [] : [name]), ...paths, ...flagsFor(name, againValues(name, values)).flat()];
   return [program, ...words.map(shellQuote)].join(" ");
 }

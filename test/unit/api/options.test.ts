@@ -101,6 +101,11 @@ describe("the command line", () => {
 
   it("repeats the options that affect a result", () => {
     const values = { json: true, strict: true, fault: { crash: 1, late: 0 }, seed: 0 };
+    expect(["-d.spec", "fmt", "fmt.spec"].map((path) => againLine("check", "check", [path], {}))).toEqual([
+      "check ./-d.spec",
+      "check ./fmt",
+      "check fmt.spec",
+    ]);
     expect(againLine("check", "explore", ["a b.mjs"], values)).toBe(
       "check explore 'a b.mjs' --fault crash=1 --fault late=0 --strict --seed 0",
     );

@@ -91,7 +91,7 @@ function commandFor(
 ): string | undefined {
   if (terminal && [...library.texts.keys()].some((file) => !terminal.saved.has(file))) return undefined;
   const models = link(path, library).value?.units.filter(({ kind }) => kind === "model") ?? [];
-  const file = (terminal?.saved.get(path) ?? path).replace(/^-/, "./-");
+  const file = terminal?.saved.get(path) ?? path;
   const line = againLine(terminal?.command ?? "npx lockstep", "check", [file], {
     model: models.length > 1 ? model.name : undefined,
     config: name === "default" ? undefined : name,
