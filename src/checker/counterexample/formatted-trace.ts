@@ -191,16 +191,18 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
 /** Formats the in-flight messages. Receivers of the same message share one arrow. */
 export function inFlightTexts(state: State, machine: Machine): readonly string[] {
   const show = valueFormatter(machine);
-  const groups = new Map<string, { envelope: Envelope; count: number; receivers: string[] }>();
+  const groups: { content: string; envelope: Envelope; count: number; receivers: string[] }[] = [];
   for (const network of machine.model.networks) {
     for (const { envelope, count } of state.envelopes(network.id)) {
       const content = `${network.id} ${envelope.from} ${messageText(envelope, show)} ${count}`;
-      const group = groups.get(content);
-      if (group) group.receivers.push(envelope.to);
-      else groups.set(content, { envelope, count, receivers: [envelope.to] });
+      const group = groups.findLast((one) => one.content === content);
+      // In a queue, a copy with another message before it keeps its place.
+      if (group && (group === groups.at(-1) || !group.receivers.includes(envelope.to)))
+        group.receivers.push(envelope.to);
+      else groups.push({ content, envelope, count, receivers: [envelope.to] });
     }
   }
-  return [...groups.values()].map(({ envelope, count, receivers }) => {
+  return groups.map(({ envelope, count, receivers }) => {
     const text = arrow(envelope, receivers, show);
     return count > 1 ? `${text} × ${count}` : text;
   });

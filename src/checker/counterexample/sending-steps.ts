@@ -25,7 +25,11 @@ export function sendingSteps(trace: Trace, machine: Machine): (envelope: Envelop
   return (envelope, step) => {
     const { from, to, message } = envelope;
     const text = messageText(envelope, show);
-    const first = origins.get(key(step, from, to, text));
+    // A set network keeps the first copy, and a later send changes nothing.
+    const first =
+      machine.model.networks[message.network]!.discipline === "set"
+        ? all.find((one) => one.origin === "sent" && one.from === from && one.to === to && one.text === text)?.begin
+        : origins.get(key(step, from, to, text));
     if (!first) return undefined;
     const isAmbiguous = trace.steps[first - 1]!.sent.some(
       ({ envelope: other }) =>

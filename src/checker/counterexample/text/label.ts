@@ -58,7 +58,11 @@ export function messageText(envelope: Envelope, show: Show): string {
 
 /** Formats a message as `r2 ─Refuse→ coordinator`. Several receivers of the same message share one arrow. */
 export function arrow(envelope: Envelope, receivers: readonly string[], show: Show): string {
-  return `${envelope.from} ─${messageText(envelope, show)}→ ${receivers.join(", ")}`;
+  const counted = [...new Set(receivers)].map((name) => {
+    const copies = receivers.filter((one) => one === name).length;
+    return copies > 1 ? `${name} × ${copies}` : name;
+  });
+  return `${envelope.from} ─${messageText(envelope, show)}→ ${counted.join(", ")}`;
 }
 
 /** What a step did with one message. */

@@ -1,8 +1,10 @@
 /** Tests the layout of long counterexamples: references to the sending step, the width, and the shortened last state. */
 import { expect, test } from "vitest";
-import { explainFinding, runScenario } from "../../../../src/checker/counterexample/index.ts";
+import { inFlightTexts } from "../../../../src/checker/counterexample/formatted-trace.ts";
+import { explainFinding, lastState, runScenario } from "../../../../src/checker/counterexample/index.ts";
+import { sendingSteps } from "../../../../src/checker/counterexample/sending-steps.ts";
 import { createPaint, formatCounterexample } from "../../../../src/output/report/index.ts";
-import { machineOf } from "../../checker/counterexample/fixtures.ts";
+import { machineOf, walk } from "../../checker/counterexample/fixtures.ts";
 
 const machine = machineOf(`model Copies
 message Update { sequenceNumber: 0..9, acknowledgedUpTo: 0..9, isUrgent: Bool } from Sender to Receiver
@@ -90,4 +92,24 @@ test("keeps the table and the whole state for a short trace, and with `--trace f
 test.each([50, 60, 80])("fits in %i columns", (width) => {
   const lines = report({ full: false }, width).split("\n");
   expect(lines.filter((line) => line.length > width)).toEqual([]);
+});
+
+const senderOn = (network: string) =>
+  machineOf(`model Repeats
+    message M { v: 0..1 } from A to B
+    network ${network}
+    process A as a { action put(v in 0..1) { send M { v } to b } }
+    process B as b { on M { } }
+    run again { a.put(0); deliver M from a to b; a.put(0); deliver M from a to b }`);
+
+test("refers to the first send on a set network", () => {
+  const sender = senderOn("set");
+  const trace = runScenario(sender, sender.model.runs[0]!).trace!;
+  expect(sendingSteps(trace, sender)(trace.steps[3]!.label.envelope!, 4)).toBe(1);
+});
+
+test("counts adjacent copies in a queue, and keeps the place of a later one", () => {
+  const sender = senderOn("fifo capacity 4");
+  const state = lastState(walk(sender, "a.put(0)", "a.put(0)", "a.put(1)", "a.put(0)"));
+  expect(inFlightTexts(state, sender)).toEqual(["a ─M{v: 0}→ b × 2", "a ─M{v: 1}→ b", "a ─M{v: 0}→ b"]);
 });
