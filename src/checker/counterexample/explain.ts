@@ -70,6 +70,8 @@ export function explainValue(
   if (!first) return undefined;
   const values = new OperandValues(machine, state, old);
   for (const fact of facts) if (fact.expression) values.add(fact.expression, fact.scope, true);
+  for (const { expression, scope } of facts.flatMap(({ sources = [] }) => sources))
+    values.add(expression, scope, false);
   return {
     facts: [
       ...new Set(facts.map((fact) => (facts.length > 1 && needsParentheses(fact) ? `(${fact.text})` : fact.text))),
@@ -96,6 +98,8 @@ interface Fact {
   readonly expression?: Expr;
   /** The expression whose value the text states. */
   readonly subject?: Expr;
+  /** If the text has only values, because it is in a definition: the arguments that they come from. */
+  readonly sources?: readonly Closure[];
   readonly truth: boolean;
   readonly scope: Frame;
 }
@@ -171,7 +175,13 @@ class Descent {
         // The call says more than the base case at which a recursion ends.
         if (expression.define.body.kind === "recurse") return leaf();
         const inner = frameOfCall(expression, (part) => this.#value(part, scope));
-        return inner ? this.blame(expression.define.body, truth, inner) : leaf();
+        if (!inner) return leaf();
+        const given = expression.arguments.map((argument) => ({ expression: argument, scope }));
+        return this.blame(expression.define.body, truth, inner).map((fact) =>
+          fact.expression && isStateless(fact.expression)
+            ? { ...fact, sources: [...given, ...(fact.sources ?? [])] }
+            : fact,
+        );
       }
       case "old":
         return leaf();

@@ -68,7 +68,17 @@ export class OperandValues {
     if (value === undefined) this.#addParts(expression, scope);
     else if (places.has(expression.kind) || isBuiltIn(expression)) {
       if (!isStated) this.#put(expression, scope, value);
+      if (expression.kind === "old" && typeof value === "boolean") this.#addOld(expression.operand, scope);
     } else this.#addComputed(expression, scope, value, isStated);
+  }
+
+  /** Adds the values behind a condition in the state before the step. */
+  #addOld(condition: Expr, scope: Frame): void {
+    if (!this.#old) return;
+    const before = new OperandValues(this.#machine, this.#old, undefined);
+    before.add(condition, scope, true);
+    for (const [text, { label, rest }] of before.#lines)
+      if (rest !== "") this.#lines.set(`old(${text})`, { label: `old(${label})`, rest });
   }
 
   #addComputed(expression: Expr, scope: Frame, value: Value, isStated: boolean): void {

@@ -6,6 +6,7 @@
 import { cached } from "../../../base/support/index.ts";
 import { type Binder, type Expr, isTemporal, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
+import { valueFormatter } from "../text/show.ts";
 import { endsInStuttering, loopStart } from "./behaviour.ts";
 import { stateAt, type Trace } from "./trace.ts";
 
@@ -195,7 +196,7 @@ export class LassoValues {
     const { local, domain } = binder;
     const lists = this.#machine.items(domain, this.state(at), undefined, scope.bindings, scope.self)?.map((item) => {
       const bindings = new Map(scope.bindings).set(local.id, item);
-      const names = [...scope.names, `${local.name} = ${this.#machine.show(item)}`];
+      const names = [...scope.names, `${local.name} = ${valueFormatter(this.#machine)(item, local.type)}`];
       return this.#scopes(rest, { ...scope, bindings, names }, at);
     });
     return lists?.every((list) => list !== undefined) ? lists.flat() : undefined;

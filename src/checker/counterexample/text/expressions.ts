@@ -38,6 +38,11 @@ export function substitutedText(expression: Expr, scope: Frame, machine: Machine
       if (value !== undefined && spanText(node.span) === node.local.name) replace(node.span, show(value, node.type));
       return;
     }
+    // A condition that is passed to a definition by name has the span of the argument.
+    if (node.kind === "old" && !inside(node.operand.span, node.span)) {
+      replace(node.span, `old(${substitutedText(node.operand, scope, machine)})`);
+      return;
+    }
     const part = boundPart(node, scope);
     if (part !== undefined) {
       replace(node.span, show(part, node.type));

@@ -1,6 +1,7 @@
 /** Tests the explanation of a false formula: the sub-expression at fault, with its values substituted. */
 import { describe, expect, test } from "vitest";
 import { explain, lastState, stateBeforeLast } from "../../../../src/checker/counterexample/index.ts";
+import { abbreviate } from "../../../../src/checker/counterexample/text/abbreviate.ts";
 import { machineOf, walk } from "./fixtures.ts";
 
 const model = (formula: string) => `model Explained
@@ -144,6 +145,22 @@ describe("the values behind the facts", () => {
     expect(why(`${declarations}\ninvariant I: ${formula}`, "p1.commit", "p2.commit", "p3.abort")[2]).toBe(
       values.replace("LOG", "[{term: 1, vote: Committed}, {term: 1, vote: Committed}]"),
     );
+  });
+
+  test("marks what an abbreviation leaves out after a bracket", () => {
+    expect(why("invariant I: count(a in P where a.vote = Committed) + total < 3", "p1.commit")[2]).toContain(
+      "count(a in P where …) + … = 3, ",
+    );
+    expect(abbreviate("{a: [1, 2, 3, 4, 5, 6, 7, 8], b: [9]}.b", 10)).toBe("{a: [1, 2, …], …} …");
+  });
+
+  test.each([
+    ["atMost((total, 0), (old(total), 1))", "total = 2, old(total) = 0"],
+    ["old((total, 0) < (1, 1)) → total = 0", "old(total) = 0, total = 2"],
+    ["rose(total > 1) = False", "total = 2, old(total > 1) is False, old(total) = 0"],
+  ])("of the step formula %s", (formula, values) => {
+    const defines = "define atMost(a: (Int, Int), b: (Int, Int)) = a ≤ b\ndefine rose(b: Bool) = b ∧ ¬old(b)";
+    expect(why(`${defines}\nstep invariant I: ${formula}`, "p1.commit")[2]).toBe(values);
   });
 
   test("cuts large values, and shows where they differ", () => {

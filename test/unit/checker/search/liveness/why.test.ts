@@ -35,6 +35,7 @@ describe("why a temporal property is violated", () => {
     ["x < 2 until x = 3", ["after step 2: x ≥ 2; x = 2", "after step 2: x ≠ 3; x = 2"]],
     ["x < 4 until x = 4", ["from the start on, forever: x ≠ 4"]],
     ["forall n in 0..4: visits(n)", ["from the start on, forever: x ≠ 4; n = 4"]],
+    ["forall t in {(4, 0)}: eventually (x, 0) = t", ["from the start on, forever: (x, 0) ≠ (4, 0); t = (4, 0)"]],
     ["eventually taken(jump)", ["from the start on, never: taken(jump)"]],
     [
       "(always eventually x = 3) => eventually always x = 3",
