@@ -13,7 +13,7 @@ import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { planRemoval } from "./dead-data-plan.ts";
 import type { CheckerEnvironment } from "./environment.ts";
-import { checkExpectation, countMismatch, missingViolation, withoutCounts } from "./expectation.ts";
+import { checkExpectation, countMismatch, missingViolation, unsoughtOutcomes, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobResult, UnfinishedTask } from "./job-result.ts";
 import { profile } from "./profile.ts";
@@ -149,7 +149,11 @@ async function runJob(
         )
       : [];
   const warnings = await runWithinLimit("warnings", () => watch.cancellable(() => warningsOf(machine, verdict)));
-  const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
+  const unsought = request.compares && job.isNarrowedByUser ? unsoughtOutcomes(outcomes, verdict, asked.deadlock) : [];
+  const comparable =
+    job.isAsWritten && unsought.length === 0
+      ? outcomes
+      : withoutCounts(outcomes).filter((one) => !unsought.includes(one));
   const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
   // Counts are comparable only if the search stopped where the file's own run would. `continue` or another selection of
   // properties changes the level at which a violation stops it.
@@ -169,6 +173,7 @@ async function runJob(
     warnings: [...job.warnings, ...(warnings ?? [])],
     unfinished,
     expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
+    ...(unsought.length > 0 && { unsought }),
     mismatch:
       (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
       (isCounted ? countMismatch(outcomes, verdict) : undefined),

@@ -33,6 +33,23 @@ const isCount = ({ kind }: ExpectedOutcome): boolean => kind === "states" || kin
 export const withoutCounts = (outcomes: readonly ExpectedOutcome[]): readonly ExpectedOutcome[] =>
   outcomes.filter((outcome) => !isCount(outcome));
 
+/** Returns the expected violations and deadlocks that the search did not find, and did not fully look for. */
+export function unsoughtOutcomes(
+  outcomes: readonly ExpectedOutcome[],
+  verdict: Verdict,
+  looksForDeadlock: boolean,
+): readonly ExpectedOutcome[] {
+  const isChecked = ({ text }: { readonly text: string }) => verdict.properties.some(({ name }) => isNamed(name, text));
+  const isSought = (outcome: ExpectedOutcome) =>
+    outcome.kind === "violates"
+      ? outcome.properties.every(isChecked)
+      : outcome.kind !== "deadlocks" || looksForDeadlock;
+  return outcomes.filter((outcome) => !isSought(outcome) && meets(outcome, verdict) !== true);
+}
+
+/** An `expect` clause may name an axiom without its theory. */
+const isNamed = (name: string, text: string): boolean => name === text || name.endsWith(`.${text}`);
+
 /**
  * Returns the expected counts if the search found different ones. Counts are compared only after a complete search
  * without reductions.
@@ -65,7 +82,7 @@ function meets(outcome: ExpectedOutcome, verdict: Verdict): boolean | "unchecked
       return findings.some((finding) => finding.kind === "deadlock") || undecided;
     case "violates": {
       const isExpected = ({ name }: { readonly name: string }) =>
-        outcome.properties.some(({ text }) => name === text || name.endsWith(`.${text}`));
+        outcome.properties.some(({ text }) => isNamed(name, text));
       return (
         findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isExpected(one.property)) || undecided
       );

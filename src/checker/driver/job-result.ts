@@ -19,6 +19,8 @@ export interface JobResult extends SearchWithWalks {
   readonly warnings: readonly Diagnostic[];
   /** Present if the request asks to check the file's `expect` clause, and there is one. */
   readonly expectation?: Expectation;
+  /** The parts of that clause that are left out of `expectation`, because `--only` excludes what they are about. */
+  readonly unsought?: Expectation["outcomes"];
   /**
    * If the `expect` clause was not being checked: the part of it that the result contradicts, unless a violation
    * already explains that.

@@ -18,7 +18,7 @@ import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
 import { formatCounterexample } from "./counterexample.ts";
 import type { CounterexampleOptions } from "./counterexample-options.ts";
-import { type ExpectationText, expectationText } from "./expectation.ts";
+import { type ExpectationText, expectationText, outcomeText } from "./expectation.ts";
 import { limitTexts } from "./verdict-line.ts";
 
 export interface CheckListOptions {
@@ -140,7 +140,10 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
 
 const holds: CheckOutcome = { verdict: "holds" };
 
-/** The items for scenarios, warnings and measurements, which run after the search and share its time limit. */
+/**
+ * The items for excluded expectations, and for scenarios, warnings and measurements, which run after the search and share
+ * its time limit.
+ */
 export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
   const { job, runs, warnings, unfinished } = result;
   const scenarios = runs.map((run) => checkOfScenario(job, run));
@@ -155,7 +158,15 @@ export function checksAfterSearch(result: JobResult, { strict }: CheckListOption
         }),
     }));
   const about = { suite: job.name, file: job.path };
+  const unsought = (result.unsought ?? []).map(
+    (outcome): Checked => ({
+      ...subjectOf(result, `expect ${outcomeText(outcome)}`),
+      verdict: "not requested",
+      reason: "excluded by `--only`",
+    }),
+  );
   return [
+    ...unsought,
     ...scenarios,
     ...undecidedTasks,
     ...(strict ? warnings : []).map((warning) => checkedWarning(warning, about)),
