@@ -338,7 +338,7 @@ export abstract class CodeGrammar extends StatementGrammar {
     this.CONSUME(LeftBrace);
     this.repeatUntil(RightBrace, () => {
       const step = this.recover(
-        () => this.SUBRULE(this.step),
+        () => (this.seesProperty() ? this.misplacedProperty() : this.SUBRULE(this.step)),
         () => this.sees(1, keywords.step),
       );
       if (step) steps.push(step);

@@ -3,9 +3,10 @@
  * next one. Words such as `start` and `send` are contextual keywords and remain valid names elsewhere.
  */
 
-import { replace } from "../../../base/source/index.ts";
+import { replace, spanText } from "../../../base/source/index.ts";
 import {
   Assign,
+  Colon,
   Comma,
   Dot,
   Equal,
@@ -30,7 +31,7 @@ export class StatementGrammar extends TypeGrammar {
     this.nested(() =>
       this.repeatUntil(RightBrace, () => {
         const statement = this.recover(
-          () => this.SUBRULE(this.#statement),
+          () => (this.seesProperty() ? this.misplacedProperty() : this.SUBRULE(this.#statement)),
           () => this.sees(1, NameToken, keywords.if, keywords.match, keywords.for, keywords.let, keywords.pick),
         );
         if (statement) statements.push(statement);
@@ -40,6 +41,31 @@ export class StatementGrammar extends TypeGrammar {
     this.CONSUME(RightBrace);
     return { statements, span: this.spanFrom(first) };
   });
+
+  /** Whether `invariant NAME:` or the start of another property follows. No statement starts like that. */
+  protected seesProperty(): boolean {
+    if (this.RECORDING_PHASE) return false;
+    const at = this.LA(1).image === "step" ? 2 : 1;
+    const isKeyword = /^(?:invariant|lemma|property|reachable|possible)$/.test(this.LA(at).image);
+    return isKeyword && this.sees(at + 1, NameToken) && this.sees(at + 2, Colon);
+  }
+
+  /** Reports a property inside a block or a task, and skips it. */
+  protected misplacedProperty(): undefined {
+    const first = this.LA(1);
+    while (!this.sees(2, Colon)) this.SKIP_TOKEN();
+    const span = this.spanFrom(first);
+    this.skipped.push(this.nameOf(this.LA(1)));
+    this.reportError({
+      rule: "syntax",
+      span,
+      message: `\`${spanText(span)}\` cannot be declared inside code`,
+      hint: 'move it to the top level, or write `assert CONDITION, "reason"` to test a condition during a step',
+    });
+    this.SKIP_TOKEN();
+    this.SKIP_TOKEN();
+    this.SUBRULE(this.expression);
+  }
 
   readonly #statement = this.RULE("statement", (): Statement => {
     const first = this.LA(1);

@@ -119,3 +119,19 @@ describe("a top-level declaration inside a process", () => {
     ]);
   });
 });
+
+it.each([
+  ["action go { x := 1; invariant I: x = 0\n x := 0 }", "invariant"],
+  ["task t { step invariant I: x = 0\n step go { x := 1 } }", "step invariant"],
+  ["task t { step go { if x = 0 { reachable I: x = 0 } } }", "reachable"],
+])("a property inside code gets one error with a hint: %s", (code, words) => {
+  expect(errorsOf(`model M\nprocess P as p { durable x: 0..1 = 0\n${code} }`)).toMatchObject([
+    { message: `\`${words}\` cannot be declared inside code`, hint: expect.stringMatching(/top level.*`assert/) },
+  ]);
+});
+
+it("an assumption on tuples of parameters is refused for its tuples", () => {
+  expect(errorsOf("model M param A = 1 assume (A, A) >= (1, 1)")).toMatchObject([
+    { rule: "constant-expected", expected: expect.stringContaining("no tuples") },
+  ]);
+});
