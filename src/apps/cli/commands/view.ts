@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { watchSaves } from "../../../host/file-watcher.ts";
-import { expandPaths, readSource, saveText } from "../../../host/files.ts";
+import { createLibrary, expandPaths, readSource, saveText } from "../../../host/files.ts";
 import type { Host } from "../../../host/host.ts";
 import { pageFiles } from "../../../host/page-files.ts";
+import { configurations, link } from "../../../language/ir/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { Overrides } from "../../../output/view/index.ts";
 import { serve } from "../../web/server/server.ts";
@@ -85,11 +86,16 @@ function validateInput(
     ];
   const read = readSource(host, path);
   if ("diagnostic" in read) return [read.diagnostic];
-  const found =
-    config === undefined && !overrides
-      ? undefined
-      : jobsOf(path, { config, settings: overrides?.set, faults: overrides?.fault }, host);
-  return found && "diagnostics" in found
+  if (config === undefined && !overrides) return [];
+  // The web UI opens the first model that has the configuration.
+  const units = config === undefined ? [] : (link(path, createLibrary(host)).value?.units ?? []);
+  const model = units.find((unit) => unit.kind === "model" && configurations(unit).some(({ name }) => name === config));
+  const found = jobsOf(
+    path,
+    { model: model?.name.text, config, settings: overrides?.set, faults: overrides?.fault },
+    host,
+  );
+  return "diagnostics" in found
     ? found.diagnostics.filter(
         ({ rule, span }) => rule === "unknown-configuration" || span?.source.path === commandLinePath,
       )

@@ -54,6 +54,11 @@ it("reports invalid arguments, and does not overwrite an existing page", () => {
     expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
 });
 
+it("accepts a configuration that only one of the file's models has", () => {
+  const folder = projectWith({ "two.spec": "model A\nmodel B\ncheck large { } expect holds\n" });
+  expect(view(folder, "two.spec", "--config", "large", "--out", "site").status).toBe(0);
+});
+
 it("opens a bundled model from any folder", () => {
   const folder = projectWith({ "cart.spec": "" });
   expect(view(folder, "models/raft.spec", "--out", ".").status).toBe(0);
