@@ -66,6 +66,84 @@ it("lists the parameters that set a size or were changed, wherever they are decl
   expect(await outputOf(text, "--verbose")).toContain("P8=8");
 });
 
+it("lists the parameters that set a size indirectly, or occur in a bound that is named by its text", async () => {
+  const text = `model M
+    ${times(9, (at) => `param P${at} = ${at}`)}
+    param Retries = 1 param Keys = 1 param Total = 2 * Keys param Starts = 2 param Values = 2 param Step = 1
+    define limit = Retries + 1
+    state x: 0..limit = 0
+    state y: 0..Total = 0
+    state z: 0..9 in 1..Starts
+    action put(v in 1..Values) bound z + Step ≤ 3 { z := v }`;
+  expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(
+    "M holds for Retries=1, Keys=1, Total=2, Starts=2, Values=2, Step=1 and 9 more",
+  );
+});
+
+it.each([
+  ["loss", "any message loss"],
+  ["loss { of: {Ask, Note} }", "any message loss"],
+  ["loss { of: Note }", "message loss (only Note)"],
+  ["duplication { of: Ask, total: 1 }", "at most 1 duplicated message (only Ask)"],
+  ["crash { of: Client, total: 1, restart: False }", "at most 1 crash (only Client, no restart)"],
+  ["pause { of: Server, total: 2, atOnce: 1 }", "at most 2 pauses (only Server, 1 at once)"],
+  ["byzantine { who: {c} }", "the Byzantine processes {c}"],
+  ["byzantine { of: Client, forges: {Ask} }", "at most 1 Byzantine process (only Client, forging only Ask)"],
+])("names the restrictions of `fault %s`", async (fault, expected) => {
+  const text = `model M
+    message Ask from Client to Server
+    message Note from Client to Server
+    process Server as s { on Ask { } on Note { } }
+    process Client as c { }
+    fault ${fault}
+    terminal when True`;
+  expect((await outputOf(text)).replace(/\s+/g, " ")).toContain(`with ${expected}, at most 8`);
+});
+
+describe("`--all --only`", () => {
+  const expecting = (outcome: string) => `${counter}invariant Zero: x = 0\ncheck bug { } expect ${outcome}`;
+
+  it.each(["violates Zero", "violates Small or Zero", "deadlocks"])(
+    "does not judge `%s` unchecked",
+    async (outcome) => {
+      const { exit, output } = await run(expecting(outcome), "--all", "--only", "Small");
+      expect(output).toContain(`not requested: expect ${outcome}: excluded by`);
+      expect(output).not.toContain("found holds");
+      expect(exit).toBe(0);
+    },
+  );
+
+  it.each([
+    ["violates Zero", "Zero", 0],
+    ["violates Small or Zero", "Zero", 0],
+    ["violates Small", "Small", 1],
+    ["violates Small", "Zero", 12],
+  ])("with `%s` and %s exits with %i", async (outcome, only, exit) => {
+    expect((await run(expecting(outcome), "--all", "--only", only)).exit).toBe(exit);
+  });
+});
+
+it.each([
+  ["∀ p ∈ 1..N: x ≤ 3", undefined],
+  ["∀ p ∈ 1..N: x ≤ Max", "Max = 4"],
+  ["x + N ≤ 3", undefined],
+  ["x + N ≤ Max", "Max = 4"],
+  ["both", undefined],
+  ["below(x + N, Max)", "Max = 4"],
+  ["below(x + N, 3)", undefined],
+  ["x > N → x < 4", undefined],
+  ["x > N → x < Max", "Max = 4"],
+  ["x + N ∈ 0..Max", "Max = 4"],
+  ["x + 2 ∈ N..3", undefined],
+  ["(x, 0) < (3, N)", undefined],
+])("names the bound `%s` by a parameter only if that is its limit", async (bound, name) => {
+  const text = `model M param N = 2 param Max = 4 state x: 0..9 = 0 action up { x += 1 }
+    define both = x ≤ Max ∧ x ≤ 2
+    define below(value: Int, limit: Int) = value < limit
+    constraint ${bound}`;
+  expect((await jsonOf(text)).cutBy).toMatchObject([{ bound: name ?? `\`${bound}\` (line 4)` }]);
+});
+
 describe("other configurations", () => {
   const checks = (...names: string[]) => counter + names.map((name) => `check ${name} { } expect holds\n`).join("");
 
