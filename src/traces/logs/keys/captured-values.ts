@@ -39,9 +39,8 @@ function convert(type: Type | undefined, value: unknown, subject: string): unkno
     case "bool":
       return typeof value === "string" ? booleanOf(value, subject) : value;
     case "process":
-      return typeof value === "number" ? String(value) : value;
     case "symmetric":
-      return typeof value === "string" && String(Number(value)) === value && /^\d/.test(value) ? Number(value) : value;
+      return typeof value === "number" ? String(value) : value;
     case "option":
       if (type.item.kind !== "option" || !isRecord(value) || !("Some" in value))
         return convert(type.item, value, subject);

@@ -116,11 +116,12 @@ it("takes a number and its digits for the same id or process", async () => {
   const model = `model M
     type Id = symmetric id[1..2]
     state owner: Option<(Id, Node)> = None
+    state seen: Map<Id, Bool> = { one: False for one in Id }
     process Node as n[1..2] { action idle { } }
-    action take(id in Id, host in Node) { owner := Some((id, host)) }
+    action take(id in Id, host in Node) { owner := Some((id, host)); seen[id] := True }
     action give(id in Id, host in Node) when owner = Some((id, host)) { owner := None }`;
   const run = (id: string) => [
-    { action: "take", args: { id: 7, host: 2 } },
+    { action: "take", args: { id: 7, host: 2 }, set: { seen: { 7: true, 8: false } } },
     { action: "give", args: { id, host: "2" } },
   ];
   expect((await check(model, run("7"), { nodes: { 2: "n2" } })).report).toBe("");
