@@ -67,7 +67,8 @@ interface OpenRecord {
 const maxUnscanned = 64 * 1024;
 const separators = /[\s,]*/y;
 const arrayStart = /\[[\s[]*(?:[{\]]|$)/y;
-const objectStart = /\{\s*(?:["}]|$)/y;
+/** `{{"` is a record that was appended to one that was cut after its brace. */
+const objectStart = /\{\s*(?:["}]|\{"|$)/y;
 /** An empty object in a text line is not a record. Loggers print one for an empty context: `{} order shipped`. */
 const emptyObject = /^\s*\{\}(?!\s*[,{])/;
 /** Matches an object field as Node or Python prints it. */

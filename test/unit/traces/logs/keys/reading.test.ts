@@ -119,6 +119,7 @@ it.each([
   ["a separator before an empty object", "ship | {}", ["ship | {}", "ship | "]],
   ["the prefix of a container", 'web-1  | {"a":1}', [{ a: 1 }, "web-1  | "]],
   ["colours in Docker's files", JSON.stringify({ log: "\x1b[32mship\x1b[0m\n", stream: "stdout" }), ["ship", ""]],
+  ["a record after a lone brace", '{{"a":1}', [{ a: 1 }, ""]],
   ["a record after a torn one", '{"msg":"hea{"a":{"b":1}}', [{ a: { b: 1 } }, ""]],
 ])("passes a line with %s to `read`", async (_name, line, expected) => {
   const calls: unknown[] = [];
