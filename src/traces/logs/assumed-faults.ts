@@ -28,7 +28,7 @@ export class AssumedFaults<Line> {
     const label = via?.kind === "silent" ? via.steps[0]?.label : undefined;
     if (label && isAssumedFault(label.action))
       this.all.push({ kind: label.action.kind, member: label.self, before: undefined });
-    for (const { label } of line ? via!.steps : [])
+    for (const { label } of via?.steps ?? [])
       if (label.forged && this.#listsForgeries)
         this.all.push({ kind: "forgery", member: label.envelope?.from, before: undefined });
     while (line && this.#placed < this.all.length) this.all[this.#placed++]!.before = line;

@@ -95,7 +95,6 @@ export class KeyMoves implements SearchSpace {
     const model = this.#model;
     const found: SearchNode[] = [];
     if (!this.#mayContinue()) return found;
-    const mayForge = model.hasAdversary && this.#allowance.faults !== undefined;
     for (const index of this.#order.next(from.within, this.#allowance)) {
       const event = this.#order.events[index]!;
       if (this.#order.possibleCopies.has(event) && !this.#allowance.hasNoCopies) {
@@ -107,8 +106,7 @@ export class KeyMoves implements SearchSpace {
         if (limit !== undefined) this.limits.add(limit);
         this.#steps += explanations.length || 1;
         for (const { steps, target } of explanations) {
-          if (!mayForge && steps.some(({ label }) => label.forged)) continue;
-          if (!this.#satisfiesProperties(from.state, steps)) continue;
+          if (!this.#isAllowed(from.state, steps)) continue;
           const faults = withClock(model, from.faults, target, event);
           found.push(afterEvent(from, index, { kind: "event", node: 0, item, event, steps }, target, faults));
         }
@@ -141,14 +139,17 @@ export class KeyMoves implements SearchSpace {
     return found.toSorted((one, other) => isOther(one) - isOther(other));
   }
 
-  /** Removes the unlogged moves that violate a property, and clears the key's clock after those that finish it. */
+  /** Removes the unlogged moves that are not allowed, and clears the key's clock after those that finish it. */
   #validated(found: readonly SearchNode[]): readonly SearchNode[] {
     return found
-      .filter(({ before, via }) => this.#satisfiesProperties(before!.state, via!.steps))
+      .filter(({ before, via }) => this.#isAllowed(before!.state, via!.steps))
       .map((after) => ({ ...after, faults: withClock(this.#model, after.faults, after.state) }));
   }
 
-  #satisfiesProperties(start: State, steps: readonly Step[]): boolean {
+  /** Whether some steps satisfy the properties, and receive no forged message unless faults may be assumed. */
+  #isAllowed(start: State, steps: readonly Step[]): boolean {
+    const mayForge = this.#model.hasAdversary && this.#allowance.faults !== undefined;
+    if (!mayForge && steps.some(({ label }) => label.forged)) return false;
     const violation = this.#model.violationAlong(start, steps);
     if (!violation) return true;
     const { property, state, failure } = violation;

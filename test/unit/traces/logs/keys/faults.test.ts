@@ -154,7 +154,12 @@ it.each([
 ])("lists the message that `fault %s` must have forged", async (fault, kinds) => {
   const model = `message Vote from Node to Node
     network set
-    process Node as n[1..3] { action cast(peer in Node) { send Vote to peer } on Vote { } }
+    process Node as n[1..3] {
+      durable hasVote: Bool = False
+      action cast(peer in Node) { send Vote to peer }
+      on Vote { hasVote := True }
+      action lead when hasVote { }
+    }
     fault ${fault}`;
   const count = { action: "on Vote", node: "n2", from: "n1" };
   const lines = [
@@ -166,6 +171,10 @@ it.each([
   expect(assumedFaults).toMatchObject(kinds.map((fault) => ({ key: "forged", fault, node: "n1" })));
   const { failures } = await checkModel(model, lines, { loggedFaults: true });
   expect(failures).toMatchObject([{ keys: ["forged"], cause: expect.stringContaining("not in flight") }]);
+  const elect = (loggedFaults: boolean) =>
+    checkModel(model, [{ action: "lead", node: "n2" }], { silent: { "on Vote": "not logged" }, loggedFaults });
+  expect((await elect(false)).assumedFaults.map(({ fault }) => fault)).toEqual(kinds);
+  expect((await elect(true)).verdict).toBe("rejected");
 });
 
 it("does not let an excerpt hide faults", async () => {
