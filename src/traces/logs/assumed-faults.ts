@@ -18,7 +18,7 @@ export class AssumedFaults<Line> {
   #placed = 0;
   readonly #listsForgeries: boolean;
 
-  /** A log in Lockstep's format declares its adversary, so the messages that it forges are not assumed. */
+  /** A log in Lockstep's format has no events of its adversary, so each of its messages would be listed. */
   constructor({ listsForgeries = false } = {}) {
     this.#listsForgeries = listsForgeries;
   }

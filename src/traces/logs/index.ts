@@ -2,6 +2,7 @@
 
 export { actionName, faultActionKinds, labelText, refusalLines, untakenActionNames } from "./action-text.ts";
 export type { AssumedFault } from "./assumed-faults.ts";
+export { byzantineNodes } from "./byzantine.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { FittedMachine, ModelLimit, Refitted } from "./fitted-machine.ts";

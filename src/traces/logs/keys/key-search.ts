@@ -48,7 +48,7 @@ export class KeySearch {
     }).run(startsOf(model, allowance));
     const { last } = this.result;
     for (const member of last && allowance.faults ? model.assumedByzantine(last.state) : [])
-      this.#assumed.all.push({ kind: "byzantine", member, before: order.events[0] });
+      this.#assumed.all.push({ kind: "byzantine", member, before: undefined });
     this.doubt = moves.doubt;
     this.isExhausted = moves.isExhausted;
   }

@@ -20,7 +20,7 @@ export interface AssumedFaultItem {
   /** The kind of fault, such as `restart`. */
   readonly fault: string;
   readonly node?: string;
-  /** The line that follows the fault, as `file:line`. Absent if the fault follows the last line. */
+  /** The line that follows the fault, as `file:line`. Absent after the last line, and for a Byzantine process. */
   readonly before?: string;
 }
 
@@ -35,16 +35,16 @@ export const faultItemOf = <Line>(
 });
 
 const maxFaultsShown = 4;
-const prepositions: Readonly<Record<string, string>> = { forgery: "in the name of ", byzantine: "" };
+
+function faultPlaceText({ fault, node, before }: AssumedFaultItem): string {
+  if (fault === "byzantine") return `${node} is Byzantine`;
+  const subject = node === undefined ? "" : ` ${fault === "forgery" ? "in the name of" : "of"} ${node}`;
+  return `${fault}${subject} ${before === undefined ? "after the last line" : `before ${before}`}`;
+}
 
 /** `crash of n2 before a.log:7, restart of n2 before a.log:9` */
 export function faultPlacesText(faults: readonly AssumedFaultItem[]): string {
-  const shown = faults
-    .slice(0, maxFaultsShown)
-    .map(
-      ({ fault, node, before }) =>
-        `${fault}${node ? ` ${prepositions[fault] ?? "of "}${node}` : ""} ${before ? `before ${before}` : "after the last line"}`,
-    );
+  const shown = faults.slice(0, maxFaultsShown).map(faultPlaceText);
   const more = faults.length - shown.length;
   return shown.join(", ") + (more > 0 ? `, and ${more} more, listed by --json` : "");
 }

@@ -1,6 +1,6 @@
 /** Describes the faults that a log in Lockstep's format had to assume. */
 
-import { isAlwaysLogged } from "../../../../traces/logs/index.ts";
+import { type AssumedFault, byzantineNodes, type Item, isAlwaysLogged } from "../../../../traces/logs/index.ts";
 import {
   type AssumedFaultItem,
   type Assumption,
@@ -11,10 +11,16 @@ import {
 import type { ConformanceReport } from "./trace-lines.ts";
 
 /** The losses that a log records are silent steps too, because their lines do not say when they happened. */
-const unloggedFaults = ({ conformance: { path, survey, result } }: ConformanceReport) =>
-  result.verdict === "accepted"
-    ? path.faults.filter(({ kind }) => kind !== "loss" || !isAlwaysLogged(kind, survey))
-    : [];
+function unloggedFaults({ conformance }: ConformanceReport): readonly AssumedFault<Item>[] {
+  const { path, survey, result, attempt, fitted } = conformance;
+  if (!result.last) return [];
+  const isDeclared = survey.header.byzantine || fitted.declaredFaults.some(({ who }) => who);
+  const byzantine = isDeclared ? [] : [...byzantineNodes(attempt.machine.model, result.last.state)];
+  return [
+    ...byzantine.map((member) => ({ kind: "byzantine" as const, member, before: undefined })),
+    ...path.faults.filter(({ kind }) => kind !== "loss" || !isAlwaysLogged(kind, survey)),
+  ];
+}
 
 export const assumedFaultsOfLog = (report: ConformanceReport): readonly AssumedFaultItem[] =>
   unloggedFaults(report).map((fault) => faultItemOf(fault, report.mapping, ({ line }) => `${report.path}:${line}`));

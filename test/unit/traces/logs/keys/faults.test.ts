@@ -203,3 +203,20 @@ it("refuses a restart without a key that nothing orders", async () => {
   const lines = [{ action: "restart" }, ...eventsOf("a", "acquire@1")];
   await expect(checkModel(worker("fault crash"), lines, { lag: 0 })).rejects.toThrow("nothing orders");
 });
+
+it("lists a Byzantine node that the header of a log does not name", async () => {
+  const model = `message Vote from Peer to Runner
+    network set
+    process Runner as runner { on Vote { } }
+    process Peer as peer { action idle { } }
+    fault byzantine { of: Peer }`;
+  const [header, event] = logOf("vote");
+  const lines = [
+    { ...header, nodes: ["runner", "peer"] },
+    { ...event, action: "on Vote" },
+    { end: { runner: 1, peer: 0 } },
+  ];
+  expect((await checkModel(model, lines, { read: undefined })).assumedFaults).toEqual([
+    { fault: "byzantine", node: "peer" },
+  ]);
+});
