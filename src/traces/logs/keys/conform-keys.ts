@@ -15,12 +15,13 @@ import { Refitter } from "../refitter.ts";
 import { TooFewMembers } from "../values.ts";
 import { asSorted, EventOrder } from "./event-order.ts";
 import { assumptionsOf } from "./key-assumptions.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { KeyFailure } from "./key-failure.ts";
 import { emptySurvey, KeyModel, type KeySettings } from "./key-model.ts";
 import type { KeyMove } from "./key-moves.ts";
 import { type Conforming, KeyResults } from "./key-results.ts";
 import { remediesOf, slackOf, verdictOfKey } from "./key-verdict.ts";
-import { type KeyEvent, KeyedLog } from "./keyed-log.ts";
+import { KeyedLog } from "./keyed-log.ts";
 import type { LogFile } from "./log-lines.ts";
 
 interface KeysRequest extends KeySettings, Pick<ConformanceRequest, "program" | "unit" | "settings" | "cancellable"> {

@@ -6,8 +6,8 @@
 
 import type { State } from "../../../checker/interpreter/index.ts";
 import type { SearchNode } from "../search-node.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
-import type { KeyEvent } from "./keyed-log.ts";
 
 /** The entry of `SearchNode.faults` that holds the time at which the clock started. */
 const unfinishedSince = "unfinished since";

@@ -8,7 +8,7 @@
  * without times and versions all have rank 0, so they may interleave in any way.
  */
 import { cached } from "../../../base/support/index.ts";
-import type { KeyEvent } from "./keyed-log.ts";
+import type { KeyEvent } from "./key-event.ts";
 
 /** The slack that allows only the sorted order, even among equal ranks. */
 export const asSorted = -1;
@@ -114,7 +114,10 @@ export class EventOrder {
     const { events, by } = this;
     return (
       by === "version" &&
-      events.some(({ version }, at) => version === events[at - 1]?.version && !this.#continuesLine(at))
+      events.some(
+        ({ version }, at) =>
+          Number.isInteger(version) && version === events[at - 1]?.version && !this.#continuesLine(at),
+      )
     );
   }
 
@@ -173,11 +176,14 @@ export class EventOrder {
     });
   }
 
-  /** The number of versions that are missing before an event. `lowest` is the version with which a key begins. */
+  /**
+   * The number of versions that are missing before an event. `lowest` is the version with which a key begins.
+   * A fault without a key has a version between two others (see `addSharedFaults`).
+   */
   missingBefore(index: number, lowest: number): number {
     const event = this.events[index];
     if (this.by !== "version" || !event) return 0;
-    return Math.max(0, event.version! - (this.events[index - 1]?.version ?? lowest - 1) - 1);
+    return Math.max(0, Math.ceil(event.version!) - Math.floor(this.events[index - 1]?.version ?? lowest - 1) - 1);
   }
 
   /** A certain copy stands for its original, unless its sequence has had that event already. */

@@ -4,9 +4,9 @@ import { actionNamesOf } from "../model/mapping.ts";
 import type { SilentSteps } from "../moves.ts";
 import type { EventOrder } from "./event-order.ts";
 import { faultCountsOf, withFewestFaults } from "./key-assumptions.ts";
+import { contentOf } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
-import { contentOf } from "./keyed-log.ts";
 
 /** A rejection must try each event after every combination of faults, such as each subset of nodes restarting. */
 const unlimitedStepsPerEvent = 500;

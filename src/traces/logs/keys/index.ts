@@ -2,8 +2,8 @@
 
 export { conformKeys, type KeyedConformance, movesBefore } from "./conform-keys.ts";
 export type { EventContent } from "./event-reader.ts";
+export type { KeyEvent } from "./key-event.ts";
 export type { KeyMove } from "./key-moves.ts";
 export type { FailureGroup, UncheckedReason } from "./key-results.ts";
 export { defaultStepsPerKey } from "./key-verdict.ts";
-export type { KeyEvent } from "./keyed-log.ts";
 export type { LogFile } from "./log-lines.ts";

@@ -4,8 +4,8 @@
  */
 
 import { asSorted } from "./event-order.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { KeySearch } from "./key-search.ts";
-import type { KeyEvent } from "./keyed-log.ts";
 
 /** An order that differs from the times, or from the lines of a file that have equal times. */
 export interface Reordering {

@@ -10,9 +10,9 @@ import { describeOrRaise } from "../refitter.ts";
 import { type BlockedEvent, explainBlocked } from "../rejection.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isLate, unfinishedSinceOf } from "./deadline.ts";
+import { contentOf, type KeyEvent } from "./key-event.ts";
 import { type EventItem, KeyModel, type Violation } from "./key-model.ts";
 import { KeySearch } from "./key-search.ts";
-import { contentOf, type KeyEvent } from "./keyed-log.ts";
 import { mayStillBeSent } from "./pending-sends.ts";
 import { lacksMessage, missingMessageText } from "./received-message.ts";
 

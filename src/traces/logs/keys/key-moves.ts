@@ -14,8 +14,8 @@ import type { Move, SearchNode } from "../search-node.ts";
 import { withoutFaults } from "../silent-steps.ts";
 import { isLate, isOverdue, unfinishedSinceOf, withClock } from "./deadline.ts";
 import { type EventOrder, type Freedom, withTaken } from "./event-order.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
-import type { KeyEvent } from "./keyed-log.ts";
 
 /** What one search of a key may assume. */
 export interface Allowance extends Freedom {

@@ -3,9 +3,9 @@
 import { cached } from "../../../base/support/index.ts";
 import type { AssumedFault } from "../assumed-faults.ts";
 import type { Assumptions } from "./key-assumptions.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { Cause, KeyFailure } from "./key-failure.ts";
 import type { KeyRemedies, KeyVerdict } from "./key-verdict.ts";
-import type { KeyEvent } from "./keyed-log.ts";
 
 /** The keys that fail for one cause. */
 export interface FailureGroup {

@@ -4,9 +4,9 @@ import { type AssumedFault, AssumedFaults } from "../assumed-faults.ts";
 import { Search, type SearchResult } from "../search.ts";
 import { movesTo, type SearchNode } from "../search-node.ts";
 import type { EventOrder } from "./event-order.ts";
+import type { KeyEvent } from "./key-event.ts";
 import type { KeyModel } from "./key-model.ts";
 import { type Allowance, type KeyMove, KeyMoves } from "./key-moves.ts";
-import type { KeyEvent } from "./keyed-log.ts";
 
 /** The number of moves before a failure that are kept for the report. */
 const maxKeptMoves = 100;

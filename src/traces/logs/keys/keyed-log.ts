@@ -11,23 +11,12 @@ import { withCheckpoints } from "../checkpoints.ts";
 import { hash } from "../fingerprint.ts";
 import { spanOfLine } from "../log/log-errors.ts";
 import type { LogEvent, Mapping } from "../model/mapping.ts";
-import { type EventContent, EventReader, type ValidEvent } from "./event-reader.ts";
-import { type LogFile, type LogLine, messageOf, type Position, readLogLines, textsAt } from "./log-lines.ts";
+import { EventReader } from "./event-reader.ts";
+import type { KeyEvent } from "./key-event.ts";
+import { type LogFile, type LogLine, messageOf, readLogLines, textsAt } from "./log-lines.ts";
 import { MappingError } from "./mapping-error.ts";
 import { addSharedFaults } from "./shared-faults.ts";
 import { inMilliseconds, type TimeUnit } from "./time-units.ts";
-
-export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
-  readonly file: LogFile;
-  /** Equal for the events whose lines the mapping declares to be in order. Undefined without `ordered`. */
-  readonly sequence: number | undefined;
-  /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */
-  readonly identity: number | undefined;
-  /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
-  readonly isUnique: boolean;
-}
-
-export const contentOf = ({ content }: KeyEvent): EventContent => JSON.parse(content) as EventContent;
 
 /** A number of lines with something in common, and the first of them. */
 export interface LineCount {
@@ -178,7 +167,7 @@ export class KeyedLog {
       const sequence = this.#sequenceOf(file, given as LogEvent);
       if (time === undefined && this.#mapping.deadline !== undefined)
         throw new MappingError("this event has no `time`, which the mapping's `deadline` needs");
-      const added = { content, time, version, file, line, entry, sequence, identity, isUnique };
+      const added = { content, time, version, file, line, entry, part, sequence, identity, isUnique };
       if (event.key !== undefined || !event.isProcessFault) this.#checkKeyed(event.key);
       this.#addEvent(event.key, added);
       part += 1;

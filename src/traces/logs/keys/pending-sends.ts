@@ -3,8 +3,8 @@
 import { actionNamesOf } from "../model/mapping.ts";
 import type { SearchNode } from "../search-node.ts";
 import { messagesOf } from "../send-lookahead.ts";
+import { contentOf, type KeyEvent } from "./key-event.ts";
 import type { KeySearch } from "./key-search.ts";
-import { contentOf, type KeyEvent } from "./keyed-log.ts";
 
 /**
  * Whether an event of another node that may precede `waiting`, and has not been taken, can send what it waits for. Logged

@@ -4,38 +4,52 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { LogFile, Position } from "./log-lines.ts";
+import type { KeyEvent } from "./key-event.ts";
+import type { LogFile } from "./log-lines.ts";
 
-type Event = Position & { readonly file: LogFile; readonly time: number | undefined };
+const inLineOrder = (one: KeyEvent, other: KeyEvent): number => one.entry - other.entry || one.part - other.part;
 
-/** Each list of `keys` stays in the order of `files` and their lines. Times up to `lag` outside a key's life count. */
-export function addSharedFaults<Logged extends Event>(
-  keys: Map<string, Logged[]>,
-  faults: readonly Logged[],
+/** The order of lines decides without times, within a declared sequence, and between equal times in one file. */
+function mayPrecede(one: KeyEvent, other: KeyEvent, lag: number): boolean {
+  const isInSequence = one.sequence !== undefined && one.sequence === other.sequence;
+  const isByLine = isInSequence || (one.file === other.file && one.time === other.time);
+  return isByLine ? inLineOrder(one, other) < 0 : one.time! <= other.time! + lag;
+}
+
+/**
+ * Adds the faults to the lists of `keys`, which stay in the order of `files` and their lines. If all events of a key have
+ * versions, a fault gets one in between: 2.5 after version 2.
+ */
+export function addSharedFaults(
+  keys: Map<string, KeyEvent[]>,
+  faults: readonly KeyEvent[],
   files: readonly LogFile[],
   lag: number,
 ): Diagnostic | undefined {
-  const fault = faults[0]!;
-  const hasTimes = fault.time !== undefined;
-  const isComparable = ({ time, file }: Event) =>
-    hasTimes ? time !== undefined : time === undefined && file === fault.file;
-  const rankOf = ({ time, entry }: Event) => time ?? entry;
-  const margin = hasTimes ? lag : 0;
-  for (const [key, events] of keys) {
-    const other = [...faults, ...events].find((event) => !isComparable(event));
+  const sample = faults[0]!;
+  const isComparable = ({ time, file }: KeyEvent) =>
+    sample.time === undefined ? time === undefined && file === sample.file : time !== undefined;
+  const inFileOrder = (one: KeyEvent, other: KeyEvent) =>
+    files.indexOf(one.file) - files.indexOf(other.file) || inLineOrder(one, other);
+  for (const events of [faults, ...keys.values()]) {
+    const other = events.find((event) => !isComparable(event));
     if (other)
       return {
         rule: "mapping",
-        message: `nothing orders the event at ${other.file.path}:${other.line} and the fault without a key at ${fault.file.path}:${fault.line}`,
+        message: `nothing orders the event at ${other.file.path}:${other.line} and the fault without a key at ${sample.file.path}:${sample.line}`,
         hint: "give every event a `time`, or give the fault a `key`",
       };
-    const first = events.reduce((least, event) => Math.min(least, rankOf(event)), Infinity);
-    const last = events.reduce((most, event) => Math.max(most, rankOf(event)), -Infinity);
-    const during = faults.filter((one) => first - margin <= rankOf(one) && rankOf(one) <= last + margin);
-    if (during.length === 0) continue;
-    const inFileOrder = (one: Event, other: Event) =>
-      files.indexOf(one.file) - files.indexOf(other.file) || one.entry - other.entry;
-    keys.set(key, [...events, ...during].sort(inFileOrder));
+  }
+  for (const [key, events] of keys) {
+    const hasVersions = events.every(({ version }) => version !== undefined);
+    const during = faults.flatMap((fault) => {
+      if (!events.some((event) => mayPrecede(fault, event, lag))) return [];
+      const before = events.filter((event) => mayPrecede(event, fault, 0));
+      if (before.length === 0) return [];
+      if (!hasVersions) return fault;
+      return { ...fault, version: before.reduce((most, { version }) => Math.max(most, version!), -Infinity) + 0.5 };
+    });
+    if (during.length > 0) keys.set(key, [...events, ...during].sort(inFileOrder));
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 /** Tests the faults that the search of a key assumes, and the verdicts of keys that faults do not explain. */
 import { describe, expect, it } from "vitest";
+import type { LogEvent, Mapping } from "../../../../../src/index.ts";
 import { bucketOf, runSeed } from "../../../../sample.ts";
 import { checkModel, eventsOf, linesOf, outcomes } from "./order-logs.ts";
 
@@ -219,4 +220,33 @@ it("lists a Byzantine node that the header of a log does not name", async () => 
   expect((await checkModel(model, lines, { read: undefined })).assumedFaults).toEqual([
     { fault: "byzantine", node: "peer" },
   ]);
+});
+
+describe("a restart without a key", () => {
+  const check = (text: string, mapping: Mapping = {}) => {
+    const lines = text.split(", ").map((line) => ({
+      events: eventsOf("a", line).map(({ key, ...event }: LogEvent) =>
+        event.action === "restart" ? event : { key, ...event },
+      ),
+    }));
+    const model = worker("fault restart terminal when runner.isDone");
+    return checkModel(
+      model,
+      lines,
+      { read: ({ events }) => events, loggedFaults: true, lag: 0, ...mapping },
+      { strict: true },
+    );
+  };
+
+  it.each<[string, Mapping, string]>([
+    ["acquire, restart acquire", {}, "accepted"],
+    ["acquire, restart write", {}, "rejected"],
+    ["acquire@50, restart@10, acquire@11", { ordered: "file" }, "accepted"],
+    ["acquire@50, restart@10, write@11", { ordered: "file" }, "rejected"],
+    ["acquire@1#1, restart@2, restart@3, acquire@4#2", {}, "accepted"],
+    ["acquire@1#1, restart@2, acquire@3#5", {}, "unknown"],
+    ["restart@0, acquire@5, write@20", { ordered: "file", lag: 5, deadline: 10 }, "accepted"],
+  ])("takes its place in %s", async (text, mapping, verdict) => {
+    expect(await check(text, mapping)).toMatchObject({ verdict, sharedVersions: [] });
+  });
 });

@@ -1,0 +1,18 @@
+/** The form in which the events of a service's log are kept. */
+
+import type { EventContent, ValidEvent } from "./event-reader.ts";
+import type { LogFile, Position } from "./log-lines.ts";
+
+export interface KeyEvent extends Position, Pick<ValidEvent, "content" | "time" | "version"> {
+  readonly file: LogFile;
+  /** Its index among the events of its line. */
+  readonly part: number;
+  /** Equal for the events whose lines the mapping declares to be in order. Undefined without `ordered`. */
+  readonly sequence: number | undefined;
+  /** A hash that is equal for the copies of an event. Undefined if copies cannot be recognised. */
+  readonly identity: number | undefined;
+  /** Whether an equal `identity` proves a copy. Two real events can have identical lines if only a time differs. */
+  readonly isUnique: boolean;
+}
+
+export const contentOf = ({ content }: KeyEvent): EventContent => JSON.parse(content) as EventContent;
