@@ -115,6 +115,12 @@ export class KeyModel {
     if (violated) throw new NoInitialState(undefined, `${violated.property.name} is violated before any event`);
   }
 
+  /** Forgets which member of a symmetric type each logged id stands for. Each key has its own ids. */
+  forgetIds(): void {
+    for (const model of [this, this.#retaining, this.#faultless])
+      if (model?.values.members.size) model.values.members.clear();
+  }
+
   /** Returns an event in the matcher's form, once for each process that may have performed it or sent its message. */
   itemsOf(content: string): readonly EventItem[] {
     if (this.#items.size > maxCachedItems) this.#items.clear();

@@ -32,7 +32,7 @@ const maxGuessedLines = 2;
 export function verdictOfKey(model: KeyModel, order: EventOrder, log: KeyedLog): KeyVerdict {
   const { limits } = model.settings;
   const maxSteps = limits.places + stepsPerEvent * order.events.length;
-  if (model.values.members.size > 0) model.values.members.clear();
+  model.forgetIds();
   const allowance = { slack: slackOf(model, order), maxSteps, logEnd: log.lastTime };
   if (order.isContradictory(allowance.slack)) return { kind: "undecided", reason: contradictionOf(model) };
   const faultless = inAnyOrder(model, order, allowance);
@@ -201,7 +201,7 @@ export function remediesOf(failure: KeyFailure): KeyRemedies {
   if (failsInAnyState(failure) || failure.overdue || search.allowance.partialStart === "initial") return {};
   const maxSteps = stepsPerRemedy + order.events.length;
   const repeat = (changes: Partial<Allowance>) => search.repeat({ ...changes, maxSteps, hasUnlimitedSilence: false });
-  model.values.members.clear();
+  model.forgetIds();
   const unordered = order.by === "time" ? repeat({ slack: Infinity }) : undefined;
   if (unordered?.isAccepted) return { lag: smallestLag(unordered) };
   const isNearStart = !failure.missing && failure.from.explained < maxEventsForWindow;

@@ -250,3 +250,17 @@ describe("a restart without a key", () => {
     expect(await check(text, mapping)).toMatchObject({ verdict, sharedVersions: [] });
   });
 });
+
+it("gives each key that began before the log its own ids", async () => {
+  const model = `type User = symmetric u[1..2]
+    process Node as node {
+      durable isOpen: Bool = False
+      action open { isOpen := True }
+      action use(user in User) when isOpen { }
+    }
+    fault restart { total: 1 }`;
+  const lines = Array.from({ length: 9 }, (_, key) => ({ key, action: "use", args: { user: `user-${key}` } }));
+  const { keys, report } = await checkModel(model, lines, { window: 0 });
+  expect(keys?.unchecked).toBe(9);
+  expect(report).not.toMatch(/widened|raised/);
+});
