@@ -37,8 +37,6 @@ export class KeyResults {
   readonly taken = new Map<number, number>();
   /** The keys that conform only with faults that no line shows. */
   readonly assumedFaults = new Map<string, readonly AssumedFault<KeyEvent>[]>();
-  /** The keys at the edges of an excerpt that need such faults as well. Their number is not known. */
-  readonly excusedWithFaults: string[] = [];
   /** The keys that conform only in another order than that of their times and lines, with the first event that moves. */
   readonly reordered = new Map<string, KeyEvent>();
   /** The lag that those keys need. */
@@ -58,6 +56,7 @@ export class KeyResults {
   /** The number of lost lines that would explain all keys that lost lines can explain. */
   neededLines = 0;
   readonly #groups = new Map<string, FailureGroup>();
+  readonly #withFaults = new Set<string>();
   readonly #furthest = new Map<string, FailureGroup>();
   /** The number of lines that the mapping declares as lost, and the number of damaged lines. */
   readonly #lost: number;
@@ -81,6 +80,13 @@ export class KeyResults {
     return largestFirst(this.#furthest);
   }
 
+  /** The keys that `window` or `lost` excuses, but that need unlogged faults as well, in any number. */
+  get excusedWithFaults(): readonly string[] {
+    return this.#withFaults.size === 0
+      ? []
+      : [...this.unchecked.values()].flat().filter((key) => this.#withFaults.has(key));
+  }
+
   addAssumptions(key: string, { search: { faults }, reordering, isInterleaved, needsCopies }: Assumptions): void {
     if (faults.length > 0) this.assumedFaults.set(key, faults);
     if (reordering) this.reordered.set(key, reordering.firstMoved);
@@ -102,7 +108,7 @@ export class KeyResults {
       if (verdict.furthest) addToGroup(this.#furthest, key, verdict.furthest);
     } else if (verdict.kind === "needs lost lines") this.#addLoss(key, verdict.lines, verdict.failure);
     else cached(this.unchecked, verdict.kind, () => []).push(key);
-    if ("needsFaults" in verdict && verdict.needsFaults) this.excusedWithFaults.push(key);
+    if ("needsFaults" in verdict && verdict.needsFaults) this.#withFaults.add(key);
   }
 
   /** Settles the keys that need lost lines: they are excused only if the mapping declares enough for all of them. */

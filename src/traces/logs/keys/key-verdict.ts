@@ -21,7 +21,12 @@ export type KeyVerdict =
   /** The key lacks lines from before or after the mapping's `window`, and may need unlogged faults as well. */
   | { readonly kind: "began earlier" | "cut off"; readonly needsFaults?: boolean }
   /** The key conforms if `lines` lines were lost. Whether that is plausible depends on how many all keys need. */
-  | { readonly kind: "needs lost lines"; readonly lines: number; readonly failure: KeyFailure };
+  | {
+      readonly kind: "needs lost lines";
+      readonly lines: number;
+      readonly failure: KeyFailure;
+      readonly needsFaults: boolean;
+    };
 
 /** The default number of steps that one search of a key may try, and the number added for each of its events. */
 export const defaultStepsPerKey = 50_000;
@@ -172,7 +177,8 @@ function withLostLines(failure: KeyFailure, log: KeyedLog): KeyVerdict {
     order.by === "version" && failure.from.explained < order.events.length
       ? fillGaps(failure.search, Math.min(missing, limits.gap), missingBefore)
       : fillGaps(failure.search, Math.min(Math.max(mapping.lost ?? 0, log.damaged), maxGuessedLines), () => Infinity);
-  if (filled.isAccepted) return { kind: "needs lost lines", lines: filled.lost.length, failure };
+  if (filled.isAccepted)
+    return { kind: "needs lost lines", lines: filled.lost.length, failure, needsFaults: filled.faults.length > 0 };
   if (filled.result.verdict === "unknown") return undecided(filled);
   if (limit !== undefined) return { kind: "undecided", reason: limit };
   const isAfterGap = order.events.some((_, index) => index <= failure.from.explained && missingBefore(index) > 0);

@@ -54,7 +54,7 @@ function excuseAssumption(report: KeysReport): Assumption | undefined {
   if (excusedWithFaults.length === 0) return undefined;
   return {
     name: "no unlogged fault in a key that is not checked",
-    text: `\`window\` is an excuse only together with unlogged faults, in any number: ${someKeys(report, excusedWithFaults)}`,
+    text: `not checked, and explained only together with unlogged faults: ${someKeys(report, excusedWithFaults)}`,
   };
 }
 

@@ -188,6 +188,9 @@ it("does not let an excerpt hide faults", async () => {
     both: "began earlier",
   });
   expect(result.report).toMatch(/together with unlogged faults.*1\s+key,\s+both/s);
+  const lossy = linesOf({ a: "acquire#1 acquire#2 release#3 write#5" });
+  const { report } = await checkModel(worker("fault restart"), lossy, { lost: 1 }, { strict: true });
+  expect(report).toContain("together with unlogged faults: 1 key, a");
 });
 
 it.each([true, false])("applies a restart without a key to the keys around it (with times: %s)", async (hasTimes) => {
