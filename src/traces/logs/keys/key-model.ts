@@ -3,15 +3,12 @@
  * model, ghosts and assertions included, and evaluates the invariants at every step.
  */
 
-import type { HeaderLine } from "../../../base/log/index.ts";
 import { cached } from "../../../base/support/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { eachStatement, type Property } from "../../../language/ir/index.ts";
-import { Ledger } from "../../input/index.ts";
 import { readsBeyondVariables } from "../../matching/index.ts";
 import { byzantineNodes } from "../byzantine.ts";
 import type { Item } from "../log/items.ts";
-import type { Survey } from "../log/survey.ts";
 import type { Matches } from "../matcher.ts";
 import type { FittedModel } from "../model/fitted-model.ts";
 import { withoutFaultCounters, withRetainedMessages } from "../model/lean-model.ts";
@@ -22,6 +19,7 @@ import { type ConformanceRequest, prepareSearch } from "../prepare-search.ts";
 import type { SearchNode } from "../search-node.ts";
 import { isAssumedFault } from "../silent-steps.ts";
 import type { ValueReader } from "../values.ts";
+import { emptySurvey } from "./empty-survey.ts";
 import type { EventContent } from "./event-reader.ts";
 import { PartialStates } from "./partial-states.ts";
 import { viewsOf } from "./received-message.ts";
@@ -35,33 +33,6 @@ export interface Violation {
   readonly state: State;
   readonly failure?: Failure;
 }
-
-/** A service's log promises nothing about what it records, and the events of a key belong to no node's sequence. */
-const header: HeaderLine = {
-  trace: "lockstep/1",
-  model: "",
-  constants: {},
-  nodes: [],
-  logged: { variables: [], args: false, msg: false, pre: false, faults: false },
-  order: [],
-};
-
-/** The survey of a log with only that header, for fitting the model and preparing its matcher. */
-export const emptySurvey = (): Survey => ({
-  header,
-  lines: 0,
-  nodes: new Map(),
-  events: 0,
-  operations: 0,
-  actions: new Map(),
-  extents: new Map(),
-  losses: [],
-  duplications: [],
-  faults: new Map(),
-  skipped: new Set(),
-  input: new Ledger().summary(),
-  notes: [],
-});
 
 const maxCachedItems = 1000;
 
