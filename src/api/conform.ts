@@ -47,7 +47,9 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /** Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`. */
+  /**
+   * Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`.
+   */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;

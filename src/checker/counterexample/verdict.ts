@@ -17,8 +17,8 @@ export interface Statistics {
   /** Steps cut by bounds and capacities, and states outside the constraints. */
   readonly cut: number;
   /**
-   * The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. Absent if that is
-   * not known, as after random walks.
+   * The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. Absent if that
+   * is not known, as after random walks.
    */
   readonly cutBy?: readonly {
     /** A parameter with its value, such as `MaxTerm = 2`, or else the source text and line of the bound. */

@@ -79,14 +79,17 @@ const arrayPart = /^[\s,[\]]*(?:\{\s*(?:["}]|$)|$)/;
 /** Lines of an indented object, which may be cut: one with a field or a string, and one with another value. */
 const fieldLine = /^\s*"[^"]*(?:"\s*:|$)/;
 const literalLine = /^\s+[\w.-]+$/;
-/** Of the unclosed objects inside a damaged one, only the innermost are scanned again, so that reading takes linear time. */
+/**
+ * Of the unclosed objects inside a damaged one, only the innermost are scanned again, so that reading takes linear
+ * time.
+ */
 const maxRescanned = 16;
 
 const maxAppendedStarts = 32;
 
 /**
- * Finds a whole record at the end of a line that is damaged from `start` on. A process that dies in the middle of a line
- * leaves no newline, so the next process appends its first record to that line.
+ * Finds a whole record at the end of a line that is damaged from `start` on. A process that dies in the middle of a
+ * line leaves no newline, so the next process appends its first record to that line.
  */
 function appendedRecordAt(text: string, start: number): number | undefined {
   if (!text.endsWith("}") || text.length > maxUnscanned) return undefined;

@@ -141,7 +141,9 @@ const withRepeatLimit = (request: ConformanceRequest, { result }: LogSearch): Co
   limits: { ...request.limits, places: 2 * result.places + extraSearchNodes },
 });
 
-/** If the totals of the faults left a search undecided, returns one that rejects the log without them, if there is one. */
+/**
+ * If the totals of the faults left a search undecided, returns one that rejects the log without them, if there is one.
+ */
 function rejectedWithAnyFaults(round: Round, limited: FinishedPass): FinishedPass {
   const { request, fitted, progress } = round;
   const { result, moves } = limited.attempt;
@@ -156,7 +158,9 @@ function rejectedWithAnyFaults(round: Round, limited: FinishedPass): FinishedPas
   return unlimited.attempt.result.verdict === "rejected" ? unlimited : limited;
 }
 
-/** The search assumes a fault at a dead end before it revises an earlier choice, so its path may have needless faults. */
+/**
+ * The search assumes a fault at a dead end before it revises an earlier choice, so its path may have needless faults.
+ */
 function withoutFaultsIfPossible(round: Round, accepted: FinishedPass): FinishedPass {
   const { request, fitted } = round;
   const { path } = accepted.pass;

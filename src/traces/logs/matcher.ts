@@ -185,7 +185,9 @@ export class Matcher {
     };
   }
 
-  /** A forged message with an omitted field is enumerated within its types, so a logged field may need a larger bound. */
+  /**
+   * A forged message with an omitted field is enumerated within its types, so a logged field may need a larger bound.
+   */
   *#outOfRangeFields({ message, fields }: LoggedMessage, { sequence }: ParsedEvent, self: string): Generator<Refusal> {
     const action = sequence.flat().find(({ receives }) => receives?.message === message);
     for (const [at, { name, type }] of message.fields.entries()) {

@@ -134,7 +134,9 @@ const passOptions = (request: CheckRequest, { paint, width }: CommandContext): P
   detail: request.verbose ? "full" : checksAll(request) ? "brief" : "normal",
 });
 
-/** Prints the configurations that were not checked, and how to check them. With `--all`, the final summary does that. */
+/**
+ * Prints the configurations that were not checked, and how to check them. With `--all`, the final summary does that.
+ */
 export function printOtherConfigurations(
   { path, otherConfigurations }: Pick<Job, "path" | "otherConfigurations">,
   request: CheckRequest,

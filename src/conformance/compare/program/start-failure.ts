@@ -1,4 +1,6 @@
-/** Describes an external program that failed before its first answer. That is a mistake in the set-up, not a finding. */
+/**
+ * Describes an external program that failed before its first answer. That is a mistake in the set-up, not a finding.
+ */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 

@@ -1,4 +1,6 @@
-/** Finds where the limit of a bound is written: `Max` in `x + Step ≤ Max`, but neither `Step` nor a quantifier's domain. */
+/**
+ * Finds where the limit of a bound is written: `Max` in `x + Step ≤ Max`, but neither `Step` nor a quantifier's domain.
+ */
 
 import type { Span } from "../../../base/source/index.ts";
 import { declaredSizeOf } from "../model/declared-sizes.ts";
@@ -8,14 +10,18 @@ import { partsOf } from "../model/parts.ts";
 /** For the parameters of the definitions that were entered, by id: the text of the argument, if it is a constant. */
 type Arguments = ReadonlyMap<number, readonly Span[] | undefined>;
 
-/** The text of the limit of a condition or a domain. Empty unless the parameters in that text are evidently the limit. */
+/**
+ * The text of the limit of a condition or a domain. Empty unless the parameters in that text are evidently the limit.
+ */
 export function limitSpansOf(
   bound: Expr,
   parametersIn: (spans: readonly Span[]) => readonly Parameter[],
 ): readonly Span[] {
   return bound.type.kind === "bool" ? (limitOf(bound, new Map()) ?? []) : sizeSpansIn(bound);
 
-  /** Empty for a condition without a limit, such as a flag. Undefined if it may have a limit that is not a parameter. */
+  /**
+   * Empty for a condition without a limit, such as a flag. Undefined if it may have a limit that is not a parameter.
+   */
   function limitOf(condition: Expr, given: Arguments): readonly Span[] | undefined {
     const named = (spans: readonly Span[] = []) => (parametersIn(spans).length > 0 ? spans : undefined);
     switch (condition.kind) {
@@ -71,7 +77,9 @@ function constantSpans(expression: Expr, given: Arguments): readonly Span[] | un
   return parts.every((part) => part !== undefined) ? [expression.span, ...parts.flat()] : undefined;
 }
 
-/** The text of an expression and of the definitions that it applies. For the values of a type, the size of that type. */
+/**
+ * The text of an expression and of the definitions that it applies. For the values of a type, the size of that type.
+ */
 export function sizeSpansIn(expression: Expr): readonly Span[] {
   const size = expression.kind === "domain" ? declaredSizeOf(expression.of)?.size : undefined;
   if (size) return [size];

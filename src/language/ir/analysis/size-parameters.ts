@@ -8,8 +8,9 @@ import { cuttingBoundsOf } from "./cutting-bounds.ts";
 import { sizeSpansIn } from "./limit-spans.ts";
 
 /**
- * The names of the parameters that occur in a process's range, a stored type's size, a network, a fault, a bound, or the
- * range of an initial choice or of an action's parameter, either directly or through definitions and other parameters.
+ * The names of the parameters that occur in a process's range, a stored type's size, a network, a fault, a bound, or
+ * the range of an initial choice or of an action's parameter, either directly or through definitions and other
+ * parameters.
  */
 export function sizeParametersOf(model: Model): ReadonlySet<string> {
   const { parameters, processes, variables, messages, networks, faults, actions, constraints } = model;

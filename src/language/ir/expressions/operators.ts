@@ -80,7 +80,9 @@ function comparison(context: Context, scope: Scope, node: Binary, operator: Comp
   return { kind: "compare", operator, left, right, type: bool, span };
 }
 
-/** Checks that `type`, which is that of the component of `operand` at `path`, is ordered, and reports an error if not. */
+/**
+ * Checks that `type`, which is that of the component of `operand` at `path`, is ordered, and reports an error if not.
+ */
 function checkOrdered(context: Context, symbol: string, operand: Expr, type = operand.type, path = ""): boolean {
   if (type.kind === "tuple")
     return type.items.every((item, at) => checkOrdered(context, symbol, operand, item, `${path}.${at}`));

@@ -7,8 +7,8 @@ import { bool } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
 /**
- * Each operand is bound to a local, so it is evaluated once and completely, as for `=`. The size of the result is linear
- * in the number of components.
+ * Each operand is bound to a local, so it is evaluated once and completely, as for `=`. The size of the result is
+ * linear in the number of components.
  */
 export function tupleOrder(context: Context, operator: OrderOperator, left: Expr, right: Expr, span: Span): Expr {
   const [first, second] = [context.local("left", left.type), context.local("right", right.type)];

@@ -190,7 +190,9 @@ export type Connective = Typed &
     | { readonly kind: "match"; readonly subject: Expr; readonly arms: readonly MatchArm<Expr>[] }
     | {
         readonly kind: "letIn";
-        /** Set for a comparison of tuples, which is lowered to `let left = … in let right = … in …`. See `asWritten`. */
+        /**
+         * Set for a comparison of tuples, which is lowered to `let left = … in let right = … in …`. See `asWritten`.
+         */
         readonly order?: OrderOperator;
         readonly local: Local;
         readonly value: Expr;

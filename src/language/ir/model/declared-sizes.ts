@@ -1,6 +1,6 @@
 /**
- * Records where the size of a type or process is written, so that a message can name the parameter that limits a value. It is kept
- * apart from the types, which are compared and stored by structure.
+ * Records where the size of a type or process is written, so that a message can name the parameter that limits a value.
+ * It is kept apart from the types, which are compared and stored by structure.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { ProcessKind, Type } from "./types.ts";

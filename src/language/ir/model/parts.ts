@@ -192,7 +192,10 @@ export function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
   return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
 }
 
-/** Turns a lowered comparison of tuples back into a `compare` node, for reports and analyses. The result cannot be evaluated. */
+/**
+ * Turns a lowered comparison of tuples back into a `compare` node, for reports and analyses. The result cannot be
+ * evaluated.
+ */
 export function asWritten(expr: Expr): Expr {
   if (expr.kind !== "letIn" || !expr.order || expr.body.kind !== "letIn") return expr;
   const { order, value, body, type, span } = expr;

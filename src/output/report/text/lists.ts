@@ -3,7 +3,9 @@
 import { count } from "./numbers.ts";
 import { displayWidth, wrap } from "./width.ts";
 
-/** Joins `pieces` with spaces into lines of at most `width` columns. Only a piece that is longer than a line is broken. */
+/**
+ * Joins `pieces` with spaces into lines of at most `width` columns. Only a piece that is longer than a line is broken.
+ */
 export function packLines(pieces: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   for (const piece of pieces.flatMap((one) => wrap(one, width))) {

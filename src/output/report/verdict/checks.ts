@@ -141,8 +141,8 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
 const holds: CheckOutcome = { verdict: "holds" };
 
 /**
- * The items for excluded expectations, and for scenarios, warnings and measurements, which run after the search and share
- * its time limit.
+ * The items for excluded expectations, and for scenarios, warnings and measurements, which run after the search and
+ * share its time limit.
  */
 export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
   const { job, runs, warnings, unfinished } = result;

@@ -84,7 +84,9 @@ function stepLines(story: FormattedTrace, options: CounterexampleOptions): reado
   ];
 }
 
-/** Lays out steps in columns. On narrow terminals, long messages go under the changes instead of in their own column. */
+/**
+ * Lays out steps in columns. On narrow terminals, long messages go under the changes instead of in their own column.
+ */
 function tabulatedSteps(
   story: FormattedTrace,
   shown: readonly Row[],

@@ -36,7 +36,9 @@ export function heldProperties({ job: { model }, verdict }: JobResult) {
 /** A verdict lists at least this many parameters. */
 const minParameters = 6;
 
-/** The parameters to list: all that set a size or that a configuration or the user has set, and others if there is room. */
+/**
+ * The parameters to list: all that set a size or that a configuration or the user has set, and others if there is room.
+ */
 export function mainParameters({ model, settings }: Job): readonly Parameter[] {
   const { parameters } = model;
   if (parameters.length <= minParameters + 1) return parameters;

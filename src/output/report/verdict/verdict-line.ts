@@ -41,7 +41,9 @@ export function boundsText(model: Model, statistics: Pick<Statistics, "cut">): s
   return `${bounds.join(", ")}${cut}`;
 }
 
-/** Formats the probability of a fingerprint collision, rounded up: `≤ 2.9e-6`. Undefined if whole states were compared. */
+/**
+ * Formats the probability of a fingerprint collision, rounded up: `≤ 2.9e-6`. Undefined if whole states were compared.
+ */
 export function collisionText({ collision = 0 }: Pick<Statistics, "collision">): string | undefined {
   if (collision === 0) return undefined;
   if (collision < 1e-9) return "< 1e-9";

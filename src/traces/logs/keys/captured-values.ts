@@ -1,7 +1,7 @@
 /**
- * Converts the strings in a logged value to the integers and Booleans that the model's type has in their place, because a
- * regular expression captures only text. For the same reason, 7 and "7" name the same id or process. Any other mismatch
- * is left for the matcher, as a value outside the model.
+ * Converts the strings in a logged value to the integers and Booleans that the model's type has in their place, because
+ * a regular expression captures only text. For the same reason, 7 and "7" name the same id or process. Any other
+ * mismatch is left for the matcher, as a value outside the model.
  */
 
 import { isRecord } from "../../../base/support/index.ts";
@@ -10,8 +10,8 @@ import { isBigInteger, showJson } from "../../input/index.ts";
 import { MappingError } from "./mapping-error.ts";
 
 /**
- * `subject` names the value in errors. There are several `types` if several processes declare its name; one that needs a
- * conversion is then preferred, and one that refuses the value counts only if all do.
+ * `subject` names the value in errors. There are several `types` if several processes declare its name; one that needs
+ * a conversion is then preferred, and one that refuses the value counts only if all do.
  */
 export function withCapturedValues(types: readonly Type[], value: unknown, subject: string): unknown {
   if (types.length === 1) return convert(types[0]!, value, subject);

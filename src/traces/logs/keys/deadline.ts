@@ -1,7 +1,7 @@
 /**
  * The requirement that a key finishes, from the mapping's `deadline` and `complete`. A key's clock starts at an event
- * that leaves it unfinished, and is cleared in a terminal state. An event may have happened up to `lag` before its time,
- * so with a deadline of 1000 and a lag of 100, a key that begins at 0 is late from 1101 on.
+ * that leaves it unfinished, and is cleared in a terminal state. An event may have happened up to `lag` before its
+ * time, so with a deadline of 1000 and a lag of 100, a key that begins at 0 is late from 1101 on.
  */
 
 import type { State } from "../../../checker/interpreter/index.ts";

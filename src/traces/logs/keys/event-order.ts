@@ -99,7 +99,9 @@ export class EventOrder {
     return this.#raised?.get(event) ?? event[this.by]!;
   }
 
-  /** Whether the sorted order is a possible one. It is not if some versions disagree with the times or the sequences. */
+  /**
+   * Whether the sorted order is a possible one. It is not if some versions disagree with the times or the sequences.
+   */
   get isSortedValid(): boolean {
     let highest = -Infinity;
     return this.events.every(({ version = highest }, index) => {
@@ -121,7 +123,9 @@ export class EventOrder {
     );
   }
 
-  /** Whether events of different files or sequences have the same rank, so that the logs do not say which came first. */
+  /**
+   * Whether events of different files or sequences have the same rank, so that the logs do not say which came first.
+   */
   get hasTies(): boolean {
     const { events } = this;
     return events.some((event, at) => {

@@ -1,4 +1,6 @@
-/** The number of faults that the search of a key may assume, and what follows if that number does not explain the key. */
+/**
+ * The number of faults that the search of a key may assume, and what follows if that number does not explain the key.
+ */
 
 import { actionNamesOf } from "../model/mapping.ts";
 import type { SilentSteps } from "../moves.ts";
@@ -16,7 +18,9 @@ function loggedCount({ settings, machine }: KeyModel, { events }: EventOrder, ki
   return events.filter((event) => actionNamesOf(settings.mapping, contentOf(event).action).includes(name!)).length;
 }
 
-/** A key may have any number of logged faults, but they count towards the model's total: only the rest may be assumed. */
+/**
+ * A key may have any number of logged faults, but they count towards the model's total: only the rest may be assumed.
+ */
 export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps["faults"] =>
   new Map(
     [...model.moves.context.silent.faults].map(([kind, total]) => [
@@ -26,8 +30,8 @@ export const faultBudgetsOf = (model: KeyModel, order: EventOrder): SilentSteps[
   );
 
 /**
- * Lifts the limits on silent steps and faults that left a search undecided. Returns a search that rejects the key for any
- * number of them, or else the search without limits. Returns nothing if there is no limit to lift.
+ * Lifts the limits on silent steps and faults that left a search undecided. Returns a search that rejects the key for
+ * any number of them, or else the search without limits. Returns nothing if there is no limit to lift.
  *
  * Unlimited faults can reach infinitely many states, as duplication does, or a restart that increments a counter. Two
  * over-approximations can then still reject the key.

@@ -1,6 +1,6 @@
 /**
- * Finds what a conforming key had to assume: unlogged faults, another order of its events, and copies of lines. The first
- * path that a search finds may assume more than it needs, so the search is repeated with less.
+ * Finds what a conforming key had to assume: unlogged faults, another order of its events, and copies of lines. The
+ * first path that a search finds may assume more than it needs, so the search is repeated with less.
  */
 
 import { asSorted } from "./event-order.ts";
@@ -72,7 +72,9 @@ export function withFewestFaults(accepted: KeySearch, slack: number): KeySearch 
   return best;
 }
 
-/** Returns an accepted search with no more faults, whose order agrees with the times and with the lines of each file. */
+/**
+ * Returns an accepted search with no more faults, whose order agrees with the times and with the lines of each file.
+ */
 function withoutReordering(accepted: KeySearch): KeySearch | undefined {
   if (!accepted.firstMoved) return accepted;
   const { order, faults } = accepted;

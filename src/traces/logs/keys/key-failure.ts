@@ -34,8 +34,8 @@ export interface KeyFailure {
   /** Set if the message that the event received is not in flight. It says which messages are. */
   readonly missing?: string;
   /**
-   * Set if the key does not finish in time. `event` is then its first late event, or else its last, which `from` includes.
-   * `duration` is how many milliseconds the key is known to have been unfinished.
+   * Set if the key does not finish in time. `event` is then its first late event, or else its last, which `from`
+   * includes. `duration` is how many milliseconds the key is known to have been unfinished.
    */
   readonly overdue?: { readonly duration: number | undefined; readonly isAtEnd: boolean };
   readonly cause: Cause;
@@ -62,8 +62,8 @@ type Reason = Omit<KeyFailure, "search" | "from" | "alsoBlocked" | "loggedNames"
 
 /**
  * Explains the first of the events that may come next. If it waits for a message, the cause may be that another node
- * cannot go on, so this explains the next event of each node, and puts the likeliest cause first: one that does not wait,
- * or else one whose message no remaining event can send.
+ * cannot go on, so this explains the next event of each node, and puts the likeliest cause first: one that does not
+ * wait, or else one whose message no remaining event can send.
  */
 function blockedEvents(search: KeySearch, from: SearchNode, next: readonly KeyEvent[]): readonly Reason[] {
   const { model } = search;

@@ -161,8 +161,8 @@ export class KeyModel {
   }
 
   /**
-   * Returns a model in which a message can be received any number of times, to stand for unlimited duplication. Undefined
-   * if duplicates are not assumed, or if that model would lack some behaviours of this one.
+   * Returns a model in which a message can be received any number of times, to stand for unlimited duplication.
+   * Undefined if duplicates are not assumed, or if that model would lack some behaviours of this one.
    */
   withUnlimitedDuplicates(): KeyModel | undefined {
     const { fitted, settings, genuineErrors } = this;

@@ -32,8 +32,8 @@ export interface Allowance extends Freedom {
   /** Whether to take every possible copy as an event of its own. */
   readonly hasNoCopies?: boolean;
   /**
-   * Searches with `PartialStates`, which allow any number of silent steps and faults. With `unknown`, the key began before
-   * the log. With `initial`, only a rejection is meaningful.
+   * Searches with `PartialStates`, which allow any number of silent steps and faults. With `unknown`, the key began
+   * before the log. With `initial`, only a rejection is meaningful.
    */
   readonly partialStart?: "unknown" | "initial";
 }

@@ -37,7 +37,9 @@ export class KeyResults {
   readonly taken = new Map<number, number>();
   /** The keys that conform only with faults that no line shows. */
   readonly assumedFaults = new Map<string, readonly AssumedFault<KeyEvent>[]>();
-  /** The keys that conform only in another order than that of their times and lines, with the first event that moves. */
+  /**
+   * The keys that conform only in another order than that of their times and lines, with the first event that moves.
+   */
   readonly reordered = new Map<string, KeyEvent>();
   /** The lag that those keys need. */
   neededLag = 0;

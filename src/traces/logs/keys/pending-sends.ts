@@ -1,4 +1,7 @@
-/** Estimates whether a blocked event only waits for another node. It decides which line a report blames, never a verdict. */
+/**
+ * Estimates whether a blocked event only waits for another node. It decides which line a report blames, never a
+ * verdict.
+ */
 
 import { actionNamesOf } from "../model/mapping.ts";
 import type { SearchNode } from "../search-node.ts";
@@ -7,8 +10,8 @@ import { contentOf, type KeyEvent } from "./key-event.ts";
 import type { KeySearch } from "./key-search.ts";
 
 /**
- * Whether an event of another node that may precede `waiting`, and has not been taken, can send what it waits for. Logged
- * values with the same name must agree: a vote in term 8 is not taken for the source of a `Vote` with `term: 7`.
+ * Whether an event of another node that may precede `waiting`, and has not been taken, can send what it waits for.
+ * Logged values with the same name must agree: a vote in term 8 is not taken for the source of a `Vote` with `term: 7`.
  */
 export function mayStillBeSent(
   { model, order, allowance }: KeySearch,

@@ -1,6 +1,6 @@
 /**
- * Distributes the crashes and restarts that have no key. A process logs that it starts, but not which keys it was working
- * on, so such an event belongs to every key that has events before and after it.
+ * Distributes the crashes and restarts that have no key. A process logs that it starts, but not which keys it was
+ * working on, so such an event belongs to every key that has events before and after it.
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -17,8 +17,8 @@ function mayPrecede(one: KeyEvent, other: KeyEvent, lag: number): boolean {
 }
 
 /**
- * Adds the faults to the lists of `keys`, which stay in the order of `files` and their lines. If all events of a key have
- * versions, a fault gets one in between: 2.5 after version 2.
+ * Adds the faults to the lists of `keys`, which stay in the order of `files` and their lines. If all events of a key
+ * have versions, a fault gets one in between: 2.5 after version 2.
  */
 export function addSharedFaults(
   keys: Map<string, KeyEvent[]>,

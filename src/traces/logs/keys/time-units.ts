@@ -1,7 +1,7 @@
 /**
  * Recognises times in seconds, microseconds or nanoseconds since 1970 by their size. A number that is no recent date in
- * any unit is in milliseconds or is a counter, and a counter may grow into the range of dates. So the times are converted
- * only after the last line, and only if all of them are dates.
+ * any unit is in milliseconds or is a counter, and a counter may grow into the range of dates. So the times are
+ * converted only after the last line, and only if all of them are dates.
  */
 
 import { MappingError } from "./mapping-error.ts";

@@ -17,13 +17,17 @@ export interface Ignored {
 export interface LogEvent {
   /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
   readonly key?: string | number | bigint;
-  /** When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  /**
+   * When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`.
+   */
   readonly time?: number | string | Date;
   /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
   readonly version?: number | string | bigint;
   /** The name of an action of the model. */
   readonly action: string;
-  /** The action's arguments, or the fields of the message that a handler received. An omitted one may have any value. */
+  /**
+   * The action's arguments, or the fields of the message that a handler received. An omitted one may have any value.
+   */
   readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
   readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
@@ -63,8 +67,8 @@ export interface Mapping {
    */
   readonly ordered?: "file" | "node";
   /**
-   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any fault
-   * that the model declares, and the verdict lists those that it assumed.
+   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any
+   * fault that the model declares, and the verdict lists those that it assumed.
    */
   readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
   /**

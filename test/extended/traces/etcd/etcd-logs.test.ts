@@ -1,6 +1,6 @@
 /**
- * Checks the logs of a real etcd cluster with `examples/etcd-logs`: unchanged, and with planted damages. Every shard with
- * one of these tests has to run the cluster, so the damages are not separate tests.
+ * Checks the logs of a real etcd cluster with `examples/etcd-logs`: unchanged, and with planted damages. Every shard
+ * with one of these tests has to run the cluster, so the damages are not separate tests.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -53,7 +53,8 @@ const check = (logs: Logs, options: ConformOptions) =>
 
 /**
  * The report must mark the culprit with ✗. The exception is a missing message: its sender may in turn wait for the
- * receiver, and if the clocks do not tell which of the two lines came first, the culprit may be the one that is listed second.
+ * receiver, and if the clocks do not tell which of the two lines came first, the culprit may be the one that is listed
+ * second.
  */
 function expectCulprit(name: string, { file, line, lacksMessage }: Planted, report: string): void {
   const blamed = lacksMessage ? /^ +(?:✗ .*|Also blocked:) (\w+\.log:\d+)/gm : /^ +✗ .* (\w+\.log:\d+)/gm;

@@ -1,4 +1,6 @@
-/** Tests the lexicographic order of tuples against a plain reference, in both evaluators, and its errors and reports. */
+/**
+ * Tests the lexicographic order of tuples against a plain reference, in both evaluators, and its errors and reports.
+ */
 import { describe, expect, it } from "vitest";
 import { explain } from "../../../../src/checker/counterexample/explain.ts";
 import { check } from "../../../../src/index.ts";

@@ -1,4 +1,6 @@
-/** Tests the layout of long counterexamples: references to the sending step, the width, and the shortened last state. */
+/**
+ * Tests the layout of long counterexamples: references to the sending step, the width, and the shortened last state.
+ */
 import { expect, test } from "vitest";
 import { inFlightTexts } from "../../../../src/checker/counterexample/formatted-trace.ts";
 import { explainFinding, lastState, runScenario } from "../../../../src/checker/counterexample/index.ts";
