@@ -192,7 +192,9 @@ export interface ConformOptions extends Pick<ModelOptions, "set"> {
   readonly maxTime?: number;
   /** The maximum number of missing events to guess in one gap (default 8). */
   readonly gap?: number;
-  /** Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`. */
+  /**
+   * Whether a log that needs an unlogged fault, a reordering, or a lost or copied line is `unknown`, not `accepted`.
+   */
   readonly strict?: boolean;
   /** Cancels the check until its search begins. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
@@ -1802,13 +1804,17 @@ export interface ProofScope {
 export interface LogEvent {
   /** The entity that the event is about. Each key has its own instance of the model (default: one for the whole log). */
   readonly key?: string | number | bigint;
-  /** When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`. */
+  /**
+   * When the line was written: a Unix time in any unit, a date, or an ISO 8601 time. It requires the mapping's `lag`.
+   */
   readonly time?: number | string | Date;
   /** The entity's version after the event, which rises by one with each change. It takes precedence over `time`. */
   readonly version?: number | string | bigint;
   /** The name of an action of the model. */
   readonly action: string;
-  /** The action's arguments, or the fields of the message that a handler received. An omitted one may have any value. */
+  /**
+   * The action's arguments, or the fields of the message that a handler received. An omitted one may have any value.
+   */
   readonly args?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
   /** The values of variables after the event. */
   readonly set?: Readonly<Record<string, unknown>> | ReadonlyMap<string, unknown>;
@@ -1848,8 +1854,8 @@ export interface Mapping {
    */
   readonly ordered?: "file" | "node";
   /**
-   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any fault
-   * that the model declares, and the verdict lists those that it assumed.
+   * The kinds of fault that never happen without an event, or `true` for all. By default, the search may assume any
+   * fault that the model declares, and the verdict lists those that it assumed.
    */
   readonly loggedFaults?: boolean | readonly ("crash" | "restart" | "loss" | "duplication" | "disconnect")[];
   /**
@@ -1926,7 +1932,7 @@ interface AssumedFaultItem {
   /** The kind of fault, such as `restart`. */
   readonly fault: string;
   readonly node?: string;
-  /** The line that follows the fault, as `file:line`. Absent if the fault follows the last line. */
+  /** The line that follows the fault, as `file:line`. Absent after the last line, and for a Byzantine process. */
   readonly before?: string;
 }
 /** What a condition sees of an entry of `stores`: the committed data of a server, or else the store. */
