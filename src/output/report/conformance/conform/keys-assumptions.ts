@@ -23,10 +23,10 @@ export function assumedFaultsOf({ conformance, mapping }: KeysReport): readonly 
   );
 }
 
+/** Without `--strict`, lost lines are only named as not checked. */
 export function keysAssumptions(report: KeysReport): readonly Assumption[] {
-  return [faultAssumption(report), excuseAssumption(report), orderAssumption(report), copyAssumption(report)].filter(
-    (one) => one !== undefined,
-  );
+  const kinds = [faultAssumption, excuseAssumption, orderAssumption, copyAssumption];
+  return (report.strict ? [...kinds, lostLinesAssumption] : kinds).flatMap((assumption) => assumption(report) ?? []);
 }
 
 function faultAssumption(report: KeysReport): Assumption | undefined {
@@ -89,7 +89,7 @@ function copyAssumption(report: KeysReport): Assumption | undefined {
 }
 
 /** The lines that the logs lack, or that cannot be read. The verdict names them as not checked. */
-export function lostLinesAssumption(report: KeysReport): Assumption | undefined {
+function lostLinesAssumption(report: KeysReport): Assumption | undefined {
   const { log, results } = report.conformance;
   const excused = results.unchecked.get("lost lines");
   const parts = [

@@ -9,7 +9,7 @@ import { conclusionOf } from "../../checks/conclusion.ts";
 import { plural } from "../../text/numbers.ts";
 import { createPaint } from "../../text/paint.ts";
 import { strictChecks } from "./assumptions.ts";
-import { keysAssumptions, lostLinesAssumption } from "./keys-assumptions.ts";
+import { keysAssumptions } from "./keys-assumptions.ts";
 import { exampleLines, groupTitle, type KeysReport, keyTotals, logsName, someKeys } from "./keys-examples.ts";
 import { assertionsName, stoppedOutcome, unevaluatedOutcome } from "./trace-checks.ts";
 
@@ -61,11 +61,9 @@ export function keysChecks(report: KeysReport): readonly Checked[] {
       ...unevaluatedOutcome(isAboutHistory),
     })),
     ...gaps,
-    ...(report.strict ? strictChecks(allAssumptions(report), subjectOf(report, "")) : []),
+    ...(report.strict ? strictChecks(keysAssumptions(report), subjectOf(report, "")) : []),
   ];
 }
-
-const allAssumptions = (report: KeysReport) => [...keysAssumptions(report), lostLinesAssumption(report) ?? []].flat();
 
 /** The parts of the logs that were not checked. Those that the mapping excuses do not affect the exit code. */
 export function coverageChecks(report: KeysReport): readonly (Checked & { readonly reason: string })[] {

@@ -5,7 +5,7 @@ import type { Expr } from "../../../../language/ir/index.ts";
 import { showJson } from "../../../../traces/input/index.ts";
 import { loggedNameOf, type Mapping } from "../../../../traces/logs/index.ts";
 import {
-  type EventContent,
+  contentOf,
   type FailureGroup,
   type KeyedConformance,
   movesBefore,
@@ -86,7 +86,7 @@ export function exampleSteps(
   { example: { failure } }: FailureGroup,
 ): readonly ExampleStep[] {
   const stepOf = (event: typeof failure.event): ExampleStep => {
-    const { action, args, node, received } = JSON.parse(event.content) as EventContent;
+    const { action, args, node, received } = contentOf(event);
     const values = Object.entries({ ...received?.fields, ...args }).map(([name, one]) => `${name}: ${showJson(one)}`);
     const sender = received?.from === undefined ? "" : ` from ${received.from}`;
     const call = (values.length === 0 ? action : `${action}(${values.join(", ")})`) + sender;

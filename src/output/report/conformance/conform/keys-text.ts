@@ -6,7 +6,7 @@ import { count, plural } from "../../text/numbers.ts";
 import type { Paint } from "../../text/paint.ts";
 import { crop, wrap } from "../../text/width.ts";
 import { assumptionLines, reservationText } from "./assumptions.ts";
-import { keysAssumptions, lostLinesAssumption } from "./keys-assumptions.ts";
+import { keysAssumptions } from "./keys-assumptions.ts";
 import { coverageChecks, keysChecks, keysVerdict } from "./keys-checks.ts";
 import {
   exampleLines,
@@ -141,11 +141,10 @@ function skippedNotes(report: KeysReport): readonly string[] {
   ];
 }
 
-/** Signs of a bug in keys that conform. Without `--strict`, lost lines are only named as not checked. */
+/** Signs of a bug in keys that conform. */
 function warningsOf(report: KeysReport): readonly string[] {
   const { sharedVersions } = report.conformance.results;
-  const lost = report.strict ? lostLinesAssumption(report) : undefined;
-  const warnings = [...keysAssumptions(report), lost ?? []].flat().flatMap(assumptionLines);
+  const warnings = keysAssumptions(report).flatMap(assumptionLines);
   if (sharedVersions.length > 0)
     warnings.push(`different lines have the same version, as after a lost update: ${someKeys(report, sharedVersions)}`);
   return warnings;
