@@ -5,7 +5,7 @@ import { conditionNames } from "../scenario/options.ts";
 import type { TimerShift } from "../system/moves.ts";
 
 /** Increase it when the labels change, and keep reading the older ones. */
-const version = 3;
+const version = 4;
 const format = `lockstep/explore/${version}`;
 
 /** In format 1, an immediate is labelled as a timer, a timeout of 0 takes no time, and the clock starts in 2030. */
@@ -51,11 +51,21 @@ const needsThirdFormat = (label: string): boolean =>
   isHttp(label) ||
   /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
 
+/** The labels that format 4 adds. */
+const fourthFormatLabels: readonly RegExp[] = [
+  // Add one pattern for each kind of step.
+];
+
+/** The oldest format that can hold the steps, so that more versions can read it. */
+function oldestFormat(steps: readonly string[], predicates: SavedFailure["predicates"]): string {
+  if (steps.some((label) => fourthFormatLabels.some((pattern) => pattern.test(label)))) return format;
+  return `lockstep/explore/${steps.some(needsThirdFormat) || predicates?.includes("atUntil") ? 3 : 2}`;
+}
+
 type Extras = Partial<Pick<SavedFailure, "format" | "now" | "dataTime" | "predicates" | "case">>;
 
 export const savedFailureOf = (steps: readonly string[], seed: number, extras: Extras): SavedFailure => ({
-  // The oldest format that can hold the steps, so that more versions can read it.
-  format: steps.some(needsThirdFormat) || extras.predicates?.includes("atUntil") ? format : "lockstep/explore/2",
+  format: oldestFormat(steps, extras.predicates),
   ...Object.fromEntries(Object.entries(extras).filter(([, value]) => value !== undefined)),
   ...(seed === 0 ? {} : { seed }),
   steps,
