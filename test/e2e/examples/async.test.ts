@@ -35,7 +35,7 @@ describe.each(Object.entries(expectations))("%s", (file, expected) => {
     expect(outcome.verdict, outcome.message).toBe(patterns === true ? "holds" : "violated");
     if (patterns !== true) for (const pattern of patterns) expect(outcome.message).toMatch(pattern);
     if (file !== "payment")
-      expect(readme).toMatch(new RegExp(`\`${name}\` \\| ${patterns === true ? "(holds|passes)" : "fails"}`));
+      expect(readme).toMatch(new RegExp(`\`${name}\` \\| ${patterns === true ? "(holds|finds no failure)" : "fails"}`));
   });
 });
 

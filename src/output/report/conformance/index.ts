@@ -62,6 +62,7 @@ export {
   explorationText,
   failingCases,
   failureText,
+  isSample,
   traceRemarks,
   verdictText,
 } from "./explore/exploration.ts";

@@ -13,6 +13,7 @@ import {
   explorationChecks,
   explorationContent,
   exploredTrace,
+  isSample,
   methodText,
   requestParts,
   type ShownStep,
@@ -35,8 +36,12 @@ export function explorationData(exploration: Exploration, read: (file: string) =
     const text = read(file);
     return text === undefined ? [] : [[showPath(file), text] as const];
   });
+  const verdict = codeVerdict(explorationContent(exploration), explorationChecks(exploration));
   const data = {
-    ...codeVerdict(explorationContent(exploration), explorationChecks(exploration)),
+    ...verdict,
+    asked: verdict.asked.map((one) =>
+      one.answer === "holds" && isSample(outcome) ? { ...one, answer: "no failure found" } : one,
+    ),
     name,
     warnings: outcome.warnings.map((message) => ({ message })),
     runs: trace ? [runOf(trace, exploration)] : [],

@@ -103,7 +103,7 @@ it("names the seed of a failing random run, which reproduces it", async () => {
 it("says that random runs leave schedules unchecked", async () => {
   const { exit, text } = await run([both, "--only", "one", "--seeds", "3"]);
   expect(exit).toBe(0);
-  expect(text).toContain("✓ one passes 3 random runs without faults");
+  expect(text).toContain("✓ one: found no failure in 3 random schedules without faults");
   expect(text).toContain("not checked: other schedules");
 });
 
@@ -123,7 +123,7 @@ it("states the bound of --delays, which replaces the search that the file select
   ]);
   expect([exit, text.split("\n")[0]]).toEqual([
     0,
-    "✓ b holds in all 3 schedules with at most 0 delays, without faults",
+    "✓ b: found no failure in 3 schedules with at most 0 delays, without faults",
   ]);
   for (const name of formats)
     expect(readFileSync(inFolder(`bounded.${name}`), "utf8"), name).toContain("3 schedules with at most 0 delays");

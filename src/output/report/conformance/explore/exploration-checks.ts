@@ -35,7 +35,7 @@ const claims: Readonly<Record<ViolationKind, { readonly name: string; readonly r
 };
 
 /** For example, `108 schedules with at most 1 delay`. */
-export const schedulesText = ({ schedules, delays }: CoveredBound): string =>
+const schedulesText = ({ schedules, delays }: CoveredBound): string =>
   `${plural(schedules, "schedule")} with at most ${plural(delays, "delay")}`;
 
 /** The reason of an inconclusive outcome, with the bound that it has covered. */

@@ -7,7 +7,7 @@ import { createPaint, type Paint } from "../../text/paint.ts";
 import { againLines, labelled } from "../../text/table.ts";
 import { wrap } from "../../text/width.ts";
 import { formatDivergence } from "../code/divergence.ts";
-import { type ExploredSystem, explorationChecks, inconclusiveReason, schedulesText } from "./exploration-checks.ts";
+import { type ExploredSystem, explorationChecks, inconclusiveReason } from "./exploration-checks.ts";
 import { briefTrace, type ExploredTrace } from "./exploration-trace.ts";
 import { modelNotes } from "./model-notes.ts";
 import { caseLines, casesText, comparisonNotes } from "./operation-notes.ts";
@@ -67,33 +67,40 @@ export function explorationContent(exploration: Exploration) {
       : [...outcome.assumptions.map((text) => `assumption: ${text}`), ...cutNotes(outcome), ...omitted]),
   ];
   const { delays } = outcome.bounds;
+  const verdict = (operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds);
   return {
-    verdict: `${name} ${(operations && casesVerdictOf(outcome, operations, bounds)) ?? verdictOf(outcome, bounds)}`,
+    verdict: `${name}${outcome.verdict === "holds" && isSample(outcome) ? ":" : ""} ${verdict}`,
     bounds: delays === undefined ? bounds : `${bounds}, delays ≤ ${delays}`,
     notes,
   };
 }
 
+/** Whether a search tries only some of the schedules. Only a search of all of them says "holds". */
+export const isSample = ({ mode }: ExploreOutcome): boolean => mode === "bounded" || mode === "random";
+
+const sampleText = ({ mode, statistics: { runs = 0, schedules = 0 } }: ExploreOutcome): string =>
+  `found no failure in ${mode === "random" ? plural(runs, "random schedule") : plural(schedules, "schedule")}`;
+
+const underText = ({ assumptions }: ExploreOutcome): string =>
+  assumptions.length > 0 ? `, under ${plural(assumptions.length, "assumption")}` : "";
+
+const delaysText = ({ bounds: { delays } }: ExploreOutcome): string =>
+  delays === undefined ? "" : `with at most ${plural(delays, "delay")}, `;
+
 function casesVerdictOf(outcome: ExploreOutcome, operations: OperationsOutcome, bounds: string): string | undefined {
-  const {
-    verdict,
-    mode,
-    assumptions,
-    bounds: { delays },
-  } = outcome;
-  const limit = delays === undefined ? "" : `with at most ${plural(delays, "delay")}, `;
+  const { verdict, mode } = outcome;
   // A retry has faults of its own.
   const kinds = new Set([...operations.cases, ...operations.unexplored].map(({ kind }) => kind));
   const pairFaults = kinds.size > 1 ? `${bounds} in the pairs` : bounds;
-  const scope = `${mode === "random" ? "in random runs, " : limit}${kinds.has("pair") ? pairFaults : "with one crash or lost answer"}`;
+  const faults = kinds.has("pair") ? pairFaults : "with one crash or lost answer";
+  const scope = mode === "random" ? faults : `${delaysText(outcome)}${faults}`;
   const total = operations.cases.length + operations.unexplored.length;
   const failed = operations.cases.filter((found) => found.outcome.verdict === "violated").length;
   if (mode === "replay") return undefined;
   if (verdict === "violated")
-    return `fails in ${count(failed)} of ${kinds.size > 1 ? plural(total, "case") : casesText(operations)}, ${scope}`;
-  const under = assumptions.length > 0 ? `, under ${plural(assumptions.length, "assumption")}` : "";
+    return `fails in ${count(failed)} of ${kinds.size > 1 ? plural(total, "case") : casesText(operations)}, ${mode === "random" ? "in random runs, " : ""}${scope}`;
   return verdict === "holds"
-    ? `${mode === "random" ? "passes" : "holds for"} ${casesText(operations)}, ${scope}${under}`
+    ? `${isSample(outcome) ? `${sampleText(outcome)} of` : "holds for"} ${casesText(operations)}, ${scope}${underText(outcome)}`
     : undefined;
 }
 
@@ -102,11 +109,7 @@ function verdictOf(outcome: ExploreOutcome, bounds: string): string {
   if (outcome.verdict === "inconclusive") return `is inconclusive ${bounds}: ${inconclusiveReason(outcome)}`;
   if (outcome.verdict === "violated") return `fails ${bounds}`;
   if (outcome.mode === "replay") return "passes the saved trace";
-  if (outcome.mode === "random") return `passes ${plural(outcome.statistics.runs ?? 0, "random run")} ${bounds}`;
-  const { delays } = outcome.bounds;
-  const scope =
-    delays === undefined ? "" : `in all ${schedulesText({ delays, schedules: outcome.statistics.schedules! })}, `;
-  return `holds ${scope}${bounds}${outcome.assumptions.length > 0 ? `, under ${plural(outcome.assumptions.length, "assumption")}` : ""}`;
+  return `${isSample(outcome) ? sampleText(outcome) : "holds"} ${delaysText(outcome)}${bounds}${underText(outcome)}`;
 }
 
 /** For example, `for crash ≤ 1, fail ≤ 2`. */
