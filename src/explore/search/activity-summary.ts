@@ -48,6 +48,7 @@ export class ActivitySummary {
   #hasReadClock = false;
   #hasFoldedPolls = false;
   #hasSkippedPolls = false;
+  #leaseStore: string | undefined;
   #unfinished: Failure | undefined;
   #cutDelay = Number.POSITIVE_INFINITY;
 
@@ -60,6 +61,7 @@ export class ActivitySummary {
     this.#hasFoldedPolls ||= polling.hasFolded;
     this.#hasSkippedPolls ||= polling.hasSkipped;
     this.#unfinished ??= unfinished;
+    this.#leaseStore ??= system.deadlines.limitedStore;
     for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
     for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
@@ -179,6 +181,7 @@ export class ActivitySummary {
       sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });
+    if (this.#leaseStore) sites.push({ kind: "longLease", owner: this.#leaseStore, subject: this.#leaseStore });
     for (const [owner, subject] of this.#outlasted) sites.push({ kind: "longOutage", owner, subject });
     for (const host of this.#awaitedHosts) sites.push({ kind: "downtime", owner: host, subject: host });
     return omissionsOf(sites, this.#settings);

@@ -7,10 +7,11 @@ import type { ServerOmission } from "../databases/index.ts";
 import type { Omission, SourceLine } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { ServerSearch } from "../servers/index.ts";
+import { formatCount } from "./findings.ts";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | "signal" | "clockInStep" | "longOutage" | "downtime";
+  readonly kind: ServerOmission | "signal" | "clockInStep" | "longLease" | "longOutage" | "downtime";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -40,6 +41,10 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     faults.outage
       ? undefined
       : `${owner} never ends an idle session, which would release the lock of ${subject} under its holder; \`faults: { outage: 1 }\` tries that`,
+  longLease: (_, subject, { faults, maxPause }) =>
+    faults.late
+      ? `a slow call outlasts a time in ${subject} by at most ${formatCount(maxPause)} ms, and may not reach one that is far ahead; if a lease lasts longer, add its length to \`stalls\``
+      : undefined,
   longOutage: (owner, subject, { refusals }) =>
     `an outage of ${owner} ends before ${subject} gives up connecting; raise \`refusals\` from ${refusals} for longer ones`,
   tie: (owner, subject) =>

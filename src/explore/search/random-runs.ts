@@ -19,7 +19,7 @@ import {
   type Violated,
 } from "./findings.ts";
 import { IdleWatch } from "./idle-watch.ts";
-import { PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
+import { firstRunWith, PriorityScheduler, type Scheduler, WeightedScheduler } from "./schedulers.ts";
 import { shrink } from "./shortening.ts";
 
 /** Runs share their tables until the nodes have this many states. */
@@ -36,8 +36,8 @@ export class RandomRuns implements Search {
   #run: Run | undefined;
   /** The search of a negative seed, while it runs. */
   #placing: DelaySearch | undefined;
-  /** Whether the latest run has met a choice that only the second run of a seed makes. */
-  #hasLeftOutChoice = false;
+  /** The values of `firstRunWith` for the choices that the latest run has met. */
+  readonly #metChoices = new Set<number>();
 
   constructor(newSystem: (seed: number) => CheckedSystem, settings: Settings) {
     this.#newSystem = newSystem;
@@ -46,8 +46,8 @@ export class RandomRuns implements Search {
 
   *run(): Pausable<Finding | undefined> {
     let unfinished: Finding | undefined;
-    for (const { seed, hasAllChoices } of this.#selectedRuns()) {
-      const finding = yield* seed < 0 ? this.#place(-seed) : this.#runSeed(seed, hasAllChoices);
+    for (const { seed, runNumber } of this.#selectedRuns()) {
+      const finding = yield* seed < 0 ? this.#place(-seed) : this.#runSeed(seed, runNumber);
       if (finding && "failure" in finding) {
         this.found = { seed, ...finding };
         return yield* shrink(this.found);
@@ -83,22 +83,29 @@ export class RandomRuns implements Search {
   }
 
   /**
-   * Each seed first selects a run in which nothing happens during a pause and `late` moves to no expiry, which keeps the
-   * seeds in users' tests valid. The seeds whose runs left out such a choice then each select a second run, with all choices.
-   * A seed counts as one run. If there are faults, a number of seeds begins with as many schedules with placed faults.
+   * Each seed first selects its run 0, which keeps the seeds in users' tests valid. A seed whose runs have left out a choice
+   * then selects the run that can make it (see `firstRunWith`). A seed counts as one run. If there are faults, a number of
+   * seeds begins with as many schedules with placed faults.
    */
-  *#selectedRuns(): Generator<{ readonly seed: number; readonly hasAllChoices: boolean }> {
+  *#selectedRuns(): Generator<{ readonly seed: number; readonly runNumber: number }> {
     const { seeds = 0, faults } = this.#settings;
-    if (typeof seeds === "number" && Object.values(faults).some(Boolean)) yield { seed: -seeds, hasAllChoices: true };
+    if (typeof seeds === "number" && Object.values(faults).some(Boolean)) yield { seed: -seeds, runNumber: 0 };
     const count = typeof seeds === "number" ? seeds : seeds.length;
-    const repeated: number[] = [];
+    const repeated = new Map([1, 2].map((runNumber) => [runNumber, new Set<number>()]));
+    const noteChoices = (seed: number) => {
+      if (seed >= 0) for (const runNumber of this.#metChoices) repeated.get(runNumber)?.add(seed);
+    };
     for (let at = 0; at < count; at++) {
       const seed = typeof seeds === "number" ? at + 1 : seeds[at]!;
       this.counts.runs++;
-      yield { seed, hasAllChoices: false };
-      if (seed >= 0 && this.#hasLeftOutChoice) repeated.push(seed);
+      yield { seed, runNumber: 0 };
+      noteChoices(seed);
     }
-    for (const seed of repeated) yield { seed, hasAllChoices: true };
+    for (const [runNumber, later] of repeated)
+      for (const seed of later) {
+        yield { seed, runNumber };
+        noteChoices(seed);
+      }
   }
 
   /** All schedules have the random values of seed 1. A failure has the seed of its own schedule. */
@@ -121,7 +128,7 @@ export class RandomRuns implements Search {
   }
 
   /** A seed also selects the nodes' random values, so tables are shared only while the code has used none. */
-  *#runSeed(seed: number, hasAllChoices: boolean): Pausable<Finding | undefined> {
+  *#runSeed(seed: number, runNumber: number): Pausable<Finding | undefined> {
     const last = this.#run?.checked;
     const usesRandom = () => {
       const { nodes, servers } = this.#run!.checked.system;
@@ -129,19 +136,19 @@ export class RandomRuns implements Search {
     };
     if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, new WeightedScheduler(seed, hasAllChoices), hasAllChoices);
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed, runNumber), runNumber > 0);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, hasAllChoices), hasAllChoices);
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, runNumber), runNumber > 0);
   }
 
-  *#walk(checked: CheckedSystem, scheduler: Scheduler, hasAllChoices = true): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler, overlapsRequests = true): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
     const run = new Run(checked);
     this.#run = run;
-    this.#hasLeftOutChoice = false;
+    this.#metChoices.clear();
     const idle = new IdleWatch(run, this.#settings);
     for (;;) {
       if (counts.states >= maxStates)
@@ -160,9 +167,9 @@ export class RandomRuns implements Search {
       if (idle.skipsBefore(move)) continue;
       if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
       run.take(move, scheduler.below);
-      this.#hasLeftOutChoice ||=
-        run.steps.at(-1)!.storeStep?.isPaused || run.moves.some(({ kind }) => kind === "expire");
-      if (!hasAllChoices) run.skipPauses(move);
+      if (run.steps.at(-1)!.storeStep?.isPaused) this.#metChoices.add(1);
+      for (const one of run.moves) this.#metChoices.add(firstRunWith(one));
+      if (!overlapsRequests) run.skipPauses(move);
       counts.transitions++;
       yield;
     }

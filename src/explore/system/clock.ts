@@ -33,6 +33,8 @@ export interface ClockSetting {
   readonly isRead: boolean;
   /** The last virtual time that a store in this row holds as a deadline. */
   deadlineIn(row: Row, now: number): number;
+  /** The next time at which a lease in a store's data may have run out. */
+  nextLeaseEnd(row: Row): number;
   /** The next time at which a blocked request times out on a server. */
   serverDue(row: Row): number;
   /** The next time at which a key expires on a server. */
@@ -53,6 +55,11 @@ export class Clock {
   /** Like the last two, but they move to the expiry of a key, which comes before the next timer. */
   readonly lateExpiry: NodeMove = new Move("expire");
   readonly furtherExpiry: NodeMove = new Move("expire");
+  /** Like the last two, but they move past a time in a store's data (see `stored-deadlines.ts`). */
+  readonly lateLeaseEnd: NodeMove = new Move("outlast");
+  readonly furtherLeaseEnd: NodeMove = new Move("outlast");
+  /** Like `advance`, in a pause, while starts and requests wait (see `pauses.ts`). */
+  readonly defer: NodeMove = new Move("defer");
   /** Lets 1 ms pass after a request that takes time (see `ServerSearch.takesTime`). It is no fault, and delays no work. */
   readonly elapse: NodeMove = new Move<NodeColumn>("elapse", undefined, undefined, 1);
   /** The shortest time after which a delay has reached its limit. */
@@ -91,14 +98,19 @@ export class Clock {
     return false;
   }
 
-  /** Whether a move only extends a delay, so that it costs no `late`. */
+  /** Whether a move only extends a delay or makes use of a pause, so that it costs no fault. */
   extendsDelay(move: NodeMove): boolean {
-    return move === this.furtherAdvance || move === this.furtherExpiry;
+    return (
+      move === this.furtherAdvance ||
+      move === this.furtherExpiry ||
+      move === this.furtherLeaseEnd ||
+      move === this.defer
+    );
   }
 
   /** Whether a move of the clock passes pending work. */
   isLate(move: NodeMove): boolean {
-    return move !== this.advance && move !== this.elapse;
+    return move !== this.advance && move !== this.elapse && move !== this.defer;
   }
 
   /** Whether `elapse` would reach no timer, timeout or expiry. Only `late` lets those overtake pending work. */
@@ -116,7 +128,8 @@ export class Clock {
     const isPaused = row[columns.paused] !== 0;
     let time = now + move.argument;
     if (move.kind === "expire") time = this.#setting.nextExpiry(row);
-    else if (move.kind === "advance")
+    else if (move.kind === "outlast") time = this.#setting.nextLeaseEnd(row);
+    else if (move.kind === "advance" || move.kind === "defer")
       time = isPaused
         ? this.#setting.dueInPause(row)
         : Math.min(this.#setting.serverDue(row), ...values.map(({ due }) => due));
@@ -125,7 +138,12 @@ export class Clock {
       const { advances, elapsed, horizon } = isNew
         ? { advances: 0, elapsed: 0, horizon: this.#setting.deadlineIn(row, now) - now }
         : this.#delayIn(row);
-      const delay = this.#idOf({ advances: advances + 1, elapsed: elapsed + time - now, horizon });
+      // The stored times are finite, so a move past one need not count towards the limit.
+      const delay = this.#idOf({
+        advances: advances + Number(move.kind !== "outlast"),
+        elapsed: elapsed + time - now,
+        horizon,
+      });
       for (const [at, node] of this.#nodes.entries())
         row[columns.actors + node.index] = node.delayed(values[at]!, delay, isNew);
       if (isNew) row[columns.late]!++;

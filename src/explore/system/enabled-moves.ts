@@ -11,6 +11,7 @@ import type { Outages } from "./outages.ts";
 import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
+import type { StoredDeadlines } from "./stored-deadlines.ts";
 
 /** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
 export type Progress = "running" | "end" | "cut";
@@ -19,6 +20,7 @@ export type Progress = "running" | "end" | "cut";
 export interface SystemParts {
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
+  readonly deadlines: StoredDeadlines;
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly http: HttpFailures;
@@ -78,18 +80,21 @@ export class EnabledMoves {
     const mayAdvance = due > now && due < Number.POSITIVE_INFINITY && due <= promptDue && due <= this.#settings.until;
     const progress = isBusy || hasPause ? "running" : this.#wait(row, due);
     if (progress === "running" && mayAdvance && !hasWork) this.moves[this.moveCount++] = this.#system.clock.advance;
+    const mayDefer = hasPause && hasWork && mayAdvance && this.#mayDeferAll(row);
     if (hasPause) this.#enable(pauses.resumesIn(row, now));
     this.regularCount = this.moveCount;
+    if (mayDefer) this.#enable([this.#system.clock.defer]);
     if (now > this.#settings.faultsUntil) return progress;
     const mayFail = row[columns.fail]! < faults.fail;
     const mayCrash = row[columns.crash]! < faults.crash;
     for (let at = 0; mayFail && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.failures);
     if (isBusy && faults.late > 0) {
-      const expiry = this.#system.scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
+      const expiry = this.#expiryIn(row);
       const latest = Math.min(this.#settings.until, this.#settings.faultsUntil);
-      const mayExpire = expiry < due && expiry <= promptDue && expiry <= latest;
-      this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayExpire && hasWork);
+      const mayReach = (time: number) => hasWork && time < due && time <= promptDue && time <= latest;
+      const mayOutlast = () => mayReach(this.leaseEndIn(row)) && this.leaseEndIn(row) < expiry;
+      this.#enableLateness(row, mayAdvance && hasWork && due <= latest, mayReach(expiry), mayOutlast);
     }
     for (let at = 0; mayCrash && at < nodes.length; at++)
       this.#enable(this.#system.valueOf(row, nodes[at]!).moves!.crash);
@@ -102,10 +107,33 @@ export class EnabledMoves {
 
   /** The next time at which something happens while a node is paused. The pause may end at each such time. */
   dueInPause(row: Row): number {
-    const { clock, pauses, scheduling } = this.#system;
-    const now = clock.timeOf(row);
-    const expiry = scheduling?.expiryAfter(row, now) ?? Number.POSITIVE_INFINITY;
-    return Math.min(pauses.dueAfter(row, now), this.#serverDue(row), expiry);
+    const { clock, pauses } = this.#system;
+    return Math.min(pauses.dueAfter(row, clock.timeOf(row)), this.#serverDue(row), this.#expiryIn(row));
+  }
+
+  /** The time to which `outlast` moves, or infinity. */
+  leaseEndIn(row: Row): number {
+    const { until, faultsUntil } = this.#settings;
+    return this.#system.deadlines.stopAfter(row, this.#system.clock.timeOf(row), Math.min(until, faultsUntil));
+  }
+
+  /** The time until which `defer` holds starts and requests: the next end of a lease, or else that of the pause. */
+  deferralEndIn(row: Row): number {
+    const { clock, deadlines, pauses } = this.#system;
+    const end = Math.min(pauses.endIn(row), this.#expiryIn(row));
+    return Math.min(end, deadlines.stopAfter(row, clock.timeOf(row), end));
+  }
+
+  #mayDeferAll(row: Row): boolean {
+    const { pauses } = this.#system;
+    const moves = this.moves.slice(0, this.moveCount);
+    const mayDeferUntil = (time: number) => moves.every((move) => pauses.mayDefer(row, move, time));
+    // The first test spares most rows the search for stored times.
+    return mayDeferUntil(0) && mayDeferUntil(this.deferralEndIn(row));
+  }
+
+  #expiryIn(row: Row): number {
+    return this.#system.scheduling?.expiryAfter(row, this.#system.clock.timeOf(row)) ?? Number.POSITIVE_INFINITY;
   }
 
   /** Removes the moves from this index on that wait for a paused node. */
@@ -142,20 +170,21 @@ export class EnabledMoves {
     return due > this.#settings.until ? "cut" : "running";
   }
 
-  #enableLateness(row: Row, mayAdvance: boolean, mayExpire: boolean): void {
+  #enableLateness(row: Row, mayAdvance: boolean, mayExpire: boolean, mayOutlast: () => boolean): void {
     const { clock } = this.#system;
     const { until, faults } = this.#settings;
     const hasBudget = row[columns.late]! < faults.late;
     // A timer that is enabled while the clock may advance is a prompt one, and that is not passed.
     const isDelayed = ({ kind, call, owner }: NodeMove) =>
       !owner || kind === "timer" || (call ?? this.#system.valueOf(row, owner)).delay > 0;
-    const isFree =
-      (mayAdvance || mayExpire) && this.moves.slice(0, this.regularCount).every(isDelayed) && clock.mayExtendDelay(row);
-    if (!isFree && !hasBudget) return;
-    if (mayAdvance) this.#enable([isFree ? clock.furtherAdvance : clock.lateAdvance]);
-    if (mayExpire) this.#enable([isFree ? clock.furtherExpiry : clock.lateExpiry]);
+    const isAllDelayed = this.moves.slice(0, this.regularCount).every(isDelayed);
+    if (!isAllDelayed && !hasBudget) return;
+    const isFree = (mayAdvance || mayExpire) && isAllDelayed && clock.mayExtendDelay(row);
+    if (mayAdvance && (isFree || hasBudget)) this.#enable([isFree ? clock.furtherAdvance : clock.lateAdvance]);
+    if (mayExpire && (isFree || hasBudget)) this.#enable([isFree ? clock.furtherExpiry : clock.lateExpiry]);
     if (hasBudget)
       this.#enable(this.#stalls.filter(({ argument }) => this.#system.clock.timeOf(row) + argument <= until));
+    if (mayOutlast()) this.#enable([isAllDelayed ? clock.furtherLeaseEnd : clock.lateLeaseEnd]);
   }
 
   /** A node takes calls once its function has returned, or HTTP requests once it listens, in the poll phase of its event loop. */

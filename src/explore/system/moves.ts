@@ -21,6 +21,8 @@ export type MoveKind =
   | "disconnect"
   | "advance"
   | "expire"
+  | "outlast"
+  | "defer"
   | "elapse"
   | "stall"
   | "freeze"

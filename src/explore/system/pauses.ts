@@ -2,19 +2,25 @@
  * The fault `pause` (decision 0084). A paused node takes no step, while the clock and the other nodes go on. A step of a
  * node includes sending its next calls, so those are held too: a real process can stop between a check and the call that
  * it guards. A request that a server has already begun goes on.
+ *
+ * A rival can arrive at any time. So during a pause, the starts and requests that are pending may be *deferred* until a
+ * lease has run out. The pause lasts at least that long.
  */
 import { Interner } from "../../base/row-search/index.ts";
 import { abandoned } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { ServerTable } from "../servers/index.ts";
 import { Move } from "./moves.ts";
-import type { NodeColumn, NodeMove } from "./node-column.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import { isServed } from "./pending-calls.ts";
 import { columns, type Row } from "./rows.ts";
 
 interface Pause {
   /** The index of the node among the stores and nodes. */
   readonly node: number;
   readonly start: number;
+  /** The time until which starts and requests are deferred. It is the same for all pauses of a row, except later ones. */
+  readonly defersUntil?: number | undefined;
 }
 
 export class Pauses {
@@ -41,9 +47,38 @@ export class Pauses {
     return this.#pausesIn(row).find((pause) => pause.node === node)?.start;
   }
 
-  /** Whether a move waits for a paused node. */
+  /** Whether a move waits for a paused node, or is deferred. */
   isHeld(row: Row, move: NodeMove): boolean {
-    return this.#pausesIn(row).some(({ node }) => this.wouldHold(row, node, move));
+    return this.#pausesIn(row).some(
+      ({ node, defersUntil }) =>
+        this.wouldHold(row, node, move) || (defersUntil !== undefined && this.mayDefer(row, move, defersUntil)),
+    );
+  }
+
+  /**
+   * Whether a move is a start, or a client's request to a node, that can wait until this time. A request cannot wait if its
+   * sender has a timer before then, or is serving another node. A timeout there would be a second fault.
+   */
+  mayDefer(row: Row, { kind, owner, call }: NodeMove, time: number): boolean {
+    if (kind !== "arrive") return kind === "start";
+    if (call!.target < this.#servers.length || call!.call === abandoned) return false;
+    return (
+      this.#valueIn(row, owner!).loop.timers.every(({ due }) => due > time) &&
+      this.#nodes.every((node) =>
+        this.#valueIn(row, node).calls.every((one) => one.target !== owner!.index || !isServed(one)),
+      )
+    );
+  }
+
+  /** Defers starts and requests until this time, which must not be after `endIn`. */
+  defer(row: Row, defersUntil: number): void {
+    row[columns.paused] = this.#idOf(this.#pausesIn(row).map((pause) => ({ ...pause, defersUntil })));
+  }
+
+  /** Call it after the clock has moved. */
+  endDeferral(row: Row, now: number): void {
+    if (this.#deferralEndIn(row) <= now)
+      row[columns.paused] = this.#idOf(this.#pausesIn(row).map(({ node, start }) => ({ node, start })));
   }
 
   /** Whether a move would wait if this node were paused. */
@@ -61,26 +96,28 @@ export class Pauses {
   freezesIn(row: Row, enabled: readonly NodeMove[], now: number): readonly NodeMove[] {
     if (now >= this.#settings.until) return [];
     return this.#freezes.filter(({ argument: node }, at) => {
-      const hasStarted = this.#nodes[at]!.values[row[columns.actors + node]!]!.state.status !== "new";
+      const hasStarted = this.#valueIn(row, this.#nodes[at]!).state.status !== "new";
       return hasStarted && enabled.some((move) => this.wouldHold(row, node, move));
     });
   }
 
   /** The pauses that can end. One in which no time has passed would only reorder steps. */
   resumesIn(row: Row, now: number): readonly NodeMove[] {
+    if (Number.isFinite(this.#deferralEndIn(row))) return [];
     return this.#resumes.filter(({ argument }) => (this.startOf(row, argument) ?? now) < now);
   }
 
-  /** The time by which the first pause must end, or infinity. */
+  /** The time by which the first pause, or a deferral, must end. It may be infinite. */
   endIn(row: Row): number {
     const { maxPause, until } = this.#settings;
-    return Math.min(...this.#pausesIn(row).map(({ start }) => Math.min(start + maxPause, until)));
+    const ends = this.#pausesIn(row).map(({ start }) => Math.min(start + maxPause, until));
+    return Math.min(this.#deferralEndIn(row), ...ends);
   }
 
   /** The next time at which a timer is due or a pause must end. The clock passes the timers of a paused node. */
   dueAfter(row: Row, now: number): number {
     const dues = this.#nodes.map((node) => {
-      const { due, loop } = node.values[row[columns.actors + node.index]!]!;
+      const { due, loop } = this.#valueIn(row, node);
       if (this.startOf(row, node.index) === undefined) return due;
       return loop.timers.find((timer) => !timer.isPrompt && timer.due > now)?.due ?? Number.POSITIVE_INFINITY;
     });
@@ -97,11 +134,20 @@ export class Pauses {
     row[columns.paused] = this.#idOf(pauses.sort((one, other) => one.node - other.node));
   }
 
+  #deferralEndIn(row: Row): number {
+    return this.#pausesIn(row).find(({ defersUntil }) => defersUntil)?.defersUntil ?? Number.POSITIVE_INFINITY;
+  }
+
+  #valueIn(row: Row, node: NodeColumn): ColumnValue {
+    return node.values[row[columns.actors + node.index]!]!;
+  }
+
   #pausesIn(row: Row): readonly Pause[] {
     return this.#lists.values[row[columns.paused]!]!;
   }
 
   #idOf(pauses: readonly Pause[]): number {
-    return this.#lists.idOf(pauses.map(({ node, start }) => `${node} ${start}`).join(), () => pauses);
+    const key = pauses.map(({ node, start, defersUntil }) => `${node} ${start} ${defersUntil}`).join();
+    return this.#lists.idOf(key, () => pauses);
   }
 }

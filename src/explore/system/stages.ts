@@ -23,6 +23,8 @@ interface StagedSystem extends SystemParts {
 const hasFaults = (row: Row): boolean => faultsIn(row) > 0;
 
 export class Stages extends EnabledMoves {
+  /** The last row before the first operation. */
+  prepared: Row;
   readonly #system: StagedSystem;
   readonly #staging: Staging;
   readonly #runtime: Runtime;
@@ -34,8 +36,6 @@ export class Stages extends EnabledMoves {
   readonly #peers = new Map<NodeColumn, readonly NodeColumn[]>();
   readonly #verdicts = new Map<string, Violation | null>();
   readonly #leftExpiries: LeftExpiries;
-  /** The last row before the first operation. */
-  #prepared: Row;
 
   constructor(system: StagedSystem, settings: Settings, staging: Staging, runtime: Runtime) {
     super(system, settings);
@@ -43,7 +43,7 @@ export class Stages extends EnabledMoves {
     this.#system = system;
     this.#staging = staging;
     this.#runtime = runtime;
-    this.#prepared = system.newRow();
+    this.prepared = system.newRow();
     this.#leftExpiries = new LeftExpiries(system.servers);
     this.#last = system.nodes.find(({ name }) => name === staging.last);
     this.#stages = [...staging.stages.map(nodesOf), ...(this.#last ? [[this.#last]] : [])];
@@ -71,7 +71,7 @@ export class Stages extends EnabledMoves {
     // All searches of a case must reach the same state before their first operation.
     const isPreparing = !this.#operations.some((node) => this.#hasStarted(row, node));
     if (isQuiet && row[columns.paused] === 0 && next.some((node) => !started.includes(node))) {
-      if (isPreparing && next.some((node) => this.#operations.includes(node))) this.#prepared = row.slice();
+      if (isPreparing && next.some((node) => this.#operations.includes(node))) this.prepared = row.slice();
       this.#replace(
         next.flatMap((node) => node.movesOf(this.#system.valueOf(row, node)).regular),
         [],
@@ -114,7 +114,7 @@ export class Stages extends EnabledMoves {
         hasFaults: hasFaults(row),
         serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
         valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
-        initialValueOf: (store) => system.viewOf(this.#prepared, indexOf(store)),
+        initialValueOf: (store) => system.viewOf(this.prepared, indexOf(store)),
         expiriesOf,
       }) ?? null;
     return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;

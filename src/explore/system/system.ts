@@ -23,6 +23,7 @@ import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
 import { Stages } from "./stages.ts";
+import { StoredDeadlines } from "./stored-deadlines.ts";
 import { Traffic } from "./traffic.ts";
 
 /** A store's step, with what the search derives from it. */
@@ -30,9 +31,6 @@ interface StoreEntry extends StoreStep {
   readonly answer: NumberedAnswer;
   readonly violation: number;
 }
-
-/** A time in a store that is further ahead than this is not taken for the deadline of a lease. */
-const maxDeadline = 3_600_000;
 
 /** The number of a node's steps in which a search with faults finds the lines of statements. */
 const rankedSteps = 300;
@@ -68,6 +66,7 @@ export class System {
   readonly scheduling: ServerScheduling | undefined;
   readonly nodes: readonly NodeColumn[];
   readonly clock: Clock;
+  readonly deadlines: StoredDeadlines;
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly enabled: EnabledMoves;
@@ -171,6 +170,8 @@ export class System {
     this.scheduling = this.hasServers ? new ServerScheduling(this.servers, this.nodes, settings.until) : undefined;
     this.outages = new Outages(this.servers, this.nodes, settings.refusals);
     this.pauses = new Pauses(this.servers, this.nodes, settings);
+    const initialRow = this.newRow();
+    this.deadlines = new StoredDeadlines(this.stores, settings, plan, () => this.stages?.prepared ?? initialRow);
     this.clock = new Clock(this.nodes, {
       until: settings.until,
       limitsDelays: options.isReduced && !Number.isFinite(settings.until),
@@ -179,11 +180,8 @@ export class System {
       serverDue: (row) => this.scheduling?.dueAfter(row, this.timeOf(row)) ?? Number.POSITIVE_INFINITY,
       nextExpiry: (row) => this.scheduling!.expiryAfter(row, this.timeOf(row)),
       dueInPause: (row) => this.enabled.dueInPause(row),
-      deadlineIn: (row, now) =>
-        this.stores
-          .flatMap((store, at) => store.timesIn(row[columns.actors + at]!))
-          .map((time) => time - plan.startTime)
-          .reduce((last, time) => (time > last && time < now + maxDeadline ? time : last), now),
+      deadlineIn: (row, now) => this.deadlines.horizonIn(row, now),
+      nextLeaseEnd: (row) => this.enabled.leaseEndIn(row),
     });
     this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
     this.enabled = this.stages ?? new EnabledMoves(this, settings);
@@ -361,7 +359,9 @@ export class System {
         break;
       default:
         this.made.late ||= this.clock.isLate(move);
+        if (move.kind === "defer") this.pauses.defer(row, this.enabled.deferralEndIn(row));
         this.clock.pass(row, move);
+        this.pauses.endDeferral(row, this.timeOf(row));
     }
   }
 

@@ -185,6 +185,8 @@ export class Run {
     if (kind === "skip") return skipLabel(move.shifts!, this.#system.names);
     if (kind === "elapse") return elapseLabel;
     if (kind === "expire") return "expire the next key";
+    if (kind === "outlast") return "outlast the next stored time";
+    if (kind === "defer") return "defer starts and requests";
     if (kind === "disconnect") return `${kind} ${owner!.connectionOf(move)}`;
     if (!owner) return kind === "stall" ? `stall ${move.argument} ms` : "advance to the next timer";
     if (kind === "task") return `${kind} ${this.#timerOf(move).label}`;

@@ -53,6 +53,7 @@ const needsThirdFormat = (label: string): boolean =>
 
 /** The labels that format 4 adds. */
 const fourthFormatLabels: readonly RegExp[] = [
+  /^(?:outlast|defer) /,
   // Add one pattern for each kind of step.
 ];
 
