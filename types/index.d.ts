@@ -397,6 +397,8 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   readonly bodies?: boolean;
   /** Tables, columns and keys that are not compared, such as `"db.users.last_seen"` or `"cache.hits:*"`. */
   readonly ignore?: readonly string[];
+  /** The cache entries, which a race may remove, such as `["kv.price:*"]`. Without this list, they are guessed. */
+  readonly caches?: readonly string[];
   /** Pairs of operations whose outcomes are not compared. A single name accepts that the operation never succeeds. */
   readonly accept?: readonly (readonly string[])[];
   /** Explores only this pair of operations. A single name selects its retry. */

@@ -87,6 +87,7 @@ export const explore = {
   idempotent: { library: { ...types.texts, expected: 'a list of operations, such as `["pay"]`' } },
   bodies: { library: types.boolean },
   ignore: { library: { ...types.texts, expected: 'a list of paths, such as `["db.users.last_seen"]`' } },
+  caches: { library: { ...types.texts, expected: 'a list of paths, such as `["kv.price:*"]`' } },
   accept: { library: acceptances },
   faults: { library: types.record("an object such as `{ crash: 1, fail: 1, late: 1 }`") },
   always: { library: types.callback },

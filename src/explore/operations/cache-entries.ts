@@ -3,8 +3,11 @@
  * because the next request fills it again. Locks and sessions have a time to live too, but losing one is a race.
  */
 
-/** `named` if the entry's own keys call it a cache, and `likely` if only its store or its time to live suggest that. */
-export type CacheHint = "named" | "likely" | undefined;
+/**
+ * `declared` if the option `caches` lists the entry. Without that option, `named` if the entry's own keys call it a cache,
+ * and `likely` if only its store or its time to live suggest that.
+ */
+export type CacheHint = "declared" | "named" | "likely" | undefined;
 
 /** Where an entry is kept. */
 interface EntryPlace {

@@ -96,8 +96,9 @@ function absentCacheEntries(own: Side, other: Side, actual: RunOutcome, serial: 
     const { owner, keys, kind, cacheHint } = masked.entry;
     if (!cacheHint || extra.some(({ place }) => place === masked.place)) return false;
     // A list may be absent only as a whole.
-    if (actual.entries.some((one) => one.owner === owner && String(one.keys) === String(keys))) return false;
-    return cacheHint === "named" || (kind === "value" && !hasOwnToken(other.randomValuesOf(masked), originals));
+    const isRest = (one: Entry) => one.owner === owner && String(one.keys) === String(keys);
+    if (kind !== "row" && actual.entries.some(isRest)) return false;
+    return cacheHint !== "likely" || (kind === "value" && !hasOwnToken(other.randomValuesOf(masked), originals));
   });
 }
 
@@ -121,8 +122,10 @@ export function compare(
 
   const absent = absentCacheEntries(own, other, actual, serial);
   ignored.push(...absent.map(({ place }): IgnoredData => ({ path: place, reason: "absent" })));
-  const absentKeys = new Set(absent.map(({ entry }) => `${entry.owner}.${entry.keys}`));
-  const isAbsentExpiry = ({ kind, owner, keys }: Entry) => kind === "expiry" && absentKeys.has(`${owner}.${keys[0]}`);
+  const rootOf = ({ owner, keys }: Entry) => `${owner}.${keys[0]}`;
+  const absentKeys = new Set(absent.map(({ entry }) => rootOf(entry)));
+  for (const entry of actual.entries) absentKeys.delete(rootOf(entry));
+  const isAbsentExpiry = (entry: Entry) => entry.kind === "expiry" && absentKeys.has(rootOf(entry));
   other.entries = other.entries.filter((one) => !absent.includes(one) && !isAbsentExpiry(one.entry));
 
   for (let round = 0, nameCount = -1; ; round++) {

@@ -13,6 +13,7 @@ export interface GivenOperations {
   readonly idempotent?: readonly string[] | undefined;
   readonly bodies?: boolean | undefined;
   readonly ignore?: readonly string[] | undefined;
+  readonly caches?: readonly string[] | undefined;
   readonly accept?: readonly (readonly string[])[] | undefined;
   readonly case?: readonly string[] | undefined;
 }
@@ -42,9 +43,14 @@ function* problemsOf(given: GivenOperations, { stores, nodes }: Settings): Gener
     for (const name of listed ?? [])
       if (!names.includes(name)) yield `in \`${option}\`: ${unknownName("operation", name, names)}`;
   const roots = [...stores.keys(), ...names, ...(given.finalRead ? [finalReadNode] : [])];
-  for (const path of given.ignore ?? [])
+  yield* pathProblemsOf("ignore", given.ignore, roots, "db.users.last_seen");
+  yield* pathProblemsOf("caches", given.caches, [...stores.keys()], "kv.price:*");
+}
+
+function* pathProblemsOf(option: string, paths: readonly string[] | undefined, roots: string[], example: string) {
+  for (const path of paths ?? [])
     if (!path.startsWith("*") && !roots.some((root) => `${path}.`.startsWith(`${root}.`)))
-      yield `in \`ignore\`: ${unknownName("store", path.split(".")[0]!, roots)}; a path is like "db.users.last_seen"`;
+      yield `in \`${option}\`: ${unknownName("store", path.split(".")[0]!, roots)}; a path is like "${example}"`;
 }
 
 const pairOf = (operations: readonly string[]): CaseSubject => ({

@@ -71,6 +71,9 @@ export class OutcomeReader {
   readonly #given: GivenOperations;
   readonly #twins: ReadonlyMap<string, string>;
   readonly #ignores: readonly (readonly [string, RegExp])[];
+  /** The entries of `caches`, and the paths that lead to them. */
+  readonly #caches: readonly RegExp[] | undefined;
+  readonly #cacheParents: readonly RegExp[];
   readonly #isIgnored = new Map<string, boolean>();
   #initial: readonly Entry[] | undefined;
 
@@ -79,6 +82,10 @@ export class OutcomeReader {
     this.#given = given;
     this.#twins = twins;
     this.#ignores = (given.ignore ?? []).map((glob) => [glob, patternOf(glob)]);
+    this.#caches = given.caches?.flatMap((glob) => [patternOf(glob), patternOf(`${glob}.*`)]);
+    this.#cacheParents = (given.caches ?? []).flatMap((glob) =>
+      Array.from(glob.matchAll(/\./g), ({ index }) => patternOf(glob.slice(0, index))),
+    );
   }
 
   /** The data before the first operation. It is known once an outcome has been read. */
@@ -134,10 +141,14 @@ export class OutcomeReader {
     const expiring = end.expiriesOf(store);
     const hasOriginals = this.#kinds.size > 1 || (isFields(tree) && [...tree.keys()].some((key) => !expiring.has(key)));
     const split = (part: Tree, keys: readonly string[]): readonly Entry[] => {
+      const path = [store, ...keys].join(".");
+      const declared = this.#caches?.some((pattern) => pattern.test(path)) ? "declared" : undefined;
       if (part instanceof List && kind === "postgres")
-        return part.items.map((item) => entryOf(store, keys, item, "row"));
-      if (isFields(part) && keys.length < depth) return [...part].flatMap(([key, one]) => split(one, [...keys, key]));
-      const cacheHint = cacheHintOf({ store, keys, hasExpiry: expiring.has(keys[0]!), hasOriginals });
+        return part.items.map((item) => ({ ...entryOf(store, keys, item, "row"), cacheHint: declared }));
+      if (isFields(part) && (keys.length < depth || this.#cacheParents.some((pattern) => pattern.test(path))))
+        return [...part].flatMap(([key, one]) => split(one, [...keys, key]));
+      const hasExpiry = expiring.has(keys[0]!);
+      const cacheHint = this.#caches ? declared : cacheHintOf({ store, keys, hasExpiry, hasOriginals });
       if (part instanceof List && !part.isOrdered)
         return part.items.map((item) => ({ ...entryOf(store, keys, item, "item"), cacheHint }));
       return [{ ...entryOf(store, keys, part, "value"), cacheHint }];

@@ -74,7 +74,7 @@ export interface Settings {
   readonly option: (name: OptionName<"explore">) => string;
 }
 
-const operationOptions = ["prepare", "finalRead", "idempotent", "bodies", "ignore", "accept", "case"];
+const operationOptions = ["prepare", "finalRead", "idempotent", "bodies", "ignore", "caches", "accept", "case"];
 
 const entriesOf = (record: unknown): [string, unknown][] => Object.entries(record ?? {});
 const definedEntriesOf = (record: unknown) => entriesOf(record).filter(([, value]) => value !== undefined);

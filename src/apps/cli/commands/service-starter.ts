@@ -122,6 +122,8 @@ export function serviceStarter(manifest: object, isFile: IsFile, command: string
     '    first: () => send("POST", "/replace-me", {}),',
     '    second: () => send("PUT", "/replace-me/1", {}),',
     "  },",
+    '  // List the cache entries, as in "kv.price:*". A race may remove those, and nothing else.',
+    "  caches: [],",
     "};",
   ];
   return { text: `${lines.join("\n")}\n`, findings };
