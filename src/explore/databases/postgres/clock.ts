@@ -12,6 +12,10 @@ import type { Schema } from "./schema.ts";
 const clockFunction =
   /\b(?:(?:now|timeofday|age|(?:transaction|statement|clock)_timestamp)\(|(?:current_|local)time(?:stamp)?\b)/;
 
+/** Matches code that reads the clock for a result, and not only in a condition. */
+const selectsClock = new RegExp(String.raw`\b(?:select|returning)\b(?:(?!\bwhere\b)[^;])*?${clockFunction.source}`);
+const timestamp = /\d{4}-\d\d-\d\d[T ][\d:.]+/g;
+
 /** A reading of the clock. */
 export interface Reading {
   readonly now: number;
@@ -113,6 +117,9 @@ export function startsAnother(code: string, tags: readonly string[]): boolean {
 function mayShow(answer: readonly Message[], code: string, ticks: readonly number[]): boolean {
   const fields = decodeAll("D", answer).flatMap(({ fields }) => fields);
   if (fields.length > 0 && /\b(?:pg_notify|md5|sha\d+|digest)\(/.test(code)) return true;
+  // A derived value, such as an age, has other digits. It keeps the microseconds as a fraction, unless that is its unit.
+  const derived = /microsecond|\b(?:1_?000_?000|1e6)\b/.test(code) ? /\d/ : /\d\.\d*[1-9]/;
+  if (fields.some((field) => derived.test(field?.replace(timestamp, "") ?? "")) && selectsClock.test(code)) return true;
   const endings = new Set(ticks.map((tick) => String(tick % 1000).padStart(3, "0")));
   const patterns = Array.from(endings, (digits) => String.raw`(?:${digits}|\.\d*${digits.replace(/0+$/, "")})0*(?!\d)`);
   const pattern = new RegExp(`\0|\ufffd|${patterns.join("|")}`);

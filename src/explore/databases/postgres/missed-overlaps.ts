@@ -7,6 +7,7 @@ import type { ServerEvent } from "./instrumentation.ts";
 import { decodeAll, type Message } from "./messages.ts";
 import type { Schema } from "./schema.ts";
 import type { Session } from "./session.ts";
+import { codeOf } from "./sql-text.ts";
 
 /** An open transaction that has tried to write or to lock something. */
 interface Writer {
@@ -28,12 +29,19 @@ export interface RequestProgress {
 const locking = /\bfor (?:update|share|no key|key share)\b|advisory_xact_lock/;
 const query = /\b(?:select|using)\b|(?<!\bdelete )\bfrom\b/;
 /** A call such as `from total()` reads no table itself. */
-const reading = /\bfrom (?![\w."]+ ?\()|\b(?:update|merge|execute) /;
+const reading = /\b(?:from|join) (?![\w."]+ ?\()|(?:^|[;(])table |\b(?:update|merge|execute) /;
 
 /** Whether code may read tables in several statements. The rule of a view is part of the statement that names it. */
 function readsRepeatedly(code: string): boolean {
   const reads = code.split(";").filter((text) => reading.test(text) && !/^ ?create /.test(text)).length;
   return reads > (/\bloop\b/.test(code) ? 0 : 1);
+}
+
+/** Whether a statement may call a function that reads a table more than once, as in `select total(1), total(2)`. */
+function callsReaderRepeatedly(sql: string, schema: Schema, returnedRows: number): boolean {
+  const calls = Array.from(codeOf(sql).matchAll(/(?<!\bfrom [\w.]*)\b(\w+)\(/g), ([, name]) => name!);
+  const readers = calls.filter((name) => reading.test(schema.codeReachedBy(name).named));
+  return readers.length > (returnedRows > 1 && /\bfrom\b/.test(codeOf(sql)) ? 0 : 1);
 }
 
 export class MissedOverlaps {
@@ -47,13 +55,12 @@ export class MissedOverlaps {
   /** Call it after each step of a request. `open` are all sessions. */
   after(session: Session, open: Iterable<Session>, { sql, schema, events, output }: RequestProgress): ServerOmission[] {
     const code = schema.codeReachedBy(sql).named;
-    const triggers = events.flatMap((event) => (event[0] === "table" && schema.tables.get(event[1])?.triggers) || []);
-    const triggerCode = schema.codeReachedBy([...new Set(triggers)].join()).named;
+    const unnamedCode = schema.codeReachedBy(schema.unnamedSqlOf(events)).named;
     const others = [...open].flatMap((other) => (other !== session && this.#writers.get(other)) || []);
     const writtenRows = events.filter(([kind]) => kind === "row").length;
     const returnedRows = output.filter(({ type }) => type === "D").length;
     const triesToWrite = events.some(([kind]) => kind === "table");
-    const locks = locking.test(code);
+    const locks = locking.test(code) || locking.test(unnamedCode);
     const missed: ServerOmission[] = [];
     if (triesToWrite || locks) {
       const own = this.#writers.get(session) ?? {
@@ -63,15 +70,16 @@ export class MissedOverlaps {
       };
       this.#writers.set(session, own);
       own.writesSeveralRows ||= writtenRows > 1;
-      own.writesFromQuery ||= writtenRows > 0 && query.test(`${code};${triggerCode}`);
+      own.writesFromQuery ||= writtenRows > 0 && query.test(`${code};${unnamedCode}`);
       // A statement can miss one commit, and yet write after a later one. A pause before its commit cannot show that.
       const hasGap = (other: Writer): boolean => own.writesSeveralRows || other.writesSeveralRows || other.isOvertaken;
       if (this.#overlap !== "rows" && others.some(hasGap))
         missed.push([own, ...others].some((one) => one.writesSeveralRows) ? "severalRows" : "oldSnapshot");
     }
     const hasSeveralSnapshots = session.isolation !== "repeatable read" && session.isolation !== "serializable";
-    if (others.length > 0 && hasSeveralSnapshots && readsRepeatedly(`${code};${triggerCode}`))
-      missed.push("severalReads");
+    const mayDisagree = () =>
+      readsRepeatedly(`${code};${unnamedCode}`) || callsReaderRepeatedly(sql, schema, returnedRows);
+    if (others.length > 0 && hasSeveralSnapshots && mayDisagree()) missed.push("severalReads");
     // A request that tests a lock does not wait for it, so the holder never commits between its snapshot and that test.
     // READ COMMITTED would then read a locked row again, which leaves only advisory locks.
     const lockTest = hasSeveralSnapshots ? /try_advisory_xact/ : /try_advisory_xact|skip locked|nowait/;

@@ -1,8 +1,9 @@
 /** What the machine knows about the user's schema: its tables and sequences, and the code that a statement may run. */
 import { cached } from "../../../base/support/index.ts";
 import type { Backend } from "./backend.ts";
+import type { ServerEvent } from "./instrumentation.ts";
 import { type Sort, type SortedTable, sortsIn } from "./sort-order.ts";
-import { clockKeywordIn, codeOf, refusalOf, refusalText } from "./sql-text.ts";
+import { clockKeywordIn, codeOf, codeTextsIn, computesSql, refusalOf, refusalText } from "./sql-text.ts";
 
 export interface Table extends SortedTable {
   readonly oid: string;
@@ -12,8 +13,8 @@ export interface Table extends SortedTable {
   /** False for a partitioned table, whose rows are in other tables. */
   readonly hasStorage: boolean;
   readonly isReferenced: boolean;
-  /** The names of the functions that its triggers call. */
-  readonly triggers: readonly string[];
+  /** The names of the functions that its triggers, defaults, constraints and policies call. */
+  readonly calledByWrites: readonly string[];
   /** The columns that are not generated, as SQL. */
   readonly columns: string | null;
   readonly primaryKey: readonly string[];
@@ -32,7 +33,9 @@ const tablesSql = `select json_build_object(
     'oid', oid, 'sqlName', oid::regclass, 'hasStorage', relkind = 'r',
     'name', (select concat_ws('.', nullif(nspname, 'public'), relname) from pg_namespace where oid = relnamespace),
     'isReferenced', oid in (select confrelid from pg_constraint),
-    'triggers', array(select proname from pg_trigger join pg_proc p on p.oid = tgfoid where tgrelid = c.oid and ${isUsers("pronamespace")}),
+    'calledByWrites', array(select distinct proname from pg_depend part join pg_depend used using (classid, objid)
+      join pg_proc p on p.oid = used.refobjid and used.refclassid = 'pg_proc'::regclass
+      where part.refclassid = 'pg_class'::regclass and part.refobjid = c.oid and part.deptype in ('a', 'i') and ${isUsers("pronamespace")}),
     'columns', (select string_agg(quote_ident(attname), ',' order by attnum) from pg_attribute
       where attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''),
     'primaryKey', array(select attname from pg_index join pg_attribute on attrelid = indrelid and attnum = any (indkey)
@@ -69,6 +72,10 @@ const unsupportedSql = `select 'the foreign table ' || ftrelid::regclass from pg
   union select 'the CACHE of the sequence ' || seqrelid::regclass from pg_sequence where seqcache > 1
   -- The script of an extension is not rewritten. The operations 0 to 8 are CURRENT_DATE and its relatives.
   union select 'the real clock in a default of ' || adrelid::regclass from pg_attrdef where adbin::text ~ 'SQLVALUEFUNCTION :op [0-8] '`;
+
+/** How stored code that has not been rewritten may read the real clock. */
+const realClockIn = (source: string): string | undefined =>
+  clockKeywordIn(source) ?? (computesSql(source) ? "EXECUTE" : undefined);
 
 export interface ReachableCode {
   /** The result of `codeOf` for a request, followed by that of the functions and views that it names, directly or not. */
@@ -110,6 +117,14 @@ export class Schema {
     return [...family].flatMap((one) => this.tables.get(one) ?? []);
   }
 
+  /** What a request has run apart from its own text: dynamic SQL, and the names of the functions that its writes call. */
+  unnamedSqlOf(events: readonly ServerEvent[]): string {
+    const texts = events.flatMap((event) =>
+      event[0] === "sql" ? event[1] : (event[0] === "table" && this.tables.get(event[1])?.calledByWrites) || [],
+    );
+    return [...new Set(texts)].join("\n;");
+  }
+
   codeReachedBy(sql: string): ReachableCode {
     return cached(this.#reachable, sql, () => {
       const unnamed = this.#code.flatMap(([name, source]) => (name === "" ? source! : []));
@@ -117,12 +132,15 @@ export class Schema {
       const named = this.#withNamedCode([sql]);
       const tablesNamed = (name: string) =>
         [...this.tables.values()].filter((table) => `.${table.name}`.endsWith(`.${name}`));
-      const keyword = named.slice(1).map(clockKeywordIn).find(Boolean);
+      const keyword = named.slice(1).map(realClockIn).find(Boolean);
       return {
         refusal: keyword
-          ? refusalText(`\`${keyword}\` in a function or view of an extension`, "redefine it in `setup`")
+          ? refusalText(
+              `\`${keyword}\` in a function or view of an extension`,
+              "create the extension in `setup`, and redefine such a view there",
+            )
           : named.map(refusalOf).find(Boolean),
-        sorts: named.flatMap((text) => sortsIn(text, tablesNamed)),
+        sorts: named.flatMap(codeTextsIn).flatMap((text) => sortsIn(text, tablesNamed)),
         named: named.map(codeOf).join(";"),
         all: all.join(";").replace(/\s+/g, " ").toLowerCase(),
       };

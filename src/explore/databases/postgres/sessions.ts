@@ -17,7 +17,7 @@ import { Backend } from "./backend.ts";
 import { Counters } from "./counters.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
-import { decodeAll, joined, type Message, messagesIn, statementNameOf } from "./messages.ts";
+import { decodeAll, joined, type Message, messagesIn, parametersOf, statementNameOf } from "./messages.ts";
 import { MissedOverlaps } from "./missed-overlaps.ts";
 import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
@@ -90,6 +90,10 @@ export class Sessions {
         events: this.effects.events,
         output,
       });
+      // Only the run shows this code, so its sorts are checked against the data after it.
+      const { schema } = this.copy;
+      if (!expected)
+        missed.push(...(await this.#omissionsOfSorts(session, schema.unnamedSqlOf(this.effects.events), [])));
     }
     if (kind === "close" || !(this.isExact || session.hasState)) await this.#release(id);
     for (const other of this.open.values()) if (other.listens && !other.isInTransaction) await other.show([]);
@@ -124,16 +128,23 @@ export class Sessions {
   /** The parts of a reply that follow from the statement and from the data before it runs. */
   async #preview(session: Session, request: ServerRequest): Promise<Pick<Reply, "omissions" | "setupTimes">> {
     if (request.kind !== "send") return {};
-    const { named, all, sorts } = this.copy.schema.codeReachedBy(session.sqlIn(messagesIn(request.bytes)).sql);
+    const messages = messagesIn(request.bytes);
+    const { sql } = session.sqlIn(messages);
+    const { named, all } = this.copy.schema.codeReachedBy(sql);
     const { setupTimes, isOfRequest } = this.counters.readingsAheadOf(request, named);
-    const omissions: ServerOmission[] = await this.copy.omissionsOf(
-      sorts,
-      session.writes.map(({ oid }) => oid),
-    );
+    const omissions = await this.#omissionsOfSorts(session, sql, messages);
     if (all.includes("advisory_lock")) omissions.push("sessionLock");
     if (statisticsView.test(named)) omissions.push("statistics");
     if (isOfRequest) omissions.push("clientTime");
     return { omissions, setupTimes };
+  }
+
+  #omissionsOfSorts({ writes }: Session, sql: string, messages: readonly Message[]): Promise<ServerOmission[]> {
+    return this.copy.omissionsOf(
+      this.copy.schema.codeReachedBy(sql).sorts,
+      writes.map(({ oid }) => oid),
+      messages.flatMap((one) => (one.type === "B" ? parametersOf(one) : [])),
+    );
   }
 
   async #openSession({ session: id, settings, now }: ServerRequest): Promise<Session> {

@@ -128,6 +128,12 @@ function requoted(text: string, value: string, changed: string): string {
   return tag + changed + tag;
 }
 
+/** `sql`, and the code within its strings. */
+export const codeTextsIn = (sql: string): string[] => [
+  sql,
+  ...tokensOf(sql).flatMap(({ value }, at, tokens) => (isCode(tokens, at) ? codeTextsIn(value) : [])),
+];
+
 /** Calls `find` for each token, also within code in strings, and returns its results. */
 function findAll<Found>(sql: string, find: (tokens: readonly Token[], at: number) => Found | undefined): Found[] {
   return tokensOf(sql).flatMap(({ value }, at, tokens) =>
@@ -141,7 +147,9 @@ export const clockKeywordIn = (sql: string): string | undefined =>
 
 /** Whether SQL that `withVirtualClock` has not seen computes further SQL, which nothing would then check. */
 export const computesSql = (sql: string): boolean =>
-  findAll(sql, (tokens, at) => filterAt(tokens, at, startsBlock(tokens))?.[0]).includes("dynamic_sql");
+  codeTextsIn(sql)
+    .map(tokensOf)
+    .some((tokens) => tokens.some((_, at) => filterAt(tokens, at, startsBlock(tokens))?.[0] === "dynamic_sql"));
 
 /** Whether `sql` has a PREPARE or DECLARE, whose query a later request may run. */
 export const storesSql = (sql: string): boolean =>

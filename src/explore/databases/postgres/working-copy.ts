@@ -8,9 +8,9 @@ import { Backend, quoted, SqlError } from "./backend.ts";
 import type { Reading } from "./clock.ts";
 import type { Cluster } from "./cluster.ts";
 import { type Inputs, initialTick, inputsSql, type ServerEvent, valueIn } from "./instrumentation.ts";
-import { Schema, type Table } from "./schema.ts";
+import { isUsers, Schema, type Table } from "./schema.ts";
 import { omissionsOfSort, type Sort } from "./sort-order.ts";
-import { refusalText } from "./sql-text.ts";
+import { clockKeywordIn, computesSql, refusalText, withVirtualClock } from "./sql-text.ts";
 import { adminName } from "./statistics.ts";
 
 export interface TableData extends Entry {
@@ -73,6 +73,7 @@ export class WorkingCopy {
   static async of(cluster: Cluster, template: string): Promise<WorkingCopy> {
     const database = await cluster.copy(template, `${template}_search`);
     const admin = await Backend.open(cluster.server, database, adminSettings);
+    await rewriteFunctions(admin);
     const copy = new WorkingCopy(database, admin, await Schema.read(admin));
     await copy.#prepare().catch(async (problem: unknown) => {
       await cluster.drop(database);
@@ -100,7 +101,11 @@ export class WorkingCopy {
   }
 
   /** What these sorts leave out. The session has uncommitted rows in the tables `written`, which only it can read. */
-  async omissionsOf(sorts: readonly Sort<Table>[], written: readonly string[]): Promise<ServerOmission[]> {
+  async omissionsOf(
+    sorts: readonly Sort<Table>[],
+    written: readonly string[],
+    parameters: readonly (string | null)[],
+  ): Promise<ServerOmission[]> {
     const omissions: ServerOmission[] = [];
     for (const sort of sorts) {
       const { oid, sqlName } = sort.table;
@@ -108,7 +113,7 @@ export class WorkingCopy {
         this.schema.familyOf(oid).some((table) => written.includes(table.oid))
           ? undefined
           : unlessLocked(this.admin.query(`select ${columns.map(quotedName)} from ${sqlName}`));
-      omissions.push(...(await omissionsOfSort(sort, this.#hasCollation, read)));
+      omissions.push(...(await omissionsOfSort(sort, this.#hasCollation, parameters, read)));
     }
     return omissions;
   }
@@ -230,6 +235,15 @@ export class WorkingCopy {
     await this.reset();
     for (const table of schema.tables.values()) this.#initial.set(table.oid, await this.#readTable(table));
   }
+}
+
+/** Gives the virtual clock to the functions whose text no client has sent: those of extensions and of dynamic SQL. */
+async function rewriteFunctions(admin: Backend): Promise<void> {
+  const functions = await admin.query(`select p.oid, prosrc from pg_proc p join pg_language l on l.oid = prolang
+    where lanname in ('sql', 'plpgsql') and ${isUsers("pronamespace")}`);
+  for (const [oid, source = ""] of functions)
+    if (computesSql(source) || clockKeywordIn(source))
+      await admin.query(`update pg_proc set prosrc = ${quoted(withVirtualClock(source, "body"))} where oid = ${oid}`);
 }
 
 const unlessLocked = <Result>(work: Promise<Result>): Promise<Result | undefined> =>

@@ -40,13 +40,18 @@ describe("now()", () => {
     expect(await resultsOf([[block, post, ranks]])).toEqual(["1,2,2,3,4"]);
   });
 
-  it.each(["now()::text", "extract(epoch from now())", "extract(microseconds from localtime)", "md5(now()::text)"])(
-    "never repeats in `select %s`",
-    async (expression) => {
-      const [{ a }] = await outcomesOf(db, [Array(12).fill(`select ${expression}`)]);
-      expect(new Set(a).size).toBe(12);
-    },
-  );
+  it.each([
+    "now()::text",
+    "extract(epoch from now())",
+    "extract(microseconds from localtime)",
+    "md5(now()::text)",
+    "(now() - at)::text from seeded",
+    "extract(epoch from age(now(), at)) * 1000 from seeded",
+    "(extract(epoch from now() - at) * 1e6)::int from seeded",
+  ])("never repeats in `select %s`", async (expression) => {
+    const [{ a }] = await outcomesOf(db, [Array(12).fill(`select ${expression}`)]);
+    expect(new Set(a).size).toBe(12);
+  });
 
   it("is before the times of later statements and calls", async () => {
     const ordered = "select now() < statement_timestamp() a, statement_timestamp() < clock_timestamp() b";
@@ -125,6 +130,14 @@ describe("now()", () => {
     expect(await resultsOf([[block, "select at::date::text from post"]])).toEqual(["2030-01-01,2030-01-01"]);
   });
 
+  it("is virtual in the dynamic SQL of a function that dynamic SQL has created", async () => {
+    const body = "declare day text; begin execute 'select current_' || 'date' into day; return day; end";
+    const store = await startPostgres(
+      `do $$ begin execute format('create function today() returns text language plpgsql as %L', $b$${body}$b$); end $$`,
+    );
+    expect((await outcomesOf(store, [["select today()"]])).map(({ a }) => a)).toEqual([["2030-01-01"]]);
+  });
+
   it("of a request is after an earlier Date, and the verdict names the comparison", async () => {
     const node = ({ script }) => script([post, { text: "select at <= $1 from post", values: [new Date()] }]);
     const options = systemOf(db, [node], { atEnd: ({ a }) => !a[0] });
@@ -151,7 +164,8 @@ describe("now()", () => {
     const initial = state.id;
     const settings = `user\0postgres\0database\0${db.database}\0`;
     const claim = "update seeded set at = now() where at > current_timestamp returning *";
-    for (const sql of [claim, "select count(*) from seeded where at < 'now'", "begin", claim, "commit"]) {
+    const polls = ["select count(*) from seeded where at < 'now'", "select 9.99, at from seeded where at < now()"];
+    for (const sql of [claim, ...polls, "begin", claim, "commit"]) {
       const request = { kind: "send", session: 0, settings, bytes: message("Q", `${sql}\0`), now: now++, seed: 0 };
       ({ state } = await thread.call("step", port, state.id, { ...request, tracked: ["clock", "transactionIds"] }));
     }

@@ -5,7 +5,9 @@ import { outcomesOf, systemOf } from "./scripts.ts";
 import { startPostgres } from "./servers.ts";
 
 const setup = `create table item (id serial primary key, name text unique, rank int, size int);
-  insert into item (name, rank, size) values ('apple', 1, 1), ('Pear', 1, 2)`;
+  insert into item (name, rank, size) values ('apple', 1, 1), ('Pear', 1, 2);
+  create table part (id serial primary key, item_id int, label text);
+  insert into part (item_id, label) values (1, 'core'), (1, 'skin')`;
 const db = await startPostgres(setup);
 
 const resultsOf = async (scripts, store = db) => (await outcomesOf(store, scripts)).map(({ a }) => a);
@@ -36,7 +38,7 @@ it("shows the locks and transactions of clients in the statistics, and no counts
   const script = [
     "select count(*) from pg_locks where locktype = 'advisory'",
     "select state, xact_start = now() from pg_stat_activity where pid <> pg_backend_pid()",
-    "select relname, n_dead_tup, last_vacuum from pg_stat_user_tables",
+    "select relname, n_dead_tup, last_vacuum from pg_stat_user_tables where relname = 'item'",
   ];
   const other = ["begin; select pg_advisory_xact_lock(1); delete from item", 20];
   expect(await resultsOf([[10, ...script], other])).toEqual([["1", "idle in transaction", true, "item", "0", null]]);
@@ -46,11 +48,11 @@ it("shows the locks and transactions of clients in the statistics, and no counts
 it("hides Lockstep's objects from introspection", async () => {
   const isUsers = "not in ('pg_catalog', 'information_schema', 'pg_toast')";
   const script = [
-    `select table_name from information_schema.tables where table_schema ${isUsers}`,
-    `select tablename from pg_tables where schemaname ${isUsers}`,
+    `select table_name from information_schema.tables where table_schema ${isUsers} order by 1`,
+    `select tablename from pg_tables where schemaname ${isUsers} order by 1`,
     "select trigger_name from information_schema.triggers",
   ];
-  expect(await resultsOf([script])).toEqual([["item", "item"]]);
+  expect(await resultsOf([script])).toEqual([["item", "part", "item", "part"]]);
 });
 
 describe("sorting", () => {
@@ -73,6 +75,21 @@ describe("sorting", () => {
     [["select id from item order by size / 10"], ["tie"]],
     [["begin; update item set size = 1", "select id from item order by size"], ["tie"]],
     [["select id from item order by rank, id", "select 'order by rank' from item order by size"], []],
+    [["select label from item i join part p on p.item_id = i.id order by i.id limit 1"], ["tie"]],
+    [["select label from public.item, part where item_id = item.id order by item.id"], ["tie"]],
+    [["select a.id from item a join item b using (rank) order by a.id"], ["tie"]],
+    [["select label from item i join part p on p.item_id = i.id order by i.id, p.id"], []],
+    [["select name from part left join item as i on i.id = part.item_id order by part.id"], []],
+    [["select i.id, count(*) from item i join part p on p.item_id = i.id group by i.id order by i.id"], []],
+    [["select id from item where id in (select item_id from part) order by id"], []],
+    [["do $$ begin perform from item order by rank; end $$"], ["tie"]],
+    [["do $$ begin execute 'select from item order ' || 'by rank'; end $$"], ["tie"]],
+    [["do $$ begin execute 'select from item order ' || 'by id'; end $$"], []],
+    [["select max(name) from item"], ["collation"]],
+    [["select from item i where 'b' <= i.name"], ["collation"]],
+    [[{ text: "select from part where label > $1", values: ["Peel"] }], ["collation"]],
+    [[{ text: "select from part where label > $1", values: ["peel"] }], []],
+    [["select max(size) from item where name <> 'b' and size > 1"], []],
   ])("in %j leaves out %j", async (script, kinds) => expect(await omissionsOf(script)).toEqual(kinds));
 });
 

@@ -11,7 +11,9 @@ const setup = `
   insert into account values (1, 100), (2, 100);
   create view rich as select * from account where balance > 50;
   create function total() returns int language plpgsql as $$ declare x int; begin
-    select balance into x from account where id = 1; return x + (select balance from account where id = 2); end $$`;
+    select balance into x from account where id = 1; return x + (select balance from account where id = 2); end $$;
+  create function balance_of(int) returns int language sql as 'select balance from account where id = $1';
+  create table report (total int default total())`;
 const db = await startPostgres(setup);
 const rowDb = await startPostgres(setup, { overlap: "rows" });
 
@@ -142,8 +144,12 @@ describe("a verdict", () => {
     [["oldSnapshot"], [[copy], overtake]],
     [["oldSnapshot"], Array(2).fill([`${signUp} and pg_try_advisory_xact_lock(1)`])],
     [["severalReads"], [["select total()"], [deposit(1)]]],
+    [["severalReads"], [["select balance_of(1) + balance_of(2)"], [deposit(1)]]],
+    [["severalReads"], [["select balance_of(n) from generate_series(1, 2) n"], [deposit(1)]]],
+    [["severalReads"], [["insert into report default values"], [deposit(1)]]],
     [["queryLocks"], [["select from account where id = 1 for update"], [deposit(1)]]],
     [[], [[upsert(1, 2), "select total()"], ["select * from rich"]]],
+    [[], [["select balance_of(1)"], [deposit(1)]]],
     [[], [[deposit(1), deposit(2)], [deposit(1)]]],
     [[], [["begin isolation level repeatable read", "select total()"], [deposit(1)]]],
   ])("names the omissions %j of %j", async (kinds, scripts) => {
