@@ -203,8 +203,7 @@ export class NodeInstance {
     activity.chosenRandom = input.random;
     activity.isReplay = recorded !== undefined;
     activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ importers }) => importers.length > 0);
-    if (!recorded && this.#runtime.watchesClockReads)
-      activity.onRepeatedClockRead = () => this.#runtime.noteRepeatedClockRead(this.#options.name);
+    if (!recorded) activity.onClockRead = this.#runtime.clockTests.watch(this.#options.name);
     activity.cause = () => inputText(input, answered);
     const { position } = this.#stream;
     const effects: NodeEffect[] = [];

@@ -1,7 +1,8 @@
 /** Installs the virtual globals for the duration of one search, and restores the real ones however it ends. */
 import { syncBuiltinESMExports } from "node:module";
-import { type CallSite, Inspector, syncImports } from "../../instrumentation/interception/index.ts";
-import { callerSite, forgetSites } from "./errors/source-lines.ts";
+import { Inspector, syncImports } from "../../instrumentation/interception/index.ts";
+import { ClockTests } from "./clock-tests.ts";
+import { forgetSites } from "./errors/source-lines.ts";
 import { hookFiles } from "./files/file-hooks.ts";
 import { AddonThread } from "./globals/addon-thread.ts";
 import { createResourceHook, hookPlatformListeners } from "./globals/async-resources.ts";
@@ -33,8 +34,8 @@ import { runTurn, terminatedTurn } from "./turn.ts";
 import { type Realm, realmOf, setUserRealm, userRealm } from "./values/realm.ts";
 
 export interface RuntimeOptions {
-  /** Whether to record `repeatedClockReads`, which costs a stack trace in each such step. */
-  readonly watchesClockReads?: boolean;
+  /** Whether the search lets the clock jump between steps. */
+  readonly hasStalls?: boolean;
   /** The real milliseconds after which a turn counts as an endless loop (default 10,000, and none under a debugger). */
   readonly turnTimeout?: number;
 }
@@ -69,9 +70,7 @@ export class Runtime {
   readonly hosts = new HttpHosts();
   readonly disk = new DiskSnapshot();
   readonly signalListeners: SignalListeners = new Map();
-  readonly watchesClockReads: boolean;
-  /** For each file, the first line at which a step has read the clock again. Empty unless `watchesClockReads`. */
-  readonly repeatedClockReads = new Map<string | undefined, { readonly node: string; readonly site: CallSite }>();
+  readonly clockTests: ClockTests;
   /** What a pass assumes about listeners and state that the search does not control. */
   readonly assumptions = new Set<string>();
   /** In milliseconds. Undefined under a debugger. */
@@ -86,18 +85,13 @@ export class Runtime {
   #patches: Patches | undefined;
   #stopWatchingPromises: (() => void) | undefined;
 
-  constructor({ turnTimeout, watchesClockReads = false }: RuntimeOptions) {
-    this.watchesClockReads = watchesClockReads;
+  constructor({ turnTimeout, hasStalls = false }: RuntimeOptions) {
+    this.clockTests = new ClockTests(hasStalls);
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
     this.turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
     forgetSites();
     setStartTime(epoch);
     setUserRealm(globalThis);
-  }
-
-  noteRepeatedClockRead(node: string): void {
-    const site = outsideActivity(callerSite);
-    if (!this.repeatedClockReads.has(site.file)) this.repeatedClockReads.set(site.file, { node, site });
   }
 
   get outerScopes(): readonly OuterScope[] {

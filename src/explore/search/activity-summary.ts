@@ -177,7 +177,7 @@ export class ActivitySummary {
     const sites: OmissionSite[] = [];
     for (const { who, signal, site } of runtime.signalListeners.values())
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
-    for (const { node, site } of runtime.repeatedClockReads.values())
+    for (const { node, site } of runtime.clockTests.repeated.values())
       sites.push({ kind: "clockInStep", owner: node, subject: node, ...sourceOf(site) });
     for (const [owner, { omissions }] of servers)
       for (const [kind, subject] of omissions) sites.push({ kind, owner, subject });

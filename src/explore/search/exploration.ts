@@ -50,8 +50,7 @@ export function exploreAsyncCode(input: ExplorationInput): Promise<Explored> {
   const { stores, stalls } = input.settings;
   const options = {
     ...([...stores.values()].some(serverOf) && { turnTimeout: 1500 * maxStepSeconds }),
-    // Loggers and drivers read the clock repeatedly too, so only a search of the clock's jumps reports that.
-    watchesClockReads: stalls.length > 0,
+    hasStalls: stalls.length > 0,
   };
   return withRuntime((runtime) => new Exploration(input, runtime).run(), options);
 }

@@ -6,6 +6,7 @@ export { mayBeReadInBackground } from "./background-uses.ts";
 export { factsOf, isNative, mentions, sourceOf } from "./function-facts.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";
+export { type TimeUse, timeUseIn } from "./time-tests.ts";
 export { childrenOf, contains, nameOf, type Range, type SyntaxNode, stringOf, targetsIn } from "./tree.ts";
 export { ValueFlow } from "./value-flow.ts";
 export {

@@ -1,6 +1,7 @@
 /** A verdict names what the search has left out, if the code touches it. */
 import { expect, test } from "vitest";
 import { explore } from "../../../src/index.ts";
+import { project } from "./project.ts";
 
 const listeningFor = (...events: string[]) => {
   const worker = async ({ db }) => {
@@ -14,7 +15,7 @@ test("all signal listeners take one line, which names the first", async () => {
   const { omissions, assumptions } = await listeningFor("SIGTERM", "SIGINT");
   expect(omissions).toMatchObject([{ kind: "signal", subject: "SIGTERM", message: assumptions[0] }]);
   expect(assumptions).toEqual([
-    expect.stringMatching(/node a listens for `SIGTERM` at \S+omissions.test.ts:7; to test/),
+    expect.stringMatching(/node a listens for `SIGTERM` at \S+omissions.test.ts:8; to test/),
   ]);
 });
 
@@ -39,4 +40,42 @@ test("with `stalls`, a step that reads the clock twice is named", async () => {
   ]);
   expect(await omissionsOf(1, [5])).toBeUndefined();
   expect(await omissionsOf(2, [])).toBeUndefined();
+});
+
+test.each([
+  [true, "if (cache.has(1)) use(cache.get(1));"],
+  [true, "if (Date.now() < entry.expires)\n use(entry.expires - Date.now());"],
+  [true, "const time = now();\n if (time > entry.expires) return;\n if (isAfter(new Date(), entry)) return;"],
+  [true, "if (library.has(1))\n use(library.get(1));"],
+  [false, "use(cache.get(1));"],
+  [false, "use({ createdAt: new Date(), updatedAt: now() });"],
+  [false, "if (cache.has(1))\n entry.expires = now() + 1000;"],
+  [false, "if (cache.has(1)) library.log();\n library.log();"],
+  [false, "const deadline = Date.now() + 50;\n if (Date.now() < deadline) use();"],
+  [false, "const start = Date.now();\n if (Date.now() - start > 50) use();"],
+  [false, "for (const key of [1, 2]) use(cache.get(key));"],
+  [false, "if (cache.has(1)) await db.get(1);\n use(cache.get(1));"],
+])("without `stalls`, two tests of the time in one step are named: %s for %j", async (isNamed, code) => {
+  const file = project({
+    "app.mjs": `import * as library from "library";
+      const entry = { expires: Infinity };
+      const now = () => Date.now();
+      const isAfter = (time, { expires }) => time > expires;
+      const isFresh = () => now() < entry.expires;
+      const cache = { has: () => isFresh(), get: () => (isFresh() ? entry : undefined) };
+      const use = () => {};
+      export async function run(db) {
+        await db.set(1, 1);
+        ${code}
+      }`,
+    "node_modules/library/index.js": `const isFresh = () => Date.now() > 0;
+      exports.has = function has() { return isFresh(); };
+      exports.get = function get() { return isFresh(); };
+      exports.log = function log() { Date.now(); };`,
+  });
+  const { omissions = [] } = await explore({
+    stores: { db: new Map() },
+    nodes: { app: ({ db, load }) => load(file).run(db) },
+  });
+  expect(omissions).toMatchObject(isNamed ? [{ kind: "clockInStep", source: { file } }] : []);
 });

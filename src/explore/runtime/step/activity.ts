@@ -104,8 +104,7 @@ export class Activity {
   importSite: CallSite | undefined;
   /** Set while a hooked function of an add-on runs, which takes responsibility for the native work that it starts. */
   onNativeWork: (() => void) | undefined;
-  /** Called when the activity reads the clock for the second time. */
-  onRepeatedClockRead: (() => void) | undefined;
+  onClockRead: (() => void) | undefined;
   /** What to do with the real globals when the activity ends. */
   readonly deferred: (() => void)[] = [];
 
@@ -129,7 +128,7 @@ export class Activity {
         "waits in a loop for the clock to move",
         "Time stands still while code runs. Wait with a timer instead.",
       );
-    if (this.#clockReads === 2) this.onRepeatedClockRead?.();
+    this.onClockRead?.();
     return this.#now;
   }
 
