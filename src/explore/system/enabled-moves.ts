@@ -117,11 +117,16 @@ export class EnabledMoves {
     return this.#system.deadlines.stopAfter(row, this.#system.clock.timeOf(row), Math.min(until, faultsUntil));
   }
 
-  /** The time until which `defer` holds starts and requests: the next end of a lease, or else that of the pause. */
+  /**
+   * The time until which `defer` holds starts and requests: the next end of a lease, or else that of the pause. For a lease
+   * of unknown length, it also stops halfway, so that a rival with a timer of its own can finish within the pause.
+   */
   deferralEndIn(row: Row): number {
     const { clock, deadlines, pauses } = this.#system;
-    const end = Math.min(pauses.endIn(row), this.#expiryIn(row));
-    return Math.min(end, deadlines.stopAfter(row, clock.timeOf(row), end));
+    const now = clock.timeOf(row);
+    const half = pauses.middleIn(row);
+    const end = Math.min(half > now ? half : pauses.endIn(row), this.#expiryIn(row));
+    return Math.min(end, deadlines.stopAfter(row, now, end));
   }
 
   #mayDeferAll(row: Row): boolean {

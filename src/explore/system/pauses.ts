@@ -114,6 +114,11 @@ export class Pauses {
     return Math.min(this.#deferralEndIn(row), ...ends);
   }
 
+  /** The time halfway between the start of the first pause and `endIn`. */
+  middleIn(row: Row): number {
+    return Math.floor((Math.min(...this.#pausesIn(row).map(({ start }) => start)) + this.endIn(row)) / 2);
+  }
+
   /** The next time at which a timer is due or a pause must end. The clock passes the timers of a paused node. */
   dueAfter(row: Row, now: number): number {
     const dues = this.#nodes.map((node) => {

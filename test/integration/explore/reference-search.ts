@@ -49,6 +49,8 @@ class Execution {
   readonly delayedStarts = new Set<string>();
   /** The paused node, and the time at which its pause began. The programs have at most one pause. */
   paused: { node: string; start: number } | undefined;
+  /** Before this time, the pause goes on, and starts and the requests of clients wait. */
+  deferredUntil = 0;
   calls: Call[] = [];
   timers: { node: string; due: number; resume: () => void }[] = [];
   now = 0;
@@ -69,9 +71,22 @@ class Execution {
     /** The nodes that take part in a regular option. */
     const active = new Set<string>();
     let delayedOptions = 0;
+    const isDeferring = this.now < this.deferredUntil;
+    const pauseEnd = this.paused ? Math.min(this.paused.start + maxPause, until) : Infinity;
+    const half = Math.floor((this.paused?.start + pauseEnd) / 2);
+    const deferralEnd = isDeferring ? this.deferredUntil : half > this.now ? half : pauseEnd;
+    const mayDefer = ({ from, to, abandonedAt }: Call) =>
+      to in services &&
+      abandonedAt === undefined &&
+      this.timers.every(({ node, due }) => node !== from || due > deferralEnd) &&
+      !this.calls.some((call) => call.to === from && call.hasArrived && call.answeredAt === undefined);
+    let deferrableOptions = 0;
     for (const node of nodes.filter((one) => one !== frozen)) {
       if (this.delayedStarts.has(node)) delayedOptions++;
-      if (!this.started.has(node)) regular.push(() => this.start(node));
+      if (!this.started.has(node) && !isDeferring) {
+        regular.push(() => this.start(node));
+        deferrableOptions++;
+      }
       const [timer] = this.timers.filter((one) => one.node === node).sort((one, other) => one.due - other.due);
       if (timer && timer.due <= this.now && active.add(node))
         regular.push(() => {
@@ -90,8 +105,10 @@ class Execution {
       );
       if (!call.hasArrived && !isHeldUp) {
         const parties = call.abandonedAt === undefined ? [call.from, call.to] : [call.to];
-        if ((call.to in this.stores || this.services[call.to]) && !parties.includes(frozen!)) {
+        const isHeld = parties.includes(frozen!) || (isDeferring && mayDefer(call));
+        if ((call.to in this.stores || this.services[call.to]) && !isHeld) {
           regular.push(() => this.arrive(call));
+          if (mayDefer(call)) deferrableOptions++;
           for (const party of parties) active.add(party);
         }
         if (call.abandonedAt !== undefined) regular.push(() => this.remove(call));
@@ -112,7 +129,7 @@ class Execution {
         });
     }
     const dues = this.timers.flatMap(({ node, due }) => (node === frozen && due <= this.now ? [] : due));
-    const due = Math.min(...dues, ...(this.paused ? [Math.min(this.paused.start + maxPause, until)] : []));
+    const due = Math.min(...dues, isDeferring ? deferralEnd : pauseEnd);
     const next = due < Infinity && due > this.now ? [due] : [];
     const isBusy = regular.length > 0;
     // Work that the clock has passed once can be passed again for free.
@@ -129,7 +146,12 @@ class Execution {
         for (const node of nodes) if (!this.started.has(node)) this.delayedStarts.add(node);
         for (const call of this.calls) call.isDelayed ||= !call.hasArrived || call.answeredAt !== undefined;
       });
-    if (this.paused && this.paused.start < this.now)
+    if (this.paused && isBusy && deferrableOptions === regular.length && next.length > 0)
+      faults.push(() => {
+        this.deferredUntil = deferralEnd;
+        this.now = Math.min(due, deferralEnd);
+      });
+    if (this.paused && this.paused.start < this.now && !isDeferring)
       regular.push(() => {
         this.paused = undefined;
       });
