@@ -120,11 +120,9 @@ describe.each(["pause", "late"])("with %s", (fault) => {
 
 it("lets a rival arrive in a pause after a lease that only a timer ends", async () => {
   function lease() {
-    let timer: unknown;
-    const expire = () => {
-      timer = undefined;
-    };
-    return { claim: () => !timer && Boolean((timer ??= setTimeout(expire, 30_000))) };
+    const holders = new Set();
+    const expire = () => holders.clear();
+    return { claim: () => holders.size === 0 && Boolean(holders.add(setTimeout(expire, 30_000))) };
   }
   const { nodes, ...system } = systemOf("its end", "a start", "pause");
   await counterexampleOf({ ...system, stores: { mailer }, nodes: { lease, ...nodes } });

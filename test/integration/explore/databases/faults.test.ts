@@ -7,7 +7,9 @@ import { systemOf as redisSystemOf } from "./redis-scripts.ts";
 import { outcomesOf, systemOf } from "./scripts.ts";
 import { clientFile, startPostgres, startRedis } from "./servers.ts";
 
-const db = await startPostgres("create table item (id int primary key)");
+const db = await startPostgres(
+  "create table item (id int primary key); create table lease as select null as holder, null::timestamptz as at",
+);
 const cache = await startRedis();
 afterAll(() => Promise.all([db.close(), cache.close()]));
 
@@ -181,5 +183,30 @@ describe("late", () => {
       Number(a.at(-1)[1]),
     );
     expect(ends).toEqual(["0", "1", "2", "3"]);
+  });
+});
+
+describe.each(["pause", "late"])("a rival with %s", (fault) => {
+  const claims = (isFree: string, stamp: string) => (name: string) => [
+    `update lease set holder = '${name}', at = ${stamp} where at is null or ${isFree} returning 'claimed'`,
+    "select holder from lease",
+  ];
+  const postgresSystem = (claim) => ({
+    ...systemOf(db, [claim("a"), claim("b")]),
+    atEnd: ({ a }) => String(a) !== "claimed,b",
+  });
+  const lock = (name: string) => [`SET lock ${name} NX PX 30000`, "GET lock"];
+  const systems = {
+    "a key's expiry": redisSystemOf(cache, [lock("a"), lock("b")], {
+      atEnd: ({ a }) => a[0] !== "+OK\r\n" || !a[1].includes("b"),
+    }),
+    "a stored end": postgresSystem(claims("at < now()", "now() + interval '30 s'")),
+    "a stored beginning": postgresSystem(claims("at < now() - interval '30 s'", "now()")),
+  };
+
+  it.each(Object.keys(systems))("takes a lease from its holder after %s", async (name) => {
+    const system = { ...systems[name], faults: { [fault]: 1 } };
+    expect(await expectReplayedFailure(system, { delays: 1 })).toContain("time");
+    expect(await outcomeOf({ ...system, delays: 0, until: 29_000 })).toMatchObject({ verdict: "holds" });
   });
 });
