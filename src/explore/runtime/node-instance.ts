@@ -26,6 +26,7 @@ import {
 import { NodeProcess } from "./step/node-process.ts";
 import { laneOf, Numbered } from "./step/numbered.ts";
 import { RandomStream } from "./step/random-stream.ts";
+import { ShortWaits } from "./step/short-waits.ts";
 import { inputText } from "./step/step-text.ts";
 import type {
   NodeCode,
@@ -33,6 +34,7 @@ import type {
   NodeInput,
   NodeOptions,
   NodeState,
+  Openings,
   PartListener,
   PendingCall,
   StepResult,
@@ -180,8 +182,18 @@ export class NodeInstance {
       resets: this.#connections?.resets ?? [],
       timers,
       requests,
+      awaitedBodies: this.#services.network.awaitedBodies,
       isIdle,
       shown: this.#shown,
+    };
+  }
+
+  #openings(): Openings {
+    const { timers, network } = this.#services;
+    return {
+      hasWork: this.#calls.size > 0 || timers.hasPromptWork || this.#effects.some(({ kind }) => kind === "reply"),
+      takesCalls: network.hasListened || this.#hasServed || hasMethods(this.#result) || hasNestedMethods(this.#result),
+      hasOwnTimer: timers.describe().some(({ site }) => !site.isInPackage),
     };
   }
 
@@ -201,6 +213,8 @@ export class NodeInstance {
     const answered = "call" in input ? [this.#calls.get(input.call)!.effect] : [];
     const activity = new Activity(this.#who, now, this.#stream, this.#services);
     activity.chosenRandom = input.random;
+    const waits = new ShortWaits(this.#services.timers, input.slowWait, () => this.#openings());
+    activity.shortWaits = waits;
     activity.isReplay = recorded !== undefined;
     activity.tracksImports = !recorded && this.#runtime.outerScopes.some(({ importers }) => importers.length > 0);
     if (!recorded) activity.onClockRead = this.#runtime.clockTests.watch(this.#options.name);
@@ -230,7 +244,7 @@ export class NodeInstance {
     if (!recorded) this.#code.afterStep?.();
     const { readsClock, draws } = activity;
     const usesRandom = draws > 0 || this.#stream.position > position;
-    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom };
+    return { effects, readsClock: readsClock || showReadsClock, draws, usesRandom, openings: waits.openings };
   }
 
   #validate(input: NodeInput): void {

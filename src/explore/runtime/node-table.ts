@@ -140,9 +140,9 @@ export class NodeTable {
     const state = this.#states[id]!;
     const after = this.#extend(state.history, this.#inputs[input]!, now, this.#orders);
     if (this.#isSampled(after)) this.#keep(after, this.#replay(after));
-    const { effects, readsClock, draws, usesRandom } = after.last!;
+    const { effects, readsClock, draws, usesRandom, openings } = after.last!;
     const untested: (() => void)[] = [];
-    const transition = { state: this.#stateOf(after, untested), effects, readsClock, draws, usesRandom };
+    const transition = { state: this.#stateOf(after, untested), effects, readsClock, draws, usesRandom, openings };
     const byTime = state.next.get(input);
     if (byTime instanceof Map) byTime.set(now, transition);
     else state.next.set(input, readsClock ? new Map([[now, transition]]) : transition);
@@ -399,7 +399,7 @@ function prefixesOf(history: History): readonly History[] {
 }
 
 function inputKey(input: NodeInput): string {
-  const head = `${input.kind} ${input.random ?? ""} `;
+  const head = `${input.kind} ${input.random ?? ""} ${input.slowWait ?? ""} `;
   if (input.kind === "answer")
     return `${head}${input.call} ${input.isPartial ? "part" : input.ok} ${input.value}${input.truncated ?? ""}`;
   if (input.kind === "hangUp") return `${head}${input.request}`;

@@ -1,6 +1,7 @@
 /**
  * The delay-bounded search: it runs every schedule that differs from a base order by at most a given number of delays (see
- * `work-queue.ts`). Faults and `random` values are tried wherever they are possible, and cost no delay.
+ * `work-queue.ts`). Faults and `random` values are tried wherever they are possible, and cost no delay. A slow wait
+ * costs one.
  *
  * Each schedule is followed to its end before the next one begins, so a node is started at most once for each. The
  * alternatives to its steps are kept back until their round has ended, and are dropped if that round was idle (see
@@ -26,6 +27,7 @@ import {
   baseOrders,
   earlyRequests,
   enabledWork,
+  newWaits,
   pendingWork,
   updatedQueue,
   type WorkQueue,
@@ -49,7 +51,7 @@ interface Branch {
   /** The index of the state that it leaves, and its move. They are -1 and undefined at the start of a base order. */
   readonly parent: number;
   readonly move: NodeMove | undefined;
-  /** Selects the move's `random` values. */
+  /** Selects the move's `random` values and its slow wait. */
   readonly outcome: number;
   /** The queue, and the numbers of delays, faults and steps of the schedule, after the move. */
   readonly queue: WorkQueue;
@@ -190,7 +192,7 @@ export class DelaySearch implements Search {
     for (let branch: Branch | undefined = schedule.branch; branch; ) {
       yield;
       const { row, step, outcomes } = this.#take(branch);
-      if (branch.outcome + 1 < outcomes) keep([{ ...branch, outcome: branch.outcome + 1 }]);
+      if (branch.outcome + 1 < outcomes) keep(this.#nextOutcome(branch, outcomes - system.lastSlowCount));
       if (step) round.push(step);
       end = yield* this.#enter(row, branch, stretch);
       if (end) break;
@@ -218,6 +220,17 @@ export class DelaySearch implements Search {
     }
     release();
     return end === "known" ? undefined : end;
+  }
+
+  /** The branch for the next outcome of a move, if the bound allows it. The outcomes from `firstSlow` on have a slow wait. */
+  #nextOutcome(branch: Branch, firstSlow: number): readonly Branch[] {
+    const outcome = branch.outcome + 1;
+    if (outcome !== firstSlow) return [{ ...branch, outcome }];
+    return this.#spareDelays(branch) > 0 ? [{ ...branch, outcome, delays: branch.delays + 1 }] : [];
+  }
+
+  #spareDelays({ order, delays }: Pick<Branch, "order" | "delays">): number {
+    return order === "turns" ? 0 : this.#bound - delays;
   }
 
   /** Postpones the alternatives to the steps of a `parent`, or folds them, depending on what their round was. */
@@ -323,13 +336,10 @@ export class DelaySearch implements Search {
     const { system } = this.#checked;
     const { moves, moveCount, regularCount } = system.enabled;
     const enabled = enabledWork(system);
-    const queue = updatedQueue(
-      before,
-      order,
-      [...enabled.keys()],
-      pendingWork(system, row),
-      earlyRequests(system, row),
-    );
+    const queue = updatedQueue(before, order, [...enabled.keys()], pendingWork(system, row), [
+      ...earlyRequests(system, row),
+      ...newWaits(system, row),
+    ]);
     const faults = faultsIn(row);
     const branchOf = (move: NodeMove, delayed: WorkQueue = []): Branch => {
       const removed = [...delayed, workKeyOf(move)];
@@ -344,7 +354,7 @@ export class DelaySearch implements Search {
         depth: depth + 1,
       };
     };
-    const spare = order === "turns" ? 0 : this.#bound - delays;
+    const spare = this.#spareDelays({ order, delays });
     const candidates = queue.filter((key) => enabled.has(key)).slice(0, spare + 1);
     const work = candidates.flatMap((key, at) =>
       enabled.get(key)!.map((move) => branchOf(move, candidates.slice(0, at))),

@@ -136,14 +136,14 @@ export class RandomRuns implements Search {
     };
     if (last && isShareable(last) && !usesRandom()) {
       const before = { ...this.counts };
-      const finding = yield* this.#walk(last, new WeightedScheduler(seed, runNumber), runNumber > 0);
+      const finding = yield* this.#walk(last, new WeightedScheduler(seed, runNumber), runNumber);
       if (!usesRandom()) return finding;
       Object.assign(this.counts, before);
     }
-    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, runNumber), runNumber > 0);
+    return yield* this.#walk(this.#newSystem(seed), new WeightedScheduler(seed, runNumber), runNumber);
   }
 
-  *#walk(checked: CheckedSystem, scheduler: Scheduler, overlapsRequests = true): Pausable<Finding | undefined> {
+  *#walk(checked: CheckedSystem, scheduler: Scheduler, runNumber = 2): Pausable<Finding | undefined> {
     const { counts } = this;
     const { maxDepth = defaultMaxDepth, maxStates = Number.POSITIVE_INFINITY } = this.#settings;
     const run = new Run(checked);
@@ -166,10 +166,14 @@ export class RandomRuns implements Search {
       if (!move) return undefined;
       if (idle.skipsBefore(move)) continue;
       if (run.steps.length - idle.uncountedSteps >= maxDepth) return depthLimit(this.#settings, maxDepth);
-      run.take(move, scheduler.below);
+      run.take(move, (branches) => {
+        const count = branches - (runNumber < 2 ? checked.system.lastSlowCount : 0);
+        return count > 1 ? scheduler.below(count) : 0;
+      });
+      if (checked.system.lastSlowCount > 0) this.#metChoices.add(2);
       if (run.steps.at(-1)!.storeStep?.isPaused) this.#metChoices.add(1);
       for (const one of run.moves) this.#metChoices.add(firstRunWith(one));
-      if (!overlapsRequests) run.skipPauses(move);
+      if (runNumber === 0) run.skipPauses(move);
       counts.transitions++;
       yield;
     }

@@ -10,7 +10,8 @@ import type { Run } from "../trace/run.ts";
 
 /**
  * A seed selects up to three runs, so that it keeps its earlier ones when the search gains a choice. Run 0 has none of the
- * faults below, and nothing happens while a request pauses. Returns the first run of a seed that may choose a fault.
+ * faults below, and nothing happens while a request pauses. Only run 2 has slow waits. Returns the first run of a seed
+ * that may choose a fault.
  */
 export const firstRunWith = ({ kind }: NodeMove): number =>
   kind === "outlast" || kind === "defer" ? 2 : Number(kind === "expire");

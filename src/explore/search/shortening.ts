@@ -4,7 +4,7 @@ import type { Failure } from "../outcome/violations.ts";
 import { isRefusal } from "../stores/index.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
 import { Run } from "../trace/run.ts";
-import { arrivalOf, isPause } from "../trace/saved-failure.ts";
+import { arrivalOf, isPause, withoutSlowWait } from "../trace/saved-failure.ts";
 import { effortOf } from "./effort.ts";
 import type { ExhaustiveSearch } from "./exhaustive-search.ts";
 import type { Violated } from "./findings.ts";
@@ -49,11 +49,16 @@ export function* shrink(violated: Violated): Pausable<Violated> {
   return yield* closePauses(yield* simplify(violated, (labels, at) => [labels.toSpliced(at, 1)]));
 }
 
-/** Lets each paused request run in one piece, at its start or else at its end, unless the failure needs the overlap. */
+/**
+ * Lets each paused request run in one piece, at its start or else at its end, and each slow wait end at once, unless the
+ * failure needs the overlap.
+ */
 export const closePauses = (violated: Violated): Pausable<Violated> =>
-  simplify(violated, (labels, at) =>
-    isPause(labels[at]!) ? [labels.with(at, arrivalOf(labels[at]!)), labels.toSpliced(at, 1)] : [],
-  );
+  simplify(violated, (labels, at) => {
+    const label = labels[at]!;
+    if (isPause(label)) return [labels.with(at, arrivalOf(label)), labels.toSpliced(at, 1)];
+    return withoutSlowWait(label) === label ? [] : [labels.with(at, withoutSlowWait(label))];
+  });
 
 /** Tries the variants for each label, from the last to the first, and keeps those that are no longer and fail in the same way. */
 function* simplify(

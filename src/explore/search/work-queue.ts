@@ -57,6 +57,13 @@ export function pendingWork(system: System, row: Row): ReadonlySet<string> {
   return pending;
 }
 
+/** The keys of the slow waits that have just started. Being slow is a delay, so they join the queue at the back. */
+export const newWaits = (system: System, row: Row): readonly string[] =>
+  system.nodes.flatMap((node) => {
+    const { newWait } = system.valueOf(row, node).loop;
+    return newWait === undefined ? [] : `${node.index} timer ${newWait}`;
+  });
+
 /** The keys of the HTTP requests that wait for their server to listen. */
 export const earlyRequests = (system: System, row: Row): readonly string[] =>
   system.nodes.flatMap((node) =>

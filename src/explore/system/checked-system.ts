@@ -30,6 +30,7 @@ export class CheckedSystem {
   readonly #atEnd: Observer<Failure | null> | undefined;
   readonly #atUntil: Observer<Failure | null> | undefined;
   readonly #until: number;
+  readonly #isReduced: boolean;
   readonly #projection: Observer<Observation> | undefined;
   readonly #follower: ModelFollower | undefined;
 
@@ -47,6 +48,7 @@ export class CheckedSystem {
     this.#atEnd = check("atEnd");
     this.#atUntil = check("atUntil");
     this.#until = settings.until;
+    this.#isReduced = options.isReduced;
     this.#follower = follower;
     this.#projection =
       follower &&
@@ -72,6 +74,8 @@ export class CheckedSystem {
     const failure = this.#always?.of(row);
     if (failure) return failure;
     this.progress = system.enabled.list(row);
+    // A single run has no other outcome to fall back on.
+    if (this.#isReduced) system.enabled.omitEarlyEnds(row);
     if (this.progress === "running") return undefined;
     if (this.progress === "cut") this.unfinished ??= this.#atEnd?.of(row) ?? undefined;
     const atEnd = this.progress === "end" ? (this.#deadlockIn(row) ?? this.#atEnd?.of(row)) : undefined;

@@ -11,6 +11,7 @@ import type { Outages } from "./outages.ts";
 import type { Pauses } from "./pauses.ts";
 import { columns, type Row } from "./rows.ts";
 import type { ServerScheduling } from "./server-scheduling.ts";
+import { endsWaitEarly } from "./slow-waits.ts";
 import type { StoredDeadlines } from "./stored-deadlines.ts";
 
 /** `end`: nothing is left to do. `cut`: nothing is, except for timers after `until`. Faults may happen in either. */
@@ -103,6 +104,16 @@ export class EnabledMoves {
       this.#enable(pauses.freezesIn(row, this.moves.slice(0, this.regularCount), now));
     if (hasPause) this.#removeHeld(row, this.regularCount);
     return progress;
+  }
+
+  /** Call it after `list`. A slow wait still counts as work, so a run in which nothing overtakes it just stops. */
+  omitEarlyEnds(row: Row): void {
+    for (let at = this.regularCount - 1; at >= 0; at--) {
+      if (!endsWaitEarly(row, this.moves[at]!)) continue;
+      this.moves.splice(at, 1);
+      this.moveCount--;
+      this.regularCount--;
+    }
   }
 
   /** The next time at which something happens while a node is paused. The pause may end at each such time. */
@@ -205,6 +216,8 @@ export class EnabledMoves {
     const node = this.#system.nodeAt(call!.target);
     if (!node) return true;
     const { state, loop } = this.#system.valueOf(row, node);
+    // The end of a connection follows the body of its request.
+    if (call!.phase === "closing" && state.awaitedBodies.includes(call!.slot)) return false;
     const isReady = call!.request.method === httpMethodOf(node.name) ? state.takesHttp : state.status === "returned";
     return isReady && loop.checking === 0 && (!loop.isPolling || call!.isPolled);
   }

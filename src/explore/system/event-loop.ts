@@ -24,6 +24,8 @@ export interface EventLoop {
   readonly timers: readonly RunningTimer[];
   readonly immediates: readonly number[];
   readonly tasks: readonly number[];
+  /** The task of a slow wait that the node's last step has started. */
+  readonly newWait: number | undefined;
   /** Whether the loop is in its poll phase with an immediate queued. It then sees no new input until that has run. */
   readonly isPolling: boolean;
   /** The number of immediates that are left in the running check phase. Nothing else runs before them. */
@@ -47,6 +49,7 @@ export const emptyLoop: EventLoop = {
   timers: [],
   immediates: [],
   tasks: [],
+  newWait: undefined,
   isPolling: false,
   checking: 0,
   checks: 0,
@@ -79,10 +82,12 @@ export function loopAfter(loop: EventLoop, step: LoopStep): EventLoop {
   };
   remove(fired);
   const isPrompt = prompts < maxSpins;
+  let newWait: number | undefined;
   for (const effect of effects) {
     if (effect.kind === "setTimer" || effect.kind === "clearTimer") remove(effect.timer);
     if (effect.kind !== "setTimer") continue;
     const { timer, delay, task } = effect;
+    if (effect.isShort) newWait = timer;
     if (task === immediate) immediates = [...immediates, timer];
     else if (task !== undefined) tasks = [...tasks, timer].sort((one, other) => one - other);
     else {
@@ -106,6 +111,7 @@ export function loopAfter(loop: EventLoop, step: LoopStep): EventLoop {
     timers,
     immediates,
     tasks,
+    newWait,
     isPolling,
     checking: batch.length,
     checks: checks % maxSpins,
@@ -151,8 +157,8 @@ export const postponedLoop = (loop: EventLoop, postponed: number, by: number): E
 
 export function keyOfLoop(loop: EventLoop): string {
   if (loop === emptyLoop) return "";
-  const { timers, immediates, tasks, isPolling, checking, checks, prompts, resumesAt } = loop;
-  let key = `;${immediates};${tasks};${isPolling} ${checking} ${checks} ${prompts} ${resumesAt}`;
+  const { timers, immediates, tasks, newWait, isPolling, checking, checks, prompts, resumesAt } = loop;
+  let key = `;${immediates};${tasks};${newWait};${isPolling} ${checking} ${checks} ${prompts} ${resumesAt}`;
   for (const { timer, due, isPrompt, isDeferred } of timers) key += `;${timer} ${due} ${isPrompt} ${isDeferred}`;
   return key;
 }

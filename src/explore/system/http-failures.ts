@@ -16,6 +16,7 @@ import {
   type Encoded,
   encode,
   replyOf,
+  segmentSize,
 } from "../runtime/index.ts";
 import type { Answer, Request } from "../stores/index.ts";
 import type { NumberedAnswer, PendingCall, PendingCalls } from "./pending-calls.ts";
@@ -30,9 +31,6 @@ export interface Ending {
   /** If set, the server must be down, and must have turned away fewer than this many new requests of the caller. */
   readonly refusalLimit?: number;
 }
-
-/** The payload of one TCP segment on Ethernet. A body that fits arrives with its headers, if they were written together. */
-const segmentSize = 1460;
 
 export class HttpFailures {
   /** What a request gets if the node that serves it crashes. */

@@ -1,7 +1,7 @@
 /** The choices of the search, and what it remembers about where they lead. */
 
 import type { Failure } from "../outcome/violations.ts";
-import type { NodeEffect } from "../runtime/index.ts";
+import type { NodeEffect, StepResult } from "../runtime/index.ts";
 import type { Ending } from "./http-failures.ts";
 import type { PendingCall, PendingCalls } from "./pending-calls.ts";
 
@@ -97,6 +97,9 @@ export interface NodeStep {
   readonly dependsOnTime: boolean;
   /** The results of `Math.random` that the search chose. */
   readonly random: readonly number[];
+  readonly openings: StepResult["openings"];
+  /** The number of the short wait that is slow in this outcome. */
+  readonly slowWait?: number;
 }
 
 /** The outcomes of one input in one value. They are kept by time only if they depend on it. */

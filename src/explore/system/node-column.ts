@@ -44,6 +44,7 @@ import {
   type PendingCall,
   type PendingCalls,
 } from "./pending-calls.ts";
+import type { SlowOutcome } from "./slow-waits.ts";
 import type { Traffic } from "./traffic.ts";
 
 export type NodeMove = Move<NodeColumn>;
@@ -238,6 +239,12 @@ export class NodeColumn {
     return cache.get(now) ?? this.#learn(value, move, now, cache);
   }
 
+  /** A variant of one of those outcomes. */
+  slowStepOf(value: ColumnValue, move: NodeMove, now: number, { step: { random }, wait }: SlowOutcome): NodeStep {
+    const input = { ...this.#inputOf(value, move), ...(random.length > 0 && { random }), slowWait: wait };
+    return { ...this.#stepOf(value, move, now, this.#compute(value, input, now), random), slowWait: wait };
+  }
+
   /** Tries every sequence of `random` values that the step asks for. */
   #learn(value: ColumnValue, move: NodeMove, now: number, cache: StepCache): readonly NodeStep[] {
     const input = this.#inputOf(value, move);
@@ -291,7 +298,7 @@ export class NodeColumn {
     random: readonly number[],
   ): NodeStep {
     const setting = this.#setting;
-    const { effects } = transition;
+    const { effects, openings } = transition;
     setting.traffic.add(this.name, value.state, move, effects, this.table.state(transition.state));
     const { isAlive, takesHttp, calls: awaited, resets } = this.table.state(transition.state);
     const phase = phases[move.kind] ?? "poll";
@@ -343,7 +350,7 @@ export class NodeColumn {
       refused,
       delay: isDelayed ? value.delay : 0,
     });
-    return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random };
+    return { value: next, edits, effects, failure, dependsOnTime: isTimed(value, transition), random, openings };
   }
 
   #sent(made: NodeCall, isDeferred: boolean): PendingCall {
@@ -428,7 +435,8 @@ export class NodeColumn {
     const firing = (kind: NodeMove["kind"], id: number | undefined) =>
       id === undefined ? noMoves : [new Move(kind, this, undefined, id)];
     if (loop.checking === 0) regular.push(...loop.tasks.flatMap((task) => firing("task", task)));
-    for (const connection of loop.checking === 0 ? ended : [])
+    // Node emits `close` only after the immediates that its poll phase has queued.
+    for (const connection of loop.checking === 0 && !loop.isPolling ? ended : [])
       regular.push(
         new Move(
           "disconnect",

@@ -59,6 +59,14 @@ export class Stages extends EnabledMoves {
     );
   }
 
+  /**
+   * Whether no operation has started, and `running` is none. All searches of a case must reach the same state before their
+   * first operation, so they have no choices until then.
+   */
+  isPreparing(row: Row, running?: NodeColumn): boolean {
+    return !this.#operations.some((node) => node === running || this.#hasStarted(row, node));
+  }
+
   override list(row: Row): Progress {
     if (!hasFaults(row) && this.#operations.every((node) => this.#hasReturned(row, node)))
       this.#leftExpiries.record(row);
@@ -68,8 +76,7 @@ export class Stages extends EnabledMoves {
     const next = this.#stages.find((stage) => stage.some((node) => !this.#hasReturned(row, node))) ?? [];
     const isQuiet =
       next[0] === this.#last ? progress !== "running" : regular.every(({ owner, kind }) => !owner && kind !== "elapse");
-    // All searches of a case must reach the same state before their first operation.
-    const isPreparing = !this.#operations.some((node) => this.#hasStarted(row, node));
+    const isPreparing = this.isPreparing(row);
     if (isQuiet && row[columns.paused] === 0 && next.some((node) => !started.includes(node))) {
       if (isPreparing && next.some((node) => this.#operations.includes(node))) this.prepared = row.slice();
       this.#replace(

@@ -22,6 +22,7 @@ import type { NumberedAnswer } from "./pending-calls.ts";
 import { Reductions } from "./reductions.ts";
 import { columns, type Row } from "./rows.ts";
 import { ServerScheduling } from "./server-scheduling.ts";
+import { slowOutcomes } from "./slow-waits.ts";
 import { Stages } from "./stages.ts";
 import { StoredDeadlines } from "./stored-deadlines.ts";
 import { Traffic } from "./traffic.ts";
@@ -37,6 +38,8 @@ const rankedSteps = 300;
 
 const isPromptTimer = ({ kind }: NodeMove, { loop }: ColumnValue): boolean =>
   kind === "timer" && loop.timers[0]!.isPrompt;
+
+const hasWaits = ({ openings }: NodeStep): boolean => openings.length > 0;
 
 const connectionReset = (): Error => Object.assign(new Error("connection reset"), { code: "ECONNRESET" });
 
@@ -80,6 +83,8 @@ export class System {
   readonly http: HttpFailures;
   /** The node's step in the last move that `apply` made, if a node ran. */
   lastStep: NodeStep | undefined;
+  /** How many outcomes of that move have a slow wait. They follow the others. */
+  lastSlowCount = 0;
   /** The store's step in the last move that `apply` made, if a call reached a store. */
   lastStoreStep: StoreStep | undefined;
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
@@ -89,6 +94,7 @@ export class System {
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
   readonly #directory: MemberDirectory;
   readonly #hosts: HttpHosts;
+  readonly #maxLate: number;
   readonly #requests = new Interner<Request>();
 
   constructor(settings: Settings, options: SystemOptions) {
@@ -96,6 +102,7 @@ export class System {
     const { code, plan, minDelay, seed } = options;
     const repeatedSteps = options.isTested || code.servers.size > 0 ? 0 : undefined;
     this.#hosts = code.runtime.hosts;
+    this.#maxLate = settings.faults.late;
     this.names = [...stores.keys(), ...nodes.keys()];
     this.traffic = new Traffic(stores.keys());
     this.width = columns.actors + this.names.length;
@@ -248,12 +255,13 @@ export class System {
   }
 
   /**
-   * Writes the row after a move to `target`. A move has several outcomes if it chooses `random` values: `branch`
-   * selects one, and the result is their number.
+   * Writes the row after a move to `target`. A move has several outcomes if it chooses `random` values or a slow
+   * wait: `branch` selects one, and the result is their number.
    */
   apply(row: Row, move: NodeMove, branch: number, target: Row): number {
     target.set(row);
     this.lastStep = undefined;
+    this.lastSlowCount = 0;
     this.lastStoreStep = undefined;
     const { owner, kind } = move;
     if (!owner) {
@@ -321,6 +329,8 @@ export class System {
   addShortcut(row: Row, move: NodeMove, target: Row): void {
     const { owner, kind, call } = move;
     if (!owner || target[columns.violation] !== 0 || this.lastStep?.edits.length) return;
+    // Whether a wait may be slow depends on the other nodes.
+    if (this.lastStep?.openings.length) return;
     if (call?.request.hasCallback || isPromptTimer(move, this.valueOf(row, owner))) return;
     if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(this.valueOf(row, owner).state)))
       return;
@@ -419,9 +429,20 @@ export class System {
   }
 
   #run(node: NodeColumn, move: NodeMove, branch: number, target: Row): number {
-    const steps = node.stepsOf(this.valueOf(target, node), move, this.timeOf(target));
-    this.#takeStep(node, steps[branch]!, target);
-    return steps.length;
+    const value = this.valueOf(target, node);
+    const now = this.timeOf(target);
+    const steps = node.stepsOf(value, move, now);
+    const slow =
+      steps.some(hasWaits) && !this.stages?.isPreparing(target, node)
+        ? slowOutcomes(target, node, move, steps, {
+            nodes: this.stages?.startedIn(target) ?? this.nodes,
+            now,
+            mayBeLate: target[columns.late]! < this.#maxLate,
+          })
+        : undefined;
+    this.#takeStep(node, steps[branch] ?? node.slowStepOf(value, move, now, slow![branch - steps.length]!), target);
+    this.lastSlowCount = slow?.length ?? 0;
+    return steps.length + this.lastSlowCount;
   }
 
   #takeStep(node: NodeColumn, step: NodeStep, target: Row): void {

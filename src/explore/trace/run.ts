@@ -21,7 +21,15 @@ import type { NodeColumn, NodeMove } from "../system/node-column.ts";
 import type { PendingCall } from "../system/pending-calls.ts";
 import type { Row } from "../system/rows.ts";
 import type { System } from "../system/system.ts";
-import { arrivalOf, elapseLabel, isPause, shiftsIn, skipLabel } from "./saved-failure.ts";
+import {
+  arrivalOf,
+  elapseLabel,
+  isPause,
+  shiftsIn,
+  skipLabel,
+  slowWaitSuffix,
+  withoutSlowWait,
+} from "./saved-failure.ts";
 import { lastStepOf, type Step } from "./step-changes.ts";
 
 interface Call {
@@ -37,6 +45,7 @@ interface Timer {
   /** Numbers the timers, immediates and tasks of a run. */
   readonly id: number;
   readonly task?: string | undefined;
+  readonly isShort?: boolean;
   /** For a task, such as `shop > zlib #2`. */
   readonly label: string;
   readonly chain: number;
@@ -159,7 +168,7 @@ export class Run {
   takeLabelled(label: string): boolean {
     const arrival = arrivalOf(label);
     if (this.#endedEarly.has(arrival)) return true;
-    const wanted = arrival.replace(/ with random [-+e\d., ]+$/, "");
+    const wanted = withoutSlowWait(arrival).replace(/ with random [-+e\d., ]+$/, "");
     const move = this.moves.find((one) => this.labelOf(one) === wanted) ?? this.#skipLabelled(label);
     if (!move || !this.#takeIf(move, () => this.#fullLabelOf(move) === arrival)) return false;
     if (!isPause(label)) this.skipPauses(move);
@@ -241,7 +250,8 @@ export class Run {
   }
 
   #fullLabelOf(move: NodeMove): string {
-    return this.labelOf(move) + randomSuffix(this.#system.lastStep);
+    const { lastStep } = this.#system;
+    return this.labelOf(move) + randomSuffix(lastStep) + slowWaitSuffix(lastStep?.slowWait);
   }
 
   #takeIf(move: NodeMove, isWanted: (target: Row) => boolean): boolean {
@@ -286,7 +296,7 @@ export class Run {
         : (owner?.index ?? (hasSubject(move) ? move.argument : -1));
     const event = owner ? this.#eventOf(move, owner, call) : this.#ownerlessEventOf(move, after);
     const timer = kind === "timer" || kind === "immediate" || kind === "task" ? this.#timerOf(move) : undefined;
-    const isPackageTask = timer?.delay === 0 && timer.site.isInPackage === true;
+    const isPackageTask = timer?.delay === 0 && timer.site.isInPackage === true && !timer.isShort;
     const effects: (() => TraceEffect)[] = [];
     if (lastStoreStep)
       effects.push(() => ({ kind: "reply", call: traceCall(call!), answer: traceAnswer(lastStoreStep.answer) }));
@@ -417,7 +427,9 @@ export class Run {
           id: ++this.#timers,
           ...this.#identify(`${node.name} > ${effect.task}`),
         });
-        return effect.site.isInPackage ? undefined : () => ({ kind: "setTimer", ...traceTimer(effect) });
+        // A slow wait is what makes the run differ from the usual one, so it is shown even in a driver.
+        if (effect.site.isInPackage && !effect.isShort) return undefined;
+        return () => ({ kind: "setTimer", ...traceTimer(effect) });
       case "clearTimer": {
         const timer = record.timers.get(effect.timer)!;
         return timer.site.isInPackage ? undefined : () => ({ kind: "clearTimer", ...traceTimer(timer) });

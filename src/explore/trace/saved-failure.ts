@@ -17,6 +17,12 @@ export const isPause = (label: string): boolean => label.startsWith("pause ");
 /** The label that runs the same request without a pause. Any other label is returned as it is. */
 export const arrivalOf = (label: string): string => label.replace(/^pause /, "arrive ");
 
+/** Ends the label of a step in which the short wait with this number is slow. Without it, all waits end within the step. */
+export const slowWaitSuffix = (wait: number | undefined): string => (wait ? ` with slow wait ${wait}` : "");
+const slowWaitPattern = / with slow wait \d+$/;
+
+export const withoutSlowWait = (label: string): string => label.replace(slowWaitPattern, "");
+
 /** The millisecond that a request takes. A replay lets requests take time only if its steps have this label. */
 export const elapseLabel = "elapse 1 ms";
 
@@ -52,10 +58,7 @@ const needsThirdFormat = (label: string): boolean =>
   /^(?:outage|connect|refuse|disconnect|expire|elapse|freeze|resume|skip) /.test(label);
 
 /** The labels that format 4 adds. */
-const fourthFormatLabels: readonly RegExp[] = [
-  /^(?:outlast|defer) /,
-  // Add one pattern for each kind of step.
-];
+const fourthFormatLabels: readonly RegExp[] = [/^(?:outlast|defer) /, slowWaitPattern];
 
 /** The oldest format that can hold the steps, so that more versions can read it. */
 function oldestFormat(steps: readonly string[], predicates: SavedFailure["predicates"]): string {

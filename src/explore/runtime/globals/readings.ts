@@ -1,6 +1,7 @@
 /** The virtual clocks and random sources. */
 import { currentSources, temporalClocks, temporalValue } from "../../../instrumentation/interception/index.ts";
 import { type Activity, currentActivity } from "../step/activity.ts";
+import { shortWait } from "../step/short-waits.ts";
 import { type Realm, userRealm, withoutFakeClass } from "../values/realm.ts";
 import { type AnyFunction, hookOf, type Invocation, type Patches, type Substitute } from "./patches.ts";
 import { realNextTick } from "./real-functions.ts";
@@ -57,12 +58,13 @@ function randomInt({ activity, original }: Invocation, ...given: number[]): unkn
 
 /** Adds the form that passes the result to a callback. */
 const withCallback =
-  (substitute: Substitute): Substitute =>
+  (name: string, substitute: Substitute): Substitute =>
   (invocation, ...given) => {
     const callback: unknown = given.at(-1);
     if (typeof callback !== "function") return substitute(invocation, ...given);
     invocation.activity.requireNode("passes a callback to a random source");
-    return realNextTick(callback, null, substitute(invocation, ...given.slice(0, -1)));
+    const result = substitute(invocation, ...given.slice(0, -1));
+    return void shortWait(`crypto.${name}`, () => callback(null, result), realNextTick);
   };
 
 /** By the names of `currentSources`. */
@@ -83,10 +85,10 @@ export const readingSubstitutes: Readonly<Record<string, Substitute>> = {
   "Math.random": ({ activity }) => activity.random(),
   "crypto.randomUUID": randomUUID,
   "crypto.getRandomValues": (invocation, target) => fill(invocation, target),
-  "crypto.randomInt": withCallback(randomInt),
-  "crypto.randomBytes": withCallback((invocation, size: number) => fill(invocation, Buffer.alloc(size))),
+  "crypto.randomInt": withCallback("randomInt", randomInt),
+  "crypto.randomBytes": withCallback("randomBytes", (invocation, size: number) => fill(invocation, Buffer.alloc(size))),
   "crypto.randomFillSync": fill,
-  "crypto.randomFill": withCallback(fill),
+  "crypto.randomFill": withCallback("randomFill", fill),
 };
 
 export function hookReadings(patches: Patches, realm: Realm): void {

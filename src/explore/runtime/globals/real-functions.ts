@@ -8,6 +8,9 @@ export const realNextTick: typeof process.nextTick = unfaked(process.nextTick, "
 export const realQueueMicrotask: typeof queueMicrotask = unfaked(queueMicrotask, "queueMicrotask");
 const { uptime } = process;
 
+/** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
+export const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
+
 /** Returns a monotonic time in milliseconds. */
 export const realNow = (): number => uptime() * 1000;
 

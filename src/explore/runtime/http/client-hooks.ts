@@ -5,6 +5,7 @@ import { callerSite } from "../errors/source-lines.ts";
 import type { Patches, Substitute } from "../globals/patches.ts";
 import { realNextTick } from "../globals/real-functions.ts";
 import { currentActivity, outsideActivity } from "../step/activity.ts";
+import { waitForBody } from "./body-wait.ts";
 import { closedFields, isConnectionClosed } from "./connection-errors.ts";
 import { type ResponseListener, startExchange } from "./exchange.ts";
 import { firstDynamicPort, MemorySocket } from "./memory-socket.ts";
@@ -55,11 +56,12 @@ function responseListener(request: ClientRequest, socket: MemorySocket, resumePa
     (...given: Given) =>
       realNextTick(() => socket.destroyed || run(...given));
   return {
-    head: inTick((reply, isWhole) => {
+    head: inTick((reply, isWhole, mayLag) => {
       const body = hasNoBody(request.method, reply.status) ? undefined : bytesOf(reply.body);
       if (isWhole) socket.endTimeouts();
       request.shouldKeepAlive = false;
       resumeParser();
+      if (body && mayLag) waitForBody(socket);
       if (!body || (isWhole && body.length <= readSize))
         return void socket.emit("data", formatMessage(statusLine(reply), reply.headers, body));
       const framing = "content-length" in reply.headers ? undefined : { "transfer-encoding": "chunked" };

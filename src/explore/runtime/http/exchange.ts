@@ -3,12 +3,15 @@ import { AsyncResource } from "node:async_hooks";
 import type { CallSite } from "../../../instrumentation/interception/index.ts";
 import type { NodeServices } from "../step/activity.ts";
 import { httpMethodOf } from "./hosts.ts";
-import { bytesOf, type HttpReply, type HttpRequest, replyOf } from "./messages.ts";
+import { bytesOf, type HttpReply, type HttpRequest, replyOf, segmentSize } from "./messages.ts";
 
 /** `head` is called once, and then `data` at least once. `error` can take the place of any of these calls, and is the last. */
 export interface ResponseListener {
-  /** `isWhole` says that `reply.body` is the complete body. `data` gets those bytes in any case. */
-  head(reply: HttpReply, isWhole: boolean): void;
+  /**
+   * `isWhole` says that `reply.body` is the complete body. `data` gets those bytes in any case. `mayLag` says that they
+   * could really arrive after the headers.
+   */
+  head(reply: HttpReply, isWhole: boolean, mayLag: boolean): void;
   data(bytes: Buffer, isLast: boolean): void;
   error(error: unknown): void;
 }
@@ -30,9 +33,11 @@ export function startExchange(node: NodeServices, outgoing: Outgoing, listener: 
   function receive(value: unknown, kind: "part" | "truncated" | "last"): void {
     if (isClosed) return;
     const reply = hosts.isServer(target) ? (value as HttpReply) : replyOf(value);
-    if (!hasHead) listener.head(reply, kind === "last");
-    hasHead = true;
     const bytes = bytesOf(reply.body);
+    // How the store `http` would write its response is unknown.
+    const mayLag = kind === "last" && bytes.length > (hosts.isServer(target) ? segmentSize : 0);
+    if (!hasHead) listener.head(reply, kind === "last", mayLag);
+    hasHead = true;
     if (!isClosed) listener.data(kind === "truncated" ? bytes.subarray(0, bytes.length >> 1) : bytes, kind === "last");
   }
 

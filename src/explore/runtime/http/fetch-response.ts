@@ -1,6 +1,7 @@
 /** The response of one request of `fetch`, whose body may still be arriving, and may break or be aborted. */
 import { attempt, type NodeServices } from "../step/activity.ts";
 import { userRealm } from "../values/realm.ts";
+import { isBodySlow } from "./body-wait.ts";
 import { closedFields, isConnectionClosed } from "./connection-errors.ts";
 import { type Outgoing, startExchange } from "./exchange.ts";
 import { decompressorFor } from "./fetch-bodies.ts";
@@ -34,6 +35,8 @@ export class IncomingResponse {
   #rejectHead!: (error: unknown) => void;
   #decompress: ((bytes: Buffer) => Buffer) | undefined;
   #hasBody = true;
+  /** Whether the next read is a short wait. */
+  #mayLag = false;
   #hasEnded = false;
   #failure: { readonly error: unknown } | undefined;
   /** Resumes the reader that waits for the next part. */
@@ -50,7 +53,8 @@ export class IncomingResponse {
     this.#url = url;
     this.#signal = signal;
     this.#closeConnection = startExchange(node, outgoing, {
-      head: (reply) => {
+      head: (reply, _, mayLag) => {
+        this.#mayLag = mayLag;
         this.#hasBody = !hasNoBody(request.method, reply.status) && reply.status !== 205;
         if (node.network.hosts.isServer(target)) this.#decompress = decompressorFor(reply.headers);
         resolveHead(reply);
@@ -103,6 +107,11 @@ export class IncomingResponse {
 
   /** A failure or an abort discards the bytes that the code has not read, even if the whole body has arrived. */
   async #pull(controller: ReadableByteStreamController): Promise<void> {
+    if (this.#mayLag) {
+      this.#mayLag = false;
+      let resume: (() => void) | undefined;
+      if (isBodySlow(() => resume?.())) await new Promise<void>((resolve) => (resume = resolve));
+    }
     while (this.#unread.length === 0 && !this.#hasEnded) await new Promise<void>((wake) => (this.#wake = wake));
     if (this.#failure) throw this.#failure.error;
     if (this.#signal?.aborted) throw this.#signal.reason;

@@ -51,6 +51,9 @@ export const joinParts = (parts: readonly Partial<HttpReply>[]): Partial<HttpRep
 /** The most that Node reads from a socket at once. */
 export const readSize = 65_536;
 
+/** The payload of one TCP segment on Ethernet. A body that fits arrives with its headers, if they were written together. */
+export const segmentSize = 1460;
+
 export const chunksOf = (bytes: Buffer): readonly Buffer[] =>
   Array.from({ length: Math.ceil(bytes.length / readSize) }, (_, at) =>
     bytes.subarray(at * readSize, (at + 1) * readSize),

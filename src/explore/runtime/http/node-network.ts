@@ -35,6 +35,10 @@ export class NodeNetwork implements Network {
     return this.hasListened ? [this.servers] : [];
   }
 
+  get awaitedBodies(): readonly number[] {
+    return [...this.#served].flatMap(([id, { awaitsBody }]) => (awaitsBody ? id : []));
+  }
+
   add(port: number, server: Server): void {
     this.hosts.noteListening(this.#options.name);
     this.hasListened = true;

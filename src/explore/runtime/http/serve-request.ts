@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http";
 import type { Server } from "node:net";
 import { realNextTick } from "../globals/real-functions.ts";
+import { waitForBody } from "./body-wait.ts";
 import { connectionClosed, connectionReset } from "./connection-errors.ts";
 import { firstDynamicPort, MemorySocket } from "./memory-socket.ts";
 import {
@@ -34,6 +35,8 @@ export type ReplyPart = Partial<HttpReply>;
 export class ServedRequest {
   /** Resolves with the last part of the response, and rejects if the connection ends before that. */
   readonly reply: Promise<ReplyPart>;
+  /** Whether the code waits for a slow body. */
+  awaitsBody = false;
   readonly #method: string;
   readonly #sendPart: ((part: ReplyPart) => void) | undefined;
   #socket!: MemorySocket;
@@ -89,7 +92,9 @@ export class ServedRequest {
       const socket = this.#socket;
       try {
         server.emit(encrypted ? "secureConnection" : "connection", socket);
-        if (!socket.destroyed) socket.emit("data", formatMessage(`${method} ${path} HTTP/1.1`, framed, content));
+        if (socket.destroyed) return;
+        if (content?.length) waitForBody(socket, (isWaiting) => (this.awaitsBody = isWaiting));
+        socket.emit("data", formatMessage(`${method} ${path} HTTP/1.1`, framed, content));
       } finally {
         releaseParser(socket);
       }

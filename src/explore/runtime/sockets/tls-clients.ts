@@ -2,7 +2,8 @@
 import { connect, type NetConnectOpts, type Socket } from "node:net";
 import { destinationOf } from "../../../instrumentation/interception/index.ts";
 import type { Patches } from "../globals/patches.ts";
-import { isVirtual, routeTo, soon } from "./virtual-socket.ts";
+import { soon } from "../globals/real-functions.ts";
+import { isVirtual, routeTo } from "./virtual-socket.ts";
 
 export function hookTlsClients(patches: Patches): void {
   patches.hook(process.getBuiltinModule("node:tls"), "connect", ({ activity, original }, ...given: unknown[]) => {

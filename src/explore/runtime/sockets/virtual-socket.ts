@@ -4,10 +4,11 @@ import { Duplex } from "node:stream";
 import { type CallSite, destinationOf } from "../../../instrumentation/interception/index.ts";
 import type { Framer } from "../../databases/index.ts";
 import type { Patches } from "../globals/patches.ts";
-import { realNextTick, realQueueMicrotask } from "../globals/real-functions.ts";
+import { realNextTick, soon } from "../globals/real-functions.ts";
 import { refuseIo } from "../globals/real-io.ts";
 import { currentActivity, type NodeServices } from "../step/activity.ts";
 import type { ConnectionAnswer, NodeConnection, NodeConnections, Route } from "../step/connections.ts";
+import { shortWait } from "../step/short-waits.ts";
 import type { VirtualTimer } from "../step/virtual-timers.ts";
 
 type Done = (error?: Error | null) => void;
@@ -16,9 +17,6 @@ type Done = (error?: Error | null) => void;
 interface Slot {
   bytes?: string | null | undefined;
 }
-
-/** Runs after the pending promise callbacks, in which drivers attach their listeners and queue further requests. */
-export const soon = (run: () => void): void => realQueueMicrotask(() => realNextTick(run));
 
 /** Node marks an error that it throws because an `error` event has no listener. Only a hint depends on this. */
 const isUnhandledEvent = (thrown: unknown): boolean =>
@@ -57,6 +55,8 @@ class VirtualSocket {
   #site: CallSite = {};
   #state: "connecting" | "open" | "ending" | "closed" = "open";
   #isReceiving = false;
+  /** The short wait for answers that need no call. Nothing is delivered during a slow one. */
+  #wait: "short" | "slow" | undefined;
   #idleTimer: VirtualTimer | undefined;
 
   constructor(socket: Socket, node: NodeServices, route: Route) {
@@ -82,9 +82,12 @@ class VirtualSocket {
       _final: (done: Done) =>
         this.#state === "connecting" ? socket.once("connect", () => done(this.#end())) : done(this.#end()),
       _destroy: (error: Error | null, done: Done) => {
+        const hasWaited = this.#state === "closed";
+        const emitClose = () => socket.emit("close", Boolean(error));
         this.#close("close");
         done(error);
-        soon(() => socket.emit("close", Boolean(error)));
+        if (hasWaited) soon(emitClose);
+        else shortWait("closing", emitClose);
       },
       setTimeout: (ms: number, listener?: () => void) => this.#setTimeout(ms, listener),
       resetAndDestroy: () => socket.destroy(),
@@ -99,7 +102,7 @@ class VirtualSocket {
         () => realNextTick(() => this.#onConnect()),
         (error: Error) => this.#onRefusal(error, port),
       );
-    } else soon(() => this.#onConnect());
+    } else if (shortWait("connecting", () => this.#onConnect())) this.#state = "connecting";
   }
 
   #onConnect(): void {
@@ -163,7 +166,7 @@ class VirtualSocket {
       const slot: Slot = { bytes: frame.reply };
       this.#slots.push(slot, ...(frame.ends ? [{ bytes: null }] : []));
       if (frame.ends) this.#state = "ending";
-      if (frame.reply !== undefined) realNextTick(() => this.#deliver());
+      if (frame.reply !== undefined) this.#deliverAfterWait(frame.ends ? "closing" : "handshake", realNextTick);
       else
         this.#await(
           this.#connection.call("send", [this.#framer.settings, bytes], this.#site),
@@ -196,8 +199,18 @@ class VirtualSocket {
     });
   }
 
+  /** Answers that are ready together share one wait. One that is behind a call already waits for that. */
+  #deliverAfterWait(task: string, schedule: (run: () => void) => void): void {
+    const deliver = () => {
+      this.#wait = undefined;
+      this.#deliver();
+    };
+    if (this.#wait || this.#slots[0]!.bytes === undefined) schedule(() => this.#deliver());
+    else this.#wait = shortWait(task, deliver, schedule) ? "slow" : "short";
+  }
+
   #deliver(): void {
-    while (this.#state !== "closed" && this.#slots[0]?.bytes !== undefined) {
+    while (this.#state !== "closed" && this.#wait !== "slow" && this.#slots[0]?.bytes !== undefined) {
       const { bytes } = this.#slots.shift()!;
       this.#idleTimer?.refresh();
       if (bytes === null) this.#close("close");
@@ -213,7 +226,7 @@ class VirtualSocket {
     if (this.#slots.some(({ bytes }) => bytes === undefined))
       this.#await(this.#connection.call("close", []), () => this.#slots.unshift({ bytes: null }));
     this.#slots.push({ bytes: null });
-    soon(() => this.#deliver());
+    this.#deliverAfterWait("closing", soon);
   }
 
   #close(method: "close" | "reset"): void {

@@ -6,6 +6,7 @@ import type { NodeConnections } from "./connections.ts";
 import type { Network } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import type { RandomStream } from "./random-stream.ts";
+import type { ShortWaits } from "./short-waits.ts";
 import type { PartListener, ThrowOrigin } from "./steps.ts";
 import type { VirtualTimers } from "./virtual-timers.ts";
 
@@ -90,6 +91,8 @@ export class Activity {
   /** The values of the first calls of `Math.random`. */
   chosenRandom: readonly number[] | undefined;
   draws = 0;
+  /** Set in a step of a node. */
+  shortWaits: ShortWaits | undefined;
   /** A replay prints nothing. */
   isReplay = false;
   /** Describes what started the activity. */

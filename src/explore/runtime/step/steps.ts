@@ -32,6 +32,8 @@ export type NodeInput = (
 ) & {
   /** What the first calls of `Math.random` return in this step. Later calls use the node's seeded stream. */
   readonly random?: readonly number[];
+  /** The short wait of this step that becomes a task, counted from 1 (see `short-waits.ts`). */
+  readonly slowWait?: number;
 };
 
 /** Receives each part of an answer but the last. If `isTruncated`, only its beginning has arrived, and the call then fails. */
@@ -80,6 +82,8 @@ export type NodeEffect =
       readonly delay: number;
       /** Set if it waits for no time: `immediate`, or the name of a function that finishes in the thread pool. */
       readonly task?: string | undefined;
+      /** Set if the task is a short wait. */
+      readonly isShort?: boolean;
       readonly site: CallSite;
     }
   | { readonly kind: "clearTimer"; readonly timer: number }
@@ -92,6 +96,15 @@ export type NodeEffect =
       readonly site: CallSite;
     };
 
+/** The ways in which a node could get another input during a short wait. */
+export interface Openings {
+  /** Whether it has a call, a task, an immediate, a timeout of 0 or another wait pending, or has just answered a request. */
+  readonly hasWork: boolean;
+  readonly takesCalls: boolean;
+  /** Whether a timer of the user's own code is running. */
+  readonly hasOwnTimer: boolean;
+}
+
 export interface StepResult {
   /** In program order. */
   readonly effects: readonly NodeEffect[];
@@ -100,6 +113,8 @@ export interface StepResult {
   readonly draws: number;
   /** Whether the step has used any random source. */
   readonly usesRandom: boolean;
+  /** One item for each short wait, which is undefined for the slow one. */
+  readonly openings: readonly (Openings | undefined)[];
 }
 
 export interface NodeState {
@@ -120,6 +135,8 @@ export interface NodeState {
   readonly timers: readonly { readonly timer: number; readonly hasRef: boolean; readonly site: CallSite }[];
   /** The requests that have no reply yet. */
   readonly requests: readonly number[];
+  /** Those of them whose body is slow. */
+  readonly awaitedBodies: readonly number[];
   /** Whether the function has returned, and no call, timer or request is open, nor a connection that an outage could end. */
   readonly isIdle: boolean;
   /** The result of `show`, once the function has returned. */

@@ -10,6 +10,7 @@ export interface TimerSettings {
   readonly repeats: boolean;
   /** As in the effect `setTimer`. */
   readonly task?: string;
+  readonly isShort?: boolean;
 }
 
 export interface TimerOwner {
@@ -124,6 +125,11 @@ export class VirtualTimers {
     return [...this.#ids.keys()].some((timer) => timer.hasRef() && !VirtualTimer.settingsOf(timer)?.repeats);
   }
 
+  /** Whether an immediate, a task or a timeout of 0 is pending. */
+  get hasPromptWork(): boolean {
+    return [...this.#ids.keys()].some((timer) => VirtualTimer.settingsOf(timer)?.delay === 0);
+  }
+
   idOf(timer: VirtualTimer): number | undefined {
     return this.#ids.get(timer);
   }
@@ -142,7 +148,8 @@ export class VirtualTimers {
     site ??= this.#owner.site();
     this.#ids.set(timer, id);
     this.#running.set(id, { timer, site });
-    this.#owner.emit({ kind: "setTimer", timer: id, delay, task: VirtualTimer.settingsOf(timer)!.task, site });
+    const { task, isShort } = VirtualTimer.settingsOf(timer)!;
+    this.#owner.emit({ kind: "setTimer", timer: id, delay, task, ...(isShort && { isShort }), site });
   }
 
   stop(timer: VirtualTimer): void {

@@ -1,0 +1,42 @@
+/** Makes the first read of an HTTP message's body a short wait, since a body can arrive later than its headers. */
+import type { IncomingMessage } from "node:http";
+import { shortWait } from "../step/short-waits.ts";
+
+interface Parser {
+  onIncoming(message: IncomingMessage, ...rest: unknown[]): unknown;
+}
+
+/** Starts the wait. Unless it is slow, `onArrival` is called at once. */
+export const isBodySlow = (onArrival: () => void): boolean => shortWait("reading a body", onArrival, (run) => run());
+
+/** Applies to the next message that the parser of `socket` reads. `onSlow` is told when a slow wait starts and ends. */
+export function waitForBody(socket: object, onSlow?: (isWaiting: boolean) => void): void {
+  const parser: Parser = Reflect.get(socket, "parser");
+  const { onIncoming } = parser;
+  parser.onIncoming = (message, ...rest) => {
+    holdFirstRead(message, onSlow);
+    return onIncoming.call(parser, message, ...rest);
+  };
+}
+
+/** The parser cannot be kept between steps (see `parsers.ts`), so the body is in the message's buffer during the wait. */
+function holdFirstRead(message: IncomingMessage, onSlow: ((isWaiting: boolean) => void) | undefined): void {
+  let isSlow = false;
+  const release = () => {
+    Reflect.deleteProperty(message, "read");
+    if (!isSlow) return;
+    onSlow?.(false);
+    if (message.readableFlowing) while (message.readableFlowing && message.read() !== null);
+    else if (!message.destroyed) message.emit("readable");
+  };
+  const read = (size?: number): unknown => {
+    if (isSlow) return null;
+    // Node discards a body that the code has not read.
+    if (Reflect.get(message, "_dumped")) release();
+    else isSlow = isBodySlow(release);
+    if (!isSlow) return message.read(size);
+    onSlow?.(true);
+    return null;
+  };
+  Object.defineProperty(message, "read", { value: read, writable: true, configurable: true });
+}

@@ -1,0 +1,53 @@
+/**
+ * The waits that are usually over before anything else happens: connecting, closing, reading a body, random bytes. Each
+ * ends within the step that starts it. If the node could get another input meanwhile, the search also takes the step
+ * with that wait as the `slowWait` of its input, which makes the wait a task.
+ */
+import { soon } from "../globals/real-functions.ts";
+import { currentActivity } from "./activity.ts";
+import type { Openings } from "./steps.ts";
+import type { VirtualTimers } from "./virtual-timers.ts";
+
+type Schedule = (run: () => void) => void;
+
+/**
+ * Calls `callback` after a wait in which Node would run other events. `schedule` decides when, if the wait ends within the
+ * step. Returns whether it is slow instead. `task` names it in traces and in the labels of saved failures.
+ */
+export function shortWait(task: string, callback: () => void, schedule: Schedule = soon): boolean {
+  const waits = currentActivity()?.shortWaits;
+  if (waits) return waits.start(task, callback, schedule);
+  schedule(callback);
+  return false;
+}
+
+/** The short waits of one step. */
+export class ShortWaits {
+  /** For each wait in the order of their starts, what could reach the node when it ended. */
+  readonly openings: (Openings | undefined)[] = [];
+  readonly #timers: VirtualTimers;
+  readonly #slow: number | undefined;
+  readonly #openingsNow: () => Openings;
+  #running = 0;
+
+  constructor(timers: VirtualTimers, slow: number | undefined, openingsNow: () => Openings) {
+    this.#timers = timers;
+    this.#slow = slow;
+    this.#openingsNow = openingsNow;
+  }
+
+  start(task: string, callback: () => void, schedule: Schedule): boolean {
+    const number = this.openings.push(undefined);
+    if (number === this.#slow) {
+      this.#timers.create({ callback, delay: 0, repeats: false, task, isShort: true });
+      return true;
+    }
+    this.#running++;
+    schedule(() => {
+      const openings = this.#openingsNow();
+      this.openings[number - 1] = --this.#running > 0 ? { ...openings, hasWork: true } : openings;
+      callback();
+    });
+    return false;
+  }
+}

@@ -1,0 +1,52 @@
+/**
+ * Decides which short waits of a step may be slow (see `short-waits.ts`). Each such wait gives the step one more outcome.
+ * A slow wait that nothing overtakes would only repeat the usual outcome, so a search does not follow it.
+ */
+import type { Openings } from "../runtime/index.ts";
+import type { NodeStep } from "./moves.ts";
+import type { ColumnValue, NodeColumn, NodeMove } from "./node-column.ts";
+import { columns, type Row } from "./rows.ts";
+
+/** The outcome in which the wait with this number is slow, and not as in `step`. */
+export interface SlowOutcome {
+  readonly step: NodeStep;
+  readonly wait: number;
+}
+
+export interface WaitSetting {
+  /** The nodes that may move. */
+  readonly nodes: readonly NodeColumn[];
+  readonly now: number;
+  /** Whether the clock can still pass pending work. */
+  readonly mayBeLate: boolean;
+}
+
+const valueIn = (row: Row, node: NodeColumn): ColumnValue => node.values[row[columns.actors + node.index]!]!;
+
+function hasWork(node: NodeColumn, value: ColumnValue, now: number): boolean {
+  const { regular, immediate } = node.movesOf(value);
+  return regular.length + immediate.length > 0 || value.timerAt <= now;
+}
+
+/** `steps` are the usual outcomes of a move that runs `node` in this row. */
+export function slowOutcomes(
+  row: Row,
+  node: NodeColumn,
+  move: NodeMove,
+  steps: readonly NodeStep[],
+  { nodes, now, mayBeLate }: WaitSetting,
+): readonly SlowOutcome[] {
+  const { loop, ended } = valueIn(row, node);
+  const dueTimers = loop.timers.filter(({ due }) => due <= now).length;
+  const hasInput = dueTimers > Number(move.kind === "timer") || ended.length > Number(move.kind === "disconnect");
+  const mayBeCalled = nodes.some((other) => other !== node && hasWork(other, valueIn(row, other), now));
+  const isOpen = (openings: Openings): boolean =>
+    hasInput || openings.hasWork || (openings.takesCalls && mayBeCalled) || (openings.hasOwnTimer && mayBeLate);
+  return steps.flatMap((step) =>
+    step.openings.flatMap((openings, at) => (openings && isOpen(openings) ? { step, wait: at + 1 } : [])),
+  );
+}
+
+/** Whether a move would end a slow wait before anything has overtaken it. */
+export const endsWaitEarly = (row: Row, { kind, owner, argument }: NodeMove): boolean =>
+  kind === "task" && valueIn(row, owner!).loop.newWait === argument;
