@@ -4,6 +4,7 @@ export {
   type Entry,
   type Framer,
   type GeneratedColumn,
+  type PublishedMessage,
   type Reply,
   ServerError,
   type ServerKind,

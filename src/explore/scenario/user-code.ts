@@ -53,6 +53,7 @@ export class UserCode {
       const server = serverOf(store);
       if (server) this.servers.set(name, new ServerSearch(name, store, server, settings.reduce === false));
     }
+    for (const server of this.servers.values()) server.listsPublished = settings.staging !== undefined;
   }
 
   get copiesScenario(): boolean {

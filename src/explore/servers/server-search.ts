@@ -43,6 +43,8 @@ export class ServerSearch {
   readonly earlyStarts = new Set<number>();
   /** What the clock shows at the virtual time 0. */
   startTime = Number.NaN;
+  /** See `ServerRequest`. It is set before the first step. */
+  listsPublished = false;
   #start: { readonly greeting: string; readonly exact: StateFacts; readonly merged: StateFacts } | undefined;
   /** By state and request. A step that draws random values is also kept by seed. */
   readonly #steps = new Map<string, ServerStep>();
@@ -101,6 +103,7 @@ export class ServerSearch {
           ...request,
           tracked: this.tracked,
           hasCoarseClock: this.hasCoarseClock,
+          listsPublished: this.listsPublished,
         }),
       ),
     );

@@ -68,8 +68,11 @@ export class ServerStates {
     const isNear = this.#current && this.#currentId === id && this.#current.length <= known.length + 2;
     const before = isNear ? this.#current! : known;
     const request = { ...given, session: before.seen.sessions[given.session]?.session ?? before.length };
-    await this.#replay(before);
-    const reply = await this.#machine.apply(request);
+    let reply: Reply;
+    do {
+      await this.#replay(before);
+      reply = await this.#machine.apply(request);
+    } while (reply.isIncomplete);
     const seen = await this.#machine.observe({ before: before.seen, request, reply });
     const state = this.#enter({ ...before, length: before.length + 1, seen, last: { before, request, reply } });
     return { state, reply, origins: seen.sessions.map(({ session }) => positionOf(session, before.seen)) };

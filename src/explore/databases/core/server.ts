@@ -73,6 +73,16 @@ export interface ServerRequest {
   readonly tracked?: readonly Counter[];
   /** Whether transactions see the virtual time itself, without microseconds. Only a replay asks for that. */
   readonly hasCoarseClock?: boolean;
+  /** Whether the reply must list what the request has published. */
+  readonly listsPublished?: boolean;
+}
+
+/** A message of Redis, or a committed notification of PostgreSQL, as text. It need not have a subscriber. */
+export interface PublishedMessage {
+  /** PUBLISH, SPUBLISH or NOTIFY. */
+  readonly command: string;
+  readonly channel: string;
+  readonly payload: string;
 }
 
 /** A changed row or key. `before` is absent if it was added, and `after` if it was removed. */
@@ -129,6 +139,9 @@ export interface Reply {
   readonly isError?: boolean;
   /** What the request has written. Without it, a trace shows how the entries have changed. */
   readonly changes?: readonly DataChange[];
+  readonly published?: readonly PublishedMessage[] | undefined;
+  /** Whether the request must run again from the same state, because the machine was not prepared to observe it. */
+  readonly isIncomplete?: boolean | undefined;
 }
 
 export interface SessionFacts {

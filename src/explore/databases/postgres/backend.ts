@@ -13,6 +13,7 @@ export class SqlError extends ServerError {
 
 export const socketPathOf = ({ folder }: PrivateServer): string => `${folder}/.s.PGSQL.5432`;
 export const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+export const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 export const isReady = (input: string): boolean =>
   input.includes("Z\0\0\0\x05") && messagesIn(input).some(({ type }) => type === "Z");
 
@@ -20,6 +21,8 @@ export class Backend extends Connection {
   pid = 0;
   /** The server's answer to a login, without the process id. */
   greeting = "";
+  /** The notifications that have arrived with the answers to `query`. */
+  readonly notifications: Message[] = [];
 
   /** `settings` are the pairs of a startup message. */
   static async open(server: PrivateServer, database: string, settings = ""): Promise<Backend> {
@@ -46,7 +49,9 @@ export class Backend extends Connection {
 
   /** Returns the rows of all statements. NULL is the empty string. */
   async query(sql: string): Promise<string[][]> {
-    return rowsOf(await this.exchange(message("Q", `${bytesOf(sql)}\0`)));
+    const answer = await this.exchange(message("Q", `${bytesOf(sql)}\0`));
+    this.notifications.push(...answer.filter(({ type }) => type === "A"));
+    return rowsOf(answer);
   }
 
   protected override closeReason(): string {

@@ -44,6 +44,8 @@ export type ServerEvent =
   | readonly [kind: "transactionId", realId: string | null]
   /** A function is about to run dynamic SQL. */
   | readonly [kind: "sql", text: string]
+  /** `pg_notify` has been called. */
+  | readonly [kind: "notify", channel: string]
   /** `set_config` has changed a timeout. */
   | readonly [kind: "timeout", name: string, value: string]
   | readonly [kind: "refused", name: string];
@@ -216,6 +218,13 @@ begin
   end loop;
 end $$;
 select lockstep.replace_functions();
+
+alter function pg_notify rename to real_pg_notify;
+create function pg_catalog.pg_notify(text, text) returns void language plpgsql as $$
+begin
+  perform real_pg_notify($1, $2);
+  if ${isSearching} then ${report("'notify', $1")}; end if;
+end $$;
 
 ${Object.entries(clockKeywords)
   .map(

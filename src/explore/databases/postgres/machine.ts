@@ -37,6 +37,7 @@ class PostgresMachine implements Machine<PostgresObservation> {
   readonly #cluster: Cluster;
   readonly #database: string;
   readonly #overlap: Overlap;
+  readonly #channels = new Set<string>();
   /** Exists during a search. */
   #sessions: Sessions | undefined;
 
@@ -100,6 +101,7 @@ class PostgresMachine implements Machine<PostgresObservation> {
       await WorkingCopy.of(this.#cluster, this.#database),
       this.#database,
       this.#overlap,
+      this.#channels,
     );
     this.#sessions.isExact = isExact;
   }

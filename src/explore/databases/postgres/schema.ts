@@ -1,9 +1,10 @@
 /** What the machine knows about the user's schema: its tables and sequences, and the code that a statement may run. */
 import { cached } from "../../../base/support/index.ts";
+import { textOf } from "../core/bytes.ts";
 import type { Backend } from "./backend.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { type Sort, type SortedTable, sortsIn } from "./sort-order.ts";
-import { clockKeywordIn, codeOf, codeTextsIn, computesSql, refusalOf, refusalText } from "./sql-text.ts";
+import { channelsIn, clockKeywordIn, codeOf, codeTextsIn, computesSql, refusalOf, refusalText } from "./sql-text.ts";
 
 export interface Table extends SortedTable {
   readonly oid: string;
@@ -85,6 +86,8 @@ export interface ReachableCode {
   /** The message for the first feature in the named code that the search cannot control. */
   readonly refusal: string | undefined;
   readonly sorts: readonly Sort<Table>[];
+  /** The channels of all NOTIFY statements that may run. */
+  readonly channels: readonly string[];
 }
 
 export class Schema {
@@ -128,7 +131,8 @@ export class Schema {
   codeReachedBy(sql: string): ReachableCode {
     return cached(this.#reachable, sql, () => {
       const unnamed = this.#code.flatMap(([name, source]) => (name === "" ? source! : []));
-      const all = this.#withNamedCode([sql, ...unnamed]).flatMap((text) => [codeOf(text), text]);
+      const texts = this.#withNamedCode([sql, ...unnamed]);
+      const all = texts.flatMap((text) => [codeOf(text), text]);
       const named = this.#withNamedCode([sql]);
       const tablesNamed = (name: string) =>
         [...this.tables.values()].filter((table) => `.${table.name}`.endsWith(`.${name}`));
@@ -141,6 +145,8 @@ export class Schema {
             )
           : named.map(refusalOf).find(Boolean),
         sorts: named.flatMap(codeTextsIn).flatMap((text) => sortsIn(text, tablesNamed)),
+        // The SQL of a request is bytes, and that of the schema is text.
+        channels: [textOf(sql), ...texts].filter((text) => /notify/i.test(text)).flatMap(channelsIn),
         named: named.map(codeOf).join(";"),
         all: all.join(";").replace(/\s+/g, " ").toLowerCase(),
       };

@@ -19,6 +19,7 @@ import type { ServerEvent } from "./instrumentation.ts";
 import { endOfWait, expiryOf, failWait, waitsOf } from "./lock-waits.ts";
 import { decodeAll, joined, type Message, messagesIn, parametersOf, statementNameOf } from "./messages.ts";
 import { MissedOverlaps } from "./missed-overlaps.ts";
+import { Notifications } from "./notifications.ts";
 import { Pauses } from "./pauses.ts";
 import { summaryOf } from "./protocol.ts";
 import { changesOf, progressAt } from "./row-changes.ts";
@@ -53,10 +54,12 @@ export class Sessions {
   readonly #database: string;
   readonly #pauses: Pauses;
   readonly #missed: MissedOverlaps;
+  readonly #notifications: Notifications;
   readonly #spares = new Map<string, Spare[]>();
 
-  /** `database` is the name that clients know. */
-  constructor(server: PrivateServer, copy: WorkingCopy, database: string, overlap: Overlap) {
+  /** `database` is the name that clients know. `channels` are those on which earlier requests have notified. */
+  constructor(server: PrivateServer, copy: WorkingCopy, database: string, overlap: Overlap, channels: Set<string>) {
+    this.#notifications = new Notifications(copy.admin, channels);
     this.#pauses = new Pauses(copy.admin, overlap);
     this.#missed = new MissedOverlaps(overlap);
     this.#server = server;
@@ -78,6 +81,8 @@ export class Sessions {
     const session = this.open.get(id) ?? (await this.#openSession(request));
     const reported = session.running?.reported.events ?? 0;
     const { omissions = [], setupTimes = [] } = expected ?? (await this.#preview(session, request));
+    const notifications = request.listsPublished ? this.#notifications : undefined;
+    await notifications?.listen();
     let output: Message[] = [];
     let missed: ServerOmission[] = [];
     if (kind === "receive") output = session.outbox.splice(0);
@@ -101,8 +106,11 @@ export class Sessions {
     const pause = kind === "receive" ? undefined : session.running?.pause;
     const unreported = session.running && !pause ? [] : events.slice(reported);
     const isRolledBack = tags.at(-1) === "ROLLBACK" && /^ ?commit/.test(code);
+    const published = await notifications?.take();
     return {
       bytes: joined(output),
+      published,
+      isIncomplete: notifications && !published,
       isBlocked: kind !== "receive" && session.running !== undefined,
       isPaused: pause !== undefined,
       listens: session.listens,
@@ -222,8 +230,9 @@ export class Sessions {
 
   #start(session: Session, messages: readonly Message[], now: number): void {
     const { sql, isKnown } = session.sqlIn(messages);
-    const { refusal, all } = this.copy.schema.codeReachedBy(sql);
+    const { refusal, all, channels } = this.copy.schema.codeReachedBy(sql);
     if (refusal) throw new ServerError(refusal);
+    this.#notifications.expect(channels);
     const hidden = isKnown ? /\b(?:currval|lastval|ctid)\b/.exec(all)?.[0] : "a reused unnamed statement";
     if (hidden && !this.isExact) throw new UnmergeableError(hidden);
     session.start(messages, all, now);
@@ -247,7 +256,8 @@ export class Sessions {
   /** Checks the dynamic SQL that the running request has reported, and adds it to the request's code. */
   #noteDynamicSql({ running }: Session, events: readonly ServerEvent[]): void {
     for (const sql of new Set(events.flatMap((event) => (event[0] === "sql" ? event[1] : [])))) {
-      const { refusal, all } = this.copy.schema.codeReachedBy(sql);
+      const { refusal, all, channels } = this.copy.schema.codeReachedBy(sql);
+      this.#notifications.expect(channels);
       const keyword = clockKeywordIn(sql);
       if (refusal || keyword)
         throw new ServerError(refusal ?? refusalText(`\`${keyword}\` in this dynamic SQL`, "use now()"));
@@ -262,6 +272,7 @@ export class Sessions {
     const tags = decodeAll("C", answer).map(({ text }) => text);
     const events = eventsIn(answer);
     this.#noteDynamicSql(session, events);
+    this.#notifications.expect(events.flatMap((event) => (event[0] === "notify" ? event[1] : [])));
     const { code, messages } = session.running!;
     this.counters.note({ code, tags, events, answer });
     if (events.some(([kind]) => kind === "timeout")) session.noteTimeouts(answer);

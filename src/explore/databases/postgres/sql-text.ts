@@ -157,6 +157,13 @@ export const storesSql = (sql: string): boolean =>
     (token, at, tokens) => ["prepare", "declare"].includes(syntaxOf(token)) && startsStatement(tokens, at),
   );
 
+/** The channels of the NOTIFY statements in `sql`, and perhaps a few other names. */
+export const channelsIn = (sql: string): string[] =>
+  findAll(sql, (tokens, at) => {
+    const isWhole = at + 2 === tokens.length || [",", ";", ")"].includes(syntaxOf(tokens[at + 2]));
+    return (syntaxOf(tokens[at]) === "notify" && isWhole && nameOf(tokens[at + 1])) || undefined;
+  });
+
 /** The timeouts that the SET statements in `sql` choose, in order. */
 export const timeoutsSetBy = (sql: string): { readonly name: string; readonly value: string }[] =>
   findAll(sql, (tokens, at) =>

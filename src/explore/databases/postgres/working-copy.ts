@@ -4,7 +4,7 @@
  */
 import { digest } from "../core/bytes.ts";
 import { type Entry, ServerError, type ServerOmission } from "../core/server.ts";
-import { Backend, quoted, SqlError } from "./backend.ts";
+import { Backend, quoted, quotedName, SqlError } from "./backend.ts";
 import type { Reading } from "./clock.ts";
 import type { Cluster } from "./cluster.ts";
 import { type Inputs, initialTick, inputsSql, type ServerEvent, valueIn } from "./instrumentation.ts";
@@ -44,8 +44,6 @@ const adminSettings = Object.entries({
 })
   .map((pair) => `${pair.join("\0")}\0`)
   .join("");
-
-const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 /** Holds the initial rows of a table. Tools that list the user's tables skip its schema. */
 const backupOf = (oid: string): string => `information_schema.lockstep_t${oid}`;

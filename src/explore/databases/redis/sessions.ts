@@ -6,6 +6,7 @@ import type { Observation, Reply, ServerRequest } from "../core/server.ts";
 import { Client } from "./client.ts";
 import { nameOf } from "./commands.ts";
 import { expireKeys, readKeys } from "./keyspace.ts";
+import { Monitor } from "./monitor.ts";
 import { commandsIn, ok } from "./resp.ts";
 import { Session } from "./session.ts";
 import { summaryOf } from "./trace-text.ts";
@@ -15,6 +16,7 @@ export class Sessions {
   readonly #server: PrivateServer;
   readonly #admin: Client;
   readonly #translator: Translator;
+  readonly #monitor: Monitor;
   /** In the order of their latest commands, which is the order in which the server serves those that wait. */
   readonly #open = new Map<number, Session>();
   /** Unused connections, by their settings. */
@@ -26,6 +28,7 @@ export class Sessions {
     this.#server = server;
     this.#admin = admin;
     this.#translator = translator;
+    this.#monitor = new Monitor(server);
   }
 
   async reset(isExact: boolean, now: number): Promise<void> {
@@ -53,14 +56,16 @@ export class Sessions {
       return { bytes: kind === "close" ? "" : session.output + ok, summary: "" };
     }
     if (kind === "resume") await session.timeOut();
-    for (const words of commands) await session.run(words, request);
+    const published = await this.#monitor.publishedBy(request.listsPublished ? commands : [], async () => {
+      for (const words of commands) await session.run(words, request);
+    });
     if (kind === "send") for (const other of this.#open.values()) if (other !== session) await other.collect();
     if (session.wait) return { bytes: "", isBlocked: true, summary: "" };
     const { output: bytes, listens } = session;
     session.output = "";
     session.isPending = false;
     if (session.isLikeNew && !this.#isExact) await this.#release(number);
-    return { bytes, listens, usesRandom: this.#translator.draws > draws, ...summaryOf(bytes, listens) };
+    return { bytes, listens, published, usesRandom: this.#translator.draws > draws, ...summaryOf(bytes, listens) };
   }
 
   async observe(): Promise<Observation> {
