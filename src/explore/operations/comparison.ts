@@ -90,7 +90,9 @@ function nameLabels(sides: readonly Side[], tolerance: number): void {
 function absentCacheEntries(own: Side, other: Side, actual: RunOutcome, serial: RunOutcome): readonly MaskedEntry[] {
   const extra = own.surplus(other);
   const originals = serial.entries
-    .filter(({ owner, kind, cacheHint }) => !cacheHint && kind !== "expiry" && !serial.results.has(owner))
+    .filter(
+      ({ owner, kind, cacheHint, effect }) => !cacheHint && !effect && kind !== "expiry" && !serial.results.has(owner),
+    )
     .map(entryKey);
   return other.surplus(own).filter((masked) => {
     const { owner, keys, kind, cacheHint } = masked.entry;
@@ -195,6 +197,7 @@ function differencesOf(own: Side, other: Side, areReferences: boolean): readonly
         path: pathOf(entry, false),
         [side]: textOf(entry.value),
         ...((entry.kind === "row" || entry.kind === "item") && { isItem: true as const }),
+        ...(entry.effect && { effect: entry.effect.name }),
         ignore: place,
       }));
   return [...changed, ...unpaired(extra, "actual"), ...unpaired(missing, "serial")];

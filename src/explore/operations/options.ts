@@ -42,7 +42,7 @@ function* problemsOf(given: GivenOperations, { stores, nodes }: Settings): Gener
   for (const [option, listed] of Object.entries({ idempotent: given.idempotent, accept: given.accept?.flat() }))
     for (const name of listed ?? [])
       if (!names.includes(name)) yield `in \`${option}\`: ${unknownName("operation", name, names)}`;
-  const roots = [...stores.keys(), ...names, ...(given.finalRead ? [finalReadNode] : [])];
+  const roots = [...stores.keys(), ...nodes.keys(), ...names, ...(given.finalRead ? [finalReadNode] : [])];
   yield* pathProblemsOf("ignore", given.ignore, roots, "db.users.last_seen");
   yield* pathProblemsOf("caches", given.caches, [...stores.keys()], "kv.price:*");
 }

@@ -30,6 +30,8 @@ export interface OutcomeDifference {
   readonly serial?: string;
   /** Set for a row of a table or an item of a list that only one outcome has. `path` is then the table or the list. */
   readonly isItem?: true;
+  /** Set if that item is a request or a message, such as `POST bank.example/refunds`. The value is its content. */
+  readonly effect?: string;
   /** The entry of the option `ignore` that would leave it out. Absent for the status of an operation. */
   readonly ignore?: string;
 }

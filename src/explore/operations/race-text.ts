@@ -11,7 +11,12 @@ const listText = (items: readonly string[]): string => `[${items.map((item) => J
 export const orderText = (order: readonly string[]): string =>
   order.length > 1 ? order.join(", then ") : order.length === 1 ? `${order[0]} alone` : "no operation";
 
-function differenceText({ path, actual, serial, isItem, ignore }: OutcomeDifference): string {
+function differenceText({ path, actual, serial, isItem, effect, ignore }: OutcomeDifference): string {
+  if (effect !== undefined) {
+    const content = actual ?? serial!;
+    const text = content === '""' ? effect : `${effect} with ${shown(content)}`;
+    return actual === undefined ? `one ${text} is missing` : `an extra ${text} is sent`;
+  }
   if (isItem) return actual === undefined ? `${path} lacks ${shown(serial!)}` : `${path} has an extra ${shown(actual)}`;
   if (actual === undefined || serial === undefined)
     return `${path} is ${shown(actual ?? "absent")}, not ${shown(serial ?? "absent")}`;

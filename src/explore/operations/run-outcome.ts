@@ -1,13 +1,13 @@
-/** Reads the outcome of a run from its last state: the data in all stores, and how each operation has ended. */
+/** Reads the outcome of a run from its last state: the data in all stores, the effects, and each operation's result. */
 import { cached } from "../../base/support/index.ts";
 import { type ServerKind, serverOf } from "../databases/index.ts";
-import type { RunEnd } from "../scenario/staging.ts";
+import type { Effect, RunEnd } from "../scenario/staging.ts";
 import { type CacheHint, cacheHintOf } from "./cache-entries.ts";
 import { finalReadNode, type GivenOperations } from "./options.ts";
 import type { OperationResult } from "./outcome.ts";
 import { isFields, keyOf, List, type Tree, treeOfJson, treeOfValue } from "./trees.ts";
 
-/** A row, a key, an item of a list, a field of a store, or a part of an operation's result. */
+/** A row, a key, an item of a list, a field of a store, an effect, or a part of an operation's result. */
 export interface Entry {
   /** The store or the node. */
   readonly owner: string;
@@ -18,6 +18,8 @@ export interface Entry {
   readonly kind: "row" | "item" | "expiry" | "value" | "status";
   /** Set if the entry may be a copy in a cache. It may then be absent, and its `expiry` with it. */
   readonly cacheHint?: CacheHint;
+  /** Set for an `item` that is the content of this request or message. */
+  readonly effect?: Effect;
   /** Equal for entries with the same data. */
   readonly key: string;
 }
@@ -63,6 +65,17 @@ function treeOfRedis(value: unknown): Tree {
 const statusOf = (result: OperationResult | undefined): Tree =>
   result?.error === undefined ? (result ? (result.status ?? "returns") : "unfinished") : (result.status ?? "throws");
 
+/** Leaves out the effects of these kinds, to which a later run may add. */
+function withoutRecorded(outcome: RunOutcome, kinds: ReadonlySet<string>): RunOutcome {
+  if (!outcome.entries.some(({ effect }) => effect)) return outcome;
+  return {
+    ...outcome,
+    get entries() {
+      return outcome.entries.filter(({ effect }) => !effect || !kinds.has(effect.kind));
+    },
+  };
+}
+
 export class OutcomeReader {
   /** The entries of `ignore` that have matched, and the parts of stores that could not be read. */
   readonly usedIgnores = new Set<string>();
@@ -75,6 +88,7 @@ export class OutcomeReader {
   readonly #caches: readonly RegExp[] | undefined;
   readonly #cacheParents: readonly RegExp[];
   readonly #isIgnored = new Map<string, boolean>();
+  readonly #recordedKinds = new Set<string>();
   #initial: readonly Entry[] | undefined;
 
   constructor(stores: ReadonlyMap<string, object>, given: GivenOperations, twins: ReadonlyMap<string, string>) {
@@ -98,7 +112,7 @@ export class OutcomeReader {
     return [...this.#twins].find(([, twin]) => twin === owner)?.[0] ?? owner;
   }
 
-  /** `order` are the nodes of the operations. Unless `hasResults`, only the stores are compared. */
+  /** `order` are the nodes of the operations. Unless `hasResults`, only the stores and effects are compared. */
   read(end: RunEnd, order: readonly string[], hasResults: boolean): RunOutcome {
     const stores = [...this.#kinds.keys()];
     this.#initial ??= stores.flatMap((name) => this.#entriesOf(name, end.initialValueOf(name), end));
@@ -107,9 +121,17 @@ export class OutcomeReader {
     const entries = [
       ...stores.flatMap((name) => this.#entriesOf(name, end.valueOf(name), end)),
       ...stores.flatMap((name) => this.#expiriesOf(name, end)),
+      ...end.effects.flatMap((effect) => this.#effectEntryOf(effect) ?? []),
       ...(hasResults ? [...results].flatMap(([name, result]) => this.#resultEntriesOf(name, result, end)) : []),
     ];
-    return { order, entries, results, time: end.time, hasFaults: end.hasFaults };
+    for (const kind of end.recordedKinds) this.#recordedKinds.add(kind);
+    return withoutRecorded({ order, entries, results, time: end.time, hasFaults: end.hasFaults }, this.#recordedKinds);
+  }
+
+  #effectEntryOf(effect: Effect): Entry | undefined {
+    const { owner, name, content } = effect;
+    const value = this.#ignoresPath(owner) ? undefined : this.#pruned(treeOfJson(content), `${owner}.${name}`);
+    return value === undefined ? undefined : { ...entryOf(owner, [name], value, "item"), effect };
   }
 
   #expiriesOf(store: string, end: RunEnd): readonly Entry[] {

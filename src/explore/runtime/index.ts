@@ -11,7 +11,7 @@ export { refusingUnknownNames } from "./handles.ts";
 export { type EntryOrder, heapReader } from "./heap-contents.ts";
 export { connectionClosed, connectionRefused, connectionReset } from "./http/connection-errors.ts";
 export { defaultTarget, type HttpHosts, httpMethod, httpMethodOf } from "./http/hosts.ts";
-export { bytesOf, replyOf, segmentSize } from "./http/messages.ts";
+export { bytesOf, isBytes, replyOf, segmentSize } from "./http/messages.ts";
 export { isHttpApplication } from "./http/server-hooks.ts";
 export { type DataKey, dataKeyOf, heapKeyOf, holdDifferentData } from "./idle-key.ts";
 export { classifyMember, memberAt } from "./members.ts";

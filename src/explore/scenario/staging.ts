@@ -2,12 +2,28 @@
 import type { Violation } from "../outcome/outcome.ts";
 import type { Runtime } from "../runtime/index.ts";
 
+/** A request to another host that can change something, or a message that a server has published. */
+export interface Effect {
+  /** The store or node that has received it. */
+  readonly owner: string;
+  /** Such as `POST bank.example/charges/7/refunds` or `NOTIFY orders`. */
+  readonly name: string;
+  /** Equal for effects that their receiver would record alike: the name without its ids, or the name of a node. */
+  readonly kind: string;
+  /** The payload, or the body and the query. A form has become JSON. */
+  readonly content: string;
+}
+
 /** A state in which nothing is left to do, or nothing before `until`. */
 export interface RunEnd {
   readonly runtime: Runtime;
   /** The virtual milliseconds since the start. */
   readonly time: number;
   readonly hasFaults: boolean;
+  /** In no particular order. Those of `recordedKinds` are incomplete. */
+  readonly effects: readonly Effect[];
+  /** The kinds of effect that the search has so far seen their receiver record, so that its data decides. */
+  readonly recordedKinds: ReadonlySet<string>;
   /** The servers in which a key that the operations left has expired, and a later command has removed it. */
   readonly serversWithExpiredKeys: readonly string[];
   /**

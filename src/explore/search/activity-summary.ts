@@ -10,6 +10,7 @@ import { maxSpins } from "../system/event-loop.ts";
 import { idleRounds } from "../system/idle-timers.ts";
 import { type Counts, formatCount, type Inconclusive } from "./findings.ts";
 import { type OmissionSite, omissionsOf } from "./omissions.ts";
+import { uncomparedEffects } from "./uncompared-effects.ts";
 
 const shortList = (names: readonly string[]): string =>
   names.length > 6 ? `${names.slice(0, 4).join(", ")} and ${names.length - 4} other packages` : names.join(", ");
@@ -38,6 +39,7 @@ export class ActivitySummary {
   readonly #drawingServers = new Set<string>();
   readonly #outlasted = new Map<string, string>();
   readonly #awaitedHosts = new Set<string>();
+  readonly #uncounted: OmissionSite[] = [];
   readonly #statuses = new Set<number>();
   readonly #usedStores = new Set<string>();
   /** For each database server, whether a node other than the absent HTTP servers has used it. */
@@ -77,6 +79,8 @@ export class ActivitySummary {
     for (const name of system.scheduling?.idleTimers.assumed ?? []) this.#idle.add(name);
     for (const [store, node] of system.outages.outlasted) this.#outlasted.set(store, node);
     for (const index of system.http.limited) this.#awaitedHosts.add(system.names[index]!);
+    for (const [kind, { owner, name }] of system.effects?.uncounted ?? [])
+      this.#uncounted.push({ kind, owner, subject: name });
     for (const status of system.traffic.statuses) this.#statuses.add(status);
     for (const name of system.traffic.storeUsers.keys()) this.#usedStores.add(name);
     for (const { name } of system.servers.flatMap((server) => server ?? [])) {
@@ -173,8 +177,9 @@ export class ActivitySummary {
     };
   }
 
-  omissions({ runtime, servers }: UserCode): Omission[] {
-    const sites: OmissionSite[] = [];
+  omissions(code: UserCode): Omission[] {
+    const { runtime, servers } = code;
+    const sites = [...this.#uncounted, ...uncomparedEffects(code, this.#settings, this.#usedStores)];
     for (const { who, signal, site } of runtime.signalListeners.values())
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const { node, site } of runtime.clockTests.repeated.values())

@@ -7,11 +7,15 @@ import type { ServerOmission } from "../databases/index.ts";
 import type { Omission, SourceLine } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { ServerSearch } from "../servers/index.ts";
+import { maxRepeats } from "../system/effects.ts";
 import { formatCount } from "./findings.ts";
+
+/** The kinds that only `operations` has. */
+type UncomparedEffect = "fileWrite" | "standInCall" | "storeWithoutData" | "harmlessEffect" | "repeatedEffect";
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | "signal" | "clockInStep" | "longLease" | "longOutage" | "downtime";
+  readonly kind: ServerOmission | UncomparedEffect | "signal" | "clockInStep" | "longLease" | "longOutage" | "downtime";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -23,6 +27,16 @@ export interface OmissionSite {
 type Wording = (owner: string, subject: string, settings: Settings) => string | undefined;
 
 const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
+  fileWrite: (owner, subject) =>
+    `${owner} writes ${subject}, which is discarded and not compared, so a race between writes is missed; keep that data in a store`,
+  standInCall: (_, subject) =>
+    `calls of the stand-in for ${subject} are not compared; if one must not be repeated, let the stand-in record it in a store`,
+  storeWithoutData: (_, subject) =>
+    `calls of ${subject} are not compared, because that store has no data; if one must not be repeated, record it in a field`,
+  harmlessEffect: (_, subject) =>
+    `${subject} is not compared, because requests for tokens and the signals of job queues are assumed to be harmless to repeat`,
+  repeatedEffect: (_, subject) =>
+    `${subject} is sent more than ${maxRepeats} times in a run, and further ones are not compared; if they matter, record them in a store`,
   signal: (owner, subject) =>
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   clockInStep: (_, subject) =>

@@ -78,6 +78,8 @@ interface StoreState {
   instance: object | undefined;
   /** The step that first led here, if a function creates the store. */
   readonly from: Origin | undefined;
+  /** Equal for states with the same data. Undefined if some of it cannot be read. */
+  readonly contents: string | undefined;
   /** The number of calls that have used random values. Each gets other ones. */
   readonly randomCalls: number;
   /** By request, or by request and time if the method reads the clock. */
@@ -136,6 +138,12 @@ export class StoreTable {
     return (
       steps.get(request.id) ?? steps.get(`${request.id}@${now}`) ?? this.#learn(this.#states[state]!, request, now)
     );
+  }
+
+  /** Whether two states are known to have different data. */
+  differs(one: number, other: number): boolean {
+    const [first, second] = [one, other].map((id) => this.#states[id]!.contents);
+    return first !== undefined && second !== undefined && first !== second;
   }
 
   /** The store in a state, for checks and traces. */
@@ -207,7 +215,7 @@ export class StoreTable {
       id = unorderedKey === undefined ? undefined : this.#unorderedIds.get(unorderedKey);
       if (id !== undefined) orders.noteMerge(this.name);
       const kept = this.#copies ? { instance, from: undefined } : { instance: undefined, from };
-      id ??= this.#states.push({ ...kept, randomCalls, steps: new Map() }) - 1;
+      id ??= this.#states.push({ ...kept, contents: key?.slice(key.indexOf(" ")), randomCalls, steps: new Map() }) - 1;
       if (key !== undefined) this.#ids.set(key, id);
       if (unorderedKey !== undefined) this.#unorderedIds.set(unorderedKey, id);
     }

@@ -1,7 +1,7 @@
 /**
  * A state of the search is a row of integers:
  *
- *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model |
+ *     [ time, crashes, failures, late steps, outages, pauses, paused nodes, violation, model, effects |
  *       one column per store | one column per node ]
  */
 import { faultNames } from "../scenario/options.ts";
@@ -18,7 +18,8 @@ export const columns = {
   paused: 6,
   violation: 7,
   model: 8,
-  actors: 9,
+  effects: 9,
+  actors: 10,
 } as const;
 
 export const faultsIn = (row: Row): number => faultNames.reduce((sum, fault) => sum + row[columns[fault]]!, 0);

@@ -5,6 +5,7 @@ import type { Runtime } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { Staging } from "../scenario/staging.ts";
 import type { ServerTable } from "../servers/index.ts";
+import type { Effects } from "./effects.ts";
 import { EnabledMoves, type Progress, type SystemParts } from "./enabled-moves.ts";
 import { LeftExpiries } from "./left-expiries.ts";
 import type { NodeColumn, NodeMove } from "./node-column.ts";
@@ -14,6 +15,7 @@ import { isPackageTimer } from "./timer-keys.ts";
 interface StagedSystem extends SystemParts {
   readonly names: readonly string[];
   readonly servers: readonly (ServerTable | undefined)[];
+  readonly effects: Effects | undefined;
   newRow(): Row;
   timeOf(row: Row): number;
   viewOf(row: Row, index: number): unknown;
@@ -119,12 +121,14 @@ export class Stages extends EnabledMoves {
         runtime: this.#runtime,
         time,
         hasFaults: hasFaults(row),
+        effects: system.effects!.listIn(row),
+        recordedKinds: system.effects!.recordedKinds,
         serversWithExpiredKeys: hasFaults(row) ? [] : this.#leftExpiries.serversWithExpiredKeys(row, time),
         valueOf: (name) => system.servers[indexOf(name)]?.view(idOf(name), 0) ?? system.viewOf(row, indexOf(name)),
         initialValueOf: (store) => system.viewOf(this.prepared, indexOf(store)),
         expiriesOf,
       }) ?? null;
-    return cached(this.#verdicts, `${time} ${hasFaults(row)} ${views}`, judge) ?? undefined;
+    return cached(this.#verdicts, `${time} ${hasFaults(row)} ${row[columns.effects]} ${views}`, judge) ?? undefined;
   }
 
   #replace(regular: readonly NodeMove[], faults: readonly NodeMove[]): void {

@@ -12,6 +12,7 @@ import { ServerTable } from "../servers/index.ts";
 import { type Answer, type Request, type StoreStep, StoreTable, UnexplorableError } from "../stores/index.ts";
 import { Clock } from "./clock.ts";
 import { MemberDirectory } from "./directory.ts";
+import { Effects } from "./effects.ts";
 import { EnabledMoves } from "./enabled-moves.ts";
 import { HttpFailures } from "./http-failures.ts";
 import type { CallerEdit, NodeStep } from "./moves.ts";
@@ -73,8 +74,9 @@ export class System {
   readonly outages: Outages;
   readonly pauses: Pauses;
   readonly enabled: EnabledMoves;
-  /** Set if the system was derived from `operations`. */
+  /** Both are set if the system was derived from `operations`. */
   readonly stages: Stages | undefined;
+  readonly effects: Effects | undefined;
   readonly reductions: Reductions;
   readonly traffic: Traffic;
   readonly width: number;
@@ -190,6 +192,7 @@ export class System {
       deadlineIn: (row, now) => this.deadlines.horizonIn(row, now),
       nextLeaseEnd: (row) => this.enabled.leaseEndIn(row),
     });
+    this.effects = settings.staging && new Effects(this, settings.staging, this.#hosts);
     this.stages = settings.staging && new Stages(this, settings, settings.staging, code.runtime);
     this.enabled = this.stages ?? new EnabledMoves(this, settings);
   }
@@ -277,6 +280,7 @@ export class System {
         const { request } = move.call!;
         if (request.hasCallback) return this.#callStoreWithCallback(value, move, target);
         const entry = receiver ? undefined : this.#callStore(request, move, target);
+        this.effects?.addArrival(row, move, entry, target);
         if (!entry?.isBlocked) target[column] = owner.after(value, move, entry?.answer);
         return receiver ? this.#run(receiver, move, branch, target) : 1;
       }
@@ -335,6 +339,7 @@ export class System {
     if (move.ending?.refusalLimit || (kind === "crash" && owner.callerEdits.crash(this.valueOf(row, owner).state)))
       return;
     if (kind === "connect" || kind === "refuse") return;
+    if (kind === "arrive" && this.effects) return;
     const dependsOnTime = this.lastStep?.dependsOnTime ?? this.lastStoreStep?.readsClock ?? false;
     const ownerColumn = columns.actors + owner.index;
     if (kind === "arrive") move.keyColumn = columns.actors + call!.target;

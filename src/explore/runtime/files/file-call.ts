@@ -255,6 +255,7 @@ export class FileCall {
     this.#noteWrite(file);
     this.files.rotated.delete(file);
     if (this.files.logs.has(file)) this.#noteWrite(logsIn(path.dirname(file)));
+    else cached(this.disk.outputs, file, () => ({ who: this.#activity.who, site: callerSite(this.#frames) }));
     if (!this.disk.statsOf(file)) this.#noteEntry(file);
   }
 

@@ -2,12 +2,15 @@
 import { readFileSync, realpathSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
 import { cached } from "../../../base/support/index.ts";
+import type { CallSite } from "../../../instrumentation/interception/index.ts";
 
 export class DiskSnapshot {
   /** What the verdict says about files. */
   readonly assumptions = new Set<string>();
   /** Whether the top level of a scenario has used a file asynchronously in a node. */
   isAwaitedByScenario = false;
+  /** The first use of each file that a node has opened for writing, apart from the files of logging packages. */
+  readonly outputs = new Map<string, { readonly who: string; readonly site: CallSite }>();
   readonly #results = new Map<string, { readonly value: unknown } | { readonly error: Error }>();
   readonly #users = { reads: new Map<string, Set<string>>(), writes: new Map<string, Set<string>>() };
 

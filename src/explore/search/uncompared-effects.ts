@@ -1,0 +1,27 @@
+/** Finds what leaves the nodes of a search with `operations` without becoming part of an outcome. */
+import { shortPath } from "../../instrumentation/interception/index.ts";
+import { sourceOf } from "../outcome/violations.ts";
+import { defaultTarget } from "../runtime/index.ts";
+import type { Settings } from "../scenario/options.ts";
+import type { UserCode } from "../scenario/user-code.ts";
+import type { OmissionSite } from "./omissions.ts";
+
+/** Whether a store is like `{ send() {} }`. */
+const hasOnlyMethods = (store: object): boolean =>
+  Object.getPrototypeOf(store)?.constructor?.name === "Object" &&
+  Object.values(Object.getOwnPropertyDescriptors(store)).every(({ value }) => typeof value === "function");
+
+/** `usedStores` are those that a node has called. */
+export function uncomparedEffects(code: UserCode, settings: Settings, usedStores: ReadonlySet<string>): OmissionSite[] {
+  if (!settings.staging) return [];
+  const sites: OmissionSite[] = [];
+  for (const [file, { who, site }] of code.runtime.disk.outputs)
+    sites.push({ kind: "fileWrite", owner: who, subject: shortPath(file), ...sourceOf(site) });
+  const standIns = [...(code.modules?.graph.standIns.used ?? [])].filter(
+    (key) => settings.standIns.get(key) !== "real",
+  );
+  const stores = [...usedStores].filter((name) => name !== defaultTarget && hasOnlyMethods(settings.stores.get(name)!));
+  if (standIns.length > 0) sites.push({ kind: "standInCall", owner: "", subject: standIns.join(", ") });
+  if (stores.length > 0) sites.push({ kind: "storeWithoutData", owner: "", subject: stores.join(", ") });
+  return sites;
+}

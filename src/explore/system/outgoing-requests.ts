@@ -1,0 +1,85 @@
+/** Describes an HTTP request as an effect: whether it can change something, which requests are of its kind, and its key. */
+import { isUtf8 } from "node:buffer";
+import { attempt, bytesOf, isBytes } from "../runtime/index.ts";
+import type { Effect } from "../scenario/staging.ts";
+
+export interface OutgoingRequest extends Omit<Effect, "owner"> {
+  /** Requests with the same name and key count once. */
+  readonly key: string | undefined;
+  /** Whether it asks for an access token without using anything up, as a service does whose cached token is missing. */
+  readonly isForToken: boolean;
+}
+
+/** The methods that HTTP defines as safe. */
+const safeMethod = /^(?:GET|HEAD|OPTIONS|TRACE|QUERY|SEARCH|PROPFIND|REPORT)$/;
+const keyHeader = /idempoten(?:cy|ce|t)[-_]?(?:key|token|id)$|^(?:paypal|repeatability)-request-id$/i;
+const keyField = /^idempotency[-_]?(?:key|token)$/i;
+/** The grants of OAuth that can be repeated. A refresh token or an authorization code may be valid only once. */
+const repeatableGrant = /^(?:client_credentials|password|urn:ietf:params:oauth:grant-type:jwt-bearer)$/;
+const form = /^[\w%.[\]-]+=[^\s&]*(?:&[\w%.[\]-]+=[^\s&]*)*$/;
+
+/** Bytes that are not text become hexadecimal digits. */
+function textOf(body: unknown): string {
+  if (!isBytes(body)) return typeof body === "object" && body !== null ? JSON.stringify(body) : String(body ?? "");
+  const bytes = bytesOf(body);
+  return bytes.toString(isUtf8(bytes) ? "utf8" : "hex");
+}
+
+function fieldsOf(encoded: string): Record<string, unknown> {
+  const parameters = new URLSearchParams(encoded);
+  const valuesOf = (name: string) =>
+    parameters.getAll(name).length > 1 ? parameters.getAll(name) : parameters.get(name);
+  return Object.fromEntries(Array.from(parameters.keys(), (name) => [name, valuesOf(name)]));
+}
+
+/** JSON and forms are parsed. The `id` of JSON-RPC only matches an answer to its request. */
+function dataOf(text: string): unknown {
+  if (form.test(text)) return fieldsOf(text);
+  const withoutId = (_: string, value: unknown) =>
+    Object(value).jsonrpc ? { ...Object(value), id: undefined } : value;
+  const parsed = /^\s*[[{]/.test(text) ? attempt((): unknown => JSON.parse(text, withoutId)) : undefined;
+  return parsed?.ok ? parsed.value : text;
+}
+
+/** The document of a GraphQL request, without its strings and comments. */
+function documentIn(data: unknown): string | undefined {
+  const { query } = Object(data);
+  const document = typeof query === "string" ? query.replace(/"""[\s\S]*?"""|"(?:\\.|[^"\\])*"|#.*/g, " ") : "";
+  return /^\s*(?:\{\s*[A-Za-z_.]|(?:query|mutation|fragment)\b[^{]*\{)/.test(document) ? document : undefined;
+}
+
+const mutation = /(?:^|\})\s*mutation\b[^{]*\{\s*(?:\w+\s*:\s*)?(\w*)/;
+
+function isQuery(data: unknown): boolean {
+  const document = documentIn(data);
+  return document !== undefined && !mutation.test(document);
+}
+
+/** GraphQL, JSON-RPC and the APIs of AWS have one URL for all of their procedures. */
+function procedureOf(data: unknown, headers: Readonly<Record<string, unknown>>): unknown {
+  const { jsonrpc, method, Action } = Object(data);
+  return mutation.exec(documentIn(data) ?? "")?.[1] ?? (jsonrpc ? method : (headers["x-amz-target"] ?? Action));
+}
+
+/** Takes the arguments of `http.fetch`. Undefined if the request only reads. */
+export function outgoingRequestOf([address, request]: readonly unknown[]): OutgoingRequest | undefined {
+  const { method: given = "GET", headers, body } = Object(request);
+  const method = String(given).toUpperCase();
+  if (safeMethod.test(method)) return undefined;
+  const data = dataOf(textOf(body));
+  const batch: readonly unknown[] = Array.isArray(data) && data.length > 0 ? data : [data];
+  if (batch.every(isQuery)) return undefined;
+  const url = new URL(String(address), "http://localhost");
+  const query = fieldsOf(url.search);
+  const procedure = procedureOf(data, Object(headers));
+  const nameWith = (path: string) => `${method} ${url.host}${path}${procedure ? ` ${procedure}` : ""}`;
+  const fields = { ...query, ...(typeof data === "object" && data) };
+  const find = (all: object, name: RegExp) => Object.entries(all).find(([one, value]) => name.test(one) && value)?.[1];
+  return {
+    name: nameWith(url.pathname),
+    kind: nameWith(url.pathname.replace(/\/(?!v\d+\b)[^/]*\d[^/]*/g, "/*")),
+    content: url.search ? JSON.stringify({ query, ...(data !== "" && { body: data }) }) : textOf(data),
+    key: find(Object(headers), keyHeader) ?? find(fields, keyField),
+    isForToken: repeatableGrant.test(String(find(fields, /^grant_?type$/i))),
+  };
+}
