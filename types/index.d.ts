@@ -418,7 +418,10 @@ export interface ExploreOptions<Stores, Names extends PropertyKey, Results, Show
   };
   /** The virtual time after which no fault begins and no call stays slow, which leaves the code time to make `atUntil` true. */
   readonly faultsUntil?: number;
-  /** The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it). */
+  /**
+   * The length of the longest pause in milliseconds (default: `until`, half of it with `atUntil`, and an hour without it).
+   * `late` moves the clock this far past a time in a store.
+   */
   readonly maxPause?: number;
   /** The length of the longest outage: how often it refuses each node (default 3). Attempts at the same instant count once. */
   readonly refusals?: number;

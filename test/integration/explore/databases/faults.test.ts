@@ -206,7 +206,8 @@ describe.each(["pause", "late"])("a rival with %s", (fault) => {
 
   it.each(Object.keys(systems))("takes a lease from its holder after %s", async (name) => {
     const system = { ...systems[name], faults: { [fault]: 1 } };
-    expect(await expectReplayedFailure(system, { delays: 1 })).toContain("time");
+    const { replay, steps } = await counterexampleOf({ ...system, delays: 1 });
+    expect((await counterexampleOf({ ...system, replay })).steps).toEqual(steps);
     expect(await outcomeOf({ ...system, delays: 0, until: 29_000 })).toMatchObject({ verdict: "holds" });
   });
 });
