@@ -129,6 +129,20 @@ export class ModuleGraph {
     return cached(this.#texts, file, () => readFileSync(file, "utf8"));
   }
 
+  /** The number of modules that have been resolved. */
+  get size(): number {
+    return this.#records.size;
+  }
+
+  get compiledRecords(): readonly ModuleRecord[] {
+    return [...this.#records.values()].filter(({ compiled }) => compiled);
+  }
+
+  /** The JavaScript of the user's own modules that have been compiled. */
+  get ownTexts(): readonly string[] {
+    return this.compiledRecords.flatMap((record) => (record.package === undefined ? record.compiled!.text : []));
+  }
+
   /** Undefined unless the module is code. */
   compile(record: ModuleRecord): CompiledFile | undefined {
     if (record.compiled || record.kind !== "code") return record.compiled;
@@ -233,7 +247,8 @@ export class ModuleGraph {
           target.package !== undefined &&
           target.package !== record.package &&
           this.#manifestOf(target.file).sideEffects === false;
-        if (!isPure || !this.compile(target)?.syntax?.isBarrel || syntax!.stars.includes(specifier)) return target;
+        const isWhole = syntax!.stars.includes(specifier) || syntax!.bareImports.includes(specifier);
+        if (!isPure || isWhole || !this.compile(target)?.syntax?.isBarrel) return target;
         return [...syntax!.imports.values(), ...syntax!.exports.values()].flatMap((one) =>
           typeof one !== "string" && one.specifier === specifier ? this.#import(record, one).owner : [],
         );

@@ -49,6 +49,8 @@ export class ModuleSyntax {
   readonly exports = new Map<string, string | Import>();
   /** The modules of `export * from`. */
   readonly stars: string[] = [];
+  /** The modules that it imports for their effects, as in `import "polyfill"`. */
+  readonly bareImports: string[] = [];
   /** The names to which a function assigns. Their importers must see later values. */
   readonly reassigned = new Set<string>();
   hasAwait = false;
@@ -134,6 +136,7 @@ export class ModuleSyntax {
               : "*";
         this.imports.set(one.local.name, { specifier: specifier!, name });
       }
+      if (node.specifiers.length === 0) this.bareImports.push(specifier!);
       this.isBarrel &&= node.specifiers.length > 0;
       this.#replace(node.start, node.end, ";");
     } else this.isBarrel = false;

@@ -1,5 +1,7 @@
 /** Evaluates the file of `check explore` again in each instance, and takes the node's functions from that copy. */
 
+import type { Reachable } from "../../instrumentation/interception/index.ts";
+import { isInFunction, mayChange, parseFile, sourceOf } from "../../instrumentation/javascript/index.ts";
 import {
   currentActivity,
   heldValues,
@@ -70,12 +72,51 @@ export class ScenarioCopies {
   #hasComparedCopies = false;
   #budget = watchBudget.initial;
   readonly #harmless = new Set<string>();
+  /** What the stores and conditions of the latest watched copy use. */
+  #outerVariables: Reachable["variables"] | undefined;
+  #hasSkippedCopy = false;
 
   constructor(runtime: Runtime, system: ModuleSystem, source: ScenarioSource, original: OriginalOptions) {
     this.#original = original;
     this.#runtime = runtime;
     this.#system = system;
     this.#source = source;
+  }
+
+  /** The variables of stores and conditions that other functions may have changed in a copy that was not watched. */
+  get unwatched(): readonly string[] {
+    if (!this.#hasSkippedCopy) return [];
+    const texts = this.#system.graph.ownTexts;
+    const readers = [...(this.#outerVariables ?? [])]
+      .map(([fn, variables]) => ({ source: sourceOf(fn), variables }))
+      .filter(({ source }) => texts.some((text) => text.includes(source)));
+    const candidates = readers.flatMap(({ source, variables }) =>
+      variables.flatMap(({ name, value }) => (this.#harmless.has(name) ? [] : { name, value, source })),
+    );
+    return texts.flatMap((text) => {
+      const named = candidates.filter(({ name }) => text.includes(name));
+      const syntax = named.length > 0 && parseFile(text, "module.js");
+      if (!syntax) return [];
+      const isInReader = (offset: number) =>
+        readers.some(({ source }) => {
+          const start = text.lastIndexOf(source, offset);
+          return start >= 0 && offset < start + source.length;
+        });
+      return named.flatMap(({ name, value, source }) =>
+        syntax.references.some(
+          (use) =>
+            use.name === name &&
+            (!use.scope ||
+              text.slice(use.scope.start!, use.scope.end!).includes(source) ||
+              use.scope === syntax.program) &&
+            isInFunction(use) &&
+            !isInReader(use.node.start!) &&
+            mayChange(use, syntax, value),
+        )
+          ? name
+          : [],
+      );
+    });
   }
 
   codeOf(name: string, process: NodeProcess): NodeCode | Promise<NodeCode> {
@@ -170,11 +211,13 @@ export class ScenarioCopies {
   #watch(options: Options, registry: ModuleRegistry): (() => void) | undefined {
     const { inspector } = this.#runtime;
     this.#budget += watchBudget.perCopy;
+    this.#hasSkippedCopy ||= this.#budget < 0;
     if (!inspector || this.#budget < 0) return undefined;
     const parts = outerPartsOf(options);
     const { sharedScopes } = this.#runtime;
     const isExcluded = (value: object) => sharedScopes.some((scope) => scope.reaches(value));
     const { reachable, changes } = new OuterScope(inspector, parts, { isExcluded });
+    this.#outerVariables = reachable.variables;
     this.#budget = changes.canOccur ? this.#budget - reachable.variables.size : Number.NEGATIVE_INFINITY;
     return () => {
       // The step has ended, so the node's global variables must be put in place again.

@@ -23,6 +23,14 @@ function isAssertion(error: unknown): boolean {
   return name === "AssertionError" || matcherResult !== undefined;
 }
 
+/** Whether an error that does not fail the search calls itself an assertion, like those of `tiny-invariant` and uvu. */
+export function resemblesAssertion(error: unknown): boolean {
+  if (error === undefined || isAssertion(error)) return false;
+  const { name, code, message, constructor: made } = Object(error);
+  const start = typeof message === "string" ? message.split(" ")[0] : "";
+  return [name, code, made?.name, start].some((text) => typeof text === "string" && /assert|invariant/i.test(text));
+}
+
 export const failureFrom = (kind: ViolationKind, thrown: unknown): Failure => ({
   kind,
   message: messageOf(thrown),

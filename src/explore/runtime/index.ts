@@ -40,7 +40,7 @@ export {
   type PendingCall,
   type StepResult,
 } from "./step/steps.ts";
-export { classNameOf, keyOfClass, prototypeOf } from "./values/classes.ts";
+export { classNameOf, copiedClasses, keyOfClass, prototypeOf } from "./values/classes.ts";
 export { decode } from "./values/decode.ts";
 export { describeArguments, describeValue } from "./values/describe.ts";
 export { type Encoded, encode, encodeData, encodeThrown, hasCallback } from "./values/encode.ts";

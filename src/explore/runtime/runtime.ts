@@ -31,6 +31,7 @@ import { Activity, type Attempt, attempt, currentActivity, outsideActivity, setA
 import { DiskSnapshot } from "./step/disk-snapshot.ts";
 import { RandomStream } from "./step/random-stream.ts";
 import { runTurn, terminatedTurn } from "./turn.ts";
+import { copiedClasses } from "./values/classes.ts";
 import { type Realm, realmOf, setUserRealm, userRealm } from "./values/realm.ts";
 
 export interface RuntimeOptions {
@@ -90,6 +91,7 @@ export class Runtime {
     const isDebugged = this.inspector && process.getBuiltinModule("node:inspector").url() !== undefined;
     this.turnTimeout = isDebugged ? undefined : (turnTimeout ?? 10_000);
     forgetSites();
+    copiedClasses.clear();
     setStartTime(epoch);
     setUserRealm(globalThis);
   }

@@ -5,6 +5,8 @@ import {
   type Inspector,
   isGlobalObject,
   isModule,
+  type PrivateField,
+  packageOf,
   type Reachable,
   type Reference,
   type Snapshot,
@@ -35,6 +37,8 @@ const inspectorCost = 300;
 const globalKeysCost = 100;
 /** What `sample` may spend, in compared properties: at first, and for each further call. */
 const sampleBudget = { initial: 20_000, perCall: 30 };
+/** What comparing the nodes' own data after each of the other steps may cost. */
+const maxNearCost = 1500;
 
 /** Hooks are no change of state. */
 const isSame = (before: unknown, now: unknown): boolean =>
@@ -49,12 +53,21 @@ export const sharedPackageGlobals = new WeakSet<object>();
 
 type Snapshots = Iterable<readonly [Snapshot, name: string]>;
 
+/** What one comparison covers. */
+interface Selection {
+  readonly functions: Iterable<readonly [AnyFunction, readonly Variable[]]>;
+  readonly objects: Snapshots;
+  readonly fields: readonly PrivateField[];
+}
+
 /** Whether an object is a function, a prototype or an export without data. A sample skips those. */
 const holdsOnlyCode = ({ object, properties, only }: Snapshot): boolean =>
   (typeof object === "function" || properties.has("constructor") || (only !== undefined && properties.size > 0)) &&
   [...properties].every(
     ([key, value]) => typeof value === "function" || /^(?:name|length|prototype|arguments|caller)$/.test(String(key)),
   );
+
+const isAssigned = (fn: object, name: string): boolean => factsOf(fn).variables?.get(name)?.isAssigned ?? true;
 
 const functionsIn = ({ object, properties, entries }: Snapshot): readonly unknown[] =>
   [...(Array.isArray(object) ? properties : entries)].flatMap(([, value]) =>
@@ -66,11 +79,16 @@ const leftObjects = new WeakMap<object, Map<string | symbol | undefined, Snapsho
 const leftVariables = new WeakMap<object, Map<string, unknown>>();
 
 export class ScopeChanges {
+  /** The data that `sample` has compared after only some steps, although the nodes' own code reaches it. */
+  readonly sampled = new Set<string>();
   readonly #inspector: Inspector;
   readonly #reachable: Reachable;
   /** The functions that assign to a variable of an enclosing scope. */
   #writers: ReadonlyMap<AnyFunction, readonly Variable[]> | undefined;
   #dataObjects: Snapshots | undefined;
+  #near: (Selection & { readonly roots: readonly unknown[] }) | undefined;
+  /** The names of the changes that `sample` has found. */
+  readonly #found = new Set<string>();
   #cost = 0;
   #budget = sampleBudget.initial;
   #calls = 0;
@@ -86,27 +104,31 @@ export class ScopeChanges {
     return usesGlobals || [...variables.values()].some((used) => used.length > 0);
   }
 
-  /** Looks for changes as often as a budget allows, which catches those that are undone before a search ends. */
-  sample(): readonly Change[] {
+  /**
+   * Catches the changes that are undone before a search ends. It compares all data as often as a budget allows, and
+   * otherwise what `roots` reach.
+   */
+  sample(roots: readonly unknown[]): readonly Change[] {
     this.#budget += sampleBudget.perCall;
-    if (this.#budget < 0 && !Number.isInteger(Math.log2(++this.#calls) / 3)) return [];
-    const changes = this.findInData();
-    this.#budget = Math.max(this.#budget, 0) - this.#cost;
+    const isWhole = this.#budget >= 0 || Number.isInteger(Math.log2(++this.#calls) / 3);
+    const changes = isWhole ? this.findInData() : this.#findNear(roots);
+    if (isWhole) this.#budget = Math.max(this.#budget, 0) - this.#cost;
+    for (const { name } of changes) if (this.#found.size < this.#found.add(name).size) this.#near = undefined;
     return changes;
   }
 
   /** Like `find`, but faster: it leaves out the properties of functions and prototypes that had no data. */
   findInData(): readonly Change[] {
     this.#trackNewGlobals();
-    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
-    return this.#changesOf(this.#findWriters(), this.#dataObjects);
+    return this.#changesOf({ functions: this.#findWriters(), objects: this.#findDataObjects() });
   }
 
   find(): readonly Change[] {
     this.#trackNewGlobals();
     const writers = this.#findWriters();
     const isData = ({ value }: Variable) => typeof value !== "function" && !isModule(value);
-    return this.#changesOf([...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData)));
+    const functions = [...this.#reachable.variables].filter(([fn, used]) => writers.has(fn) || used.some(isData));
+    return this.#changesOf({ functions });
   }
 
   /** Notes the current changes for `inherited`. */
@@ -136,29 +158,90 @@ export class ScopeChanges {
   }
 
   #trackNewGlobals(): void {
-    if (this.#reachable.trackNewGlobals()) this.#dataObjects = undefined;
+    if (this.#reachable.trackNewGlobals()) this.#dataObjects = this.#near = undefined;
+  }
+
+  #findNear(roots: readonly unknown[]): readonly Change[] {
+    if (this.#reachable.usesGlobals) this.#trackNewGlobals();
+    if (this.#near?.roots !== roots) {
+      const isOfUser = ({ holder, isTopLevel }: Reference) =>
+        !isTopLevel ||
+        typeof holder !== "function" ||
+        packageOf(this.#inspector.fileOf(holder as AnyFunction) ?? "") === undefined;
+      // Finding the files of functions is slow, so the variables of packages are left out only if there is too much.
+      const all = this.#select(roots, () => true);
+      const { omitted, ...selection } = all.omitted.length === 0 ? all : this.#select(roots, isOfUser);
+      this.#near = { roots, ...selection };
+      for (const name of omitted) this.sampled.add(name);
+    }
+    return this.#changesOf(this.#near);
+  }
+
+  /** Selects the unchanged data that `roots` reach, up to `maxNearCost`, and names the rest. */
+  #select(
+    roots: readonly unknown[],
+    isFollowed: (reference: Reference) => boolean,
+  ): Selection & { readonly omitted: readonly string[] } {
+    const { references, privateFields } = this.#reachable;
+    const omitted: string[] = [];
+    const reached = this.#reachable.reachedFrom(roots, isFollowed);
+    const isReached = (one: Reference) => reached.has(one.holder) && isFollowed(one);
+    let cost = 0;
+    const fits = (name: string, price: number): boolean => {
+      if (this.#found.has(name)) return false;
+      const isCheap = cost + price <= maxNearCost;
+      if (isCheap) cost += price;
+      else omitted.push(name);
+      return isCheap;
+    };
+    const functions = [...this.#findWriters()].filter(([holder, variables]) => {
+      if (!reached.has(holder)) return false;
+      const assigned = variables.find(
+        ({ name, isTopLevel }) =>
+          isAssigned(holder, name) && !this.#found.has(name) && isFollowed({ holder, isTopLevel }),
+      );
+      return assigned && fits(assigned.name, inspectorCost);
+    });
+    const objects = [...this.#findDataObjects()].filter(
+      ([{ object, only, size, isWeak }, name]) =>
+        (only ? this.#referencesTo(object, only).some(isReached) : reached.has(object)) &&
+        fits(name, isWeak ? references.size / 10 : 5 + size),
+    );
+    const owners = new Map<object, boolean>();
+    const fields = privateFields.filter(
+      ({ owner, name }) => reached.has(owner) && cached(owners, owner, () => fits(name, inspectorCost)),
+    );
+    return { functions, objects, fields, omitted };
+  }
+
+  #findDataObjects(): Snapshots {
+    this.#dataObjects ??= [...this.#reachable.objects].filter(([snapshot]) => !holdsOnlyCode(snapshot));
+    return this.#dataObjects;
   }
 
   #findWriters(): ReadonlyMap<AnyFunction, readonly Variable[]> {
     this.#writers ??= new Map(
-      [...this.#reachable.variables].filter(([fn, variables]) =>
-        variables.some(({ name }) => factsOf(fn).variables?.get(name)?.isAssigned ?? true),
-      ),
+      [...this.#reachable.variables].filter(([fn, variables]) => variables.some(({ name }) => isAssigned(fn, name))),
     );
     return this.#writers;
   }
 
-  #changesOf(
-    functions: Iterable<readonly [AnyFunction, readonly Variable[]]>,
-    objects: Snapshots = this.#reachable.objects,
-  ): readonly Change[] {
+  #changesOf({
+    functions = [],
+    objects = this.#reachable.objects,
+    fields = this.#reachable.privateFields,
+  }: Partial<Selection>): readonly Change[] {
     this.#cost = globalKeysCost;
-    const changes = [...this.#changedVariables(functions), ...this.#changedObjects(objects), ...this.#changedFields()];
+    const changes = [
+      ...this.#changedVariables(functions),
+      ...this.#changedObjects(objects),
+      ...this.#changedFields(fields),
+    ];
     this.#inspector.releaseObjects();
     return changes;
   }
 
-  *#changedVariables(functions: Iterable<readonly [AnyFunction, readonly Variable[]]>): Generator<Change> {
+  *#changedVariables(functions: Selection["functions"]): Generator<Change> {
     for (const [holder, before] of functions) {
       const { scopes } = this.#inspector.internalsOf(holder);
       this.#cost += inspectorCost;
@@ -223,9 +306,9 @@ export class ScopeChanges {
     }
   }
 
-  *#changedFields(): Generator<Change> {
+  *#changedFields(watched: Selection["fields"]): Generator<Change> {
     const current = new Map<object, ReadonlyMap<string, unknown>>();
-    for (const { owner: object, key, name, value } of this.#reachable.privateFields) {
+    for (const { owner: object, key, name, value } of watched) {
       const fields = cached(current, object, () => new Map(this.#inspector.privateFieldsOf(object)));
       if (isSame(value, fields.get(key))) continue;
       const numbers = typeof value === "number" ? [key] : undefined;

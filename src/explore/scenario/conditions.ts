@@ -1,10 +1,11 @@
 /** Interprets what the conditions return. Only `false` fails, but other falsy values were probably meant to. */
 import { inspect } from "node:util";
+import { returnsValue } from "../../instrumentation/javascript/index.ts";
 import type { Counterexample } from "../outcome/outcome.ts";
 import { type Failure, failureFrom } from "../outcome/violations.ts";
-import { Restart } from "../runtime/index.ts";
+import { Restart, type Runtime } from "../runtime/index.ts";
 import type { Settled } from "../stores/index.ts";
-import type { ConditionName, Settings, WorldFunction } from "./options.ts";
+import { type ConditionName, conditionNames, type Settings, type WorldFunction } from "./options.ts";
 import type { SearchPlan } from "./search-plan.ts";
 
 export class Condition {
@@ -12,12 +13,14 @@ export class Condition {
   readonly #fn: WorldFunction;
   readonly #isStrict: boolean;
   readonly #plan: SearchPlan;
+  readonly #runtime: Runtime;
 
-  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, plan: SearchPlan) {
+  constructor(kind: ConditionName, fn: WorldFunction, isStrict: boolean, plan: SearchPlan, runtime: Runtime) {
     this.#kind = kind;
     this.#fn = fn;
     this.#isStrict = isStrict;
     this.#plan = plan;
+    this.#runtime = runtime;
   }
 
   failureOf(settled: Settled): Failure | null {
@@ -27,22 +30,29 @@ export class Condition {
     const results = this.#plan.results[kind];
     if (value && value !== true) return null;
     const isNew = results.size < results.add(value).size;
+    if (isNew && value === undefined && this.#isPredicate()) this.#plan.predicates.add(kind);
     // The states in which it has returned `undefined` have passed, and must fail now.
     if (this.#isStrict && isNew && value === true && results.has(undefined)) throw new Restart();
-    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, results)))) return null;
+    if (value === true || (value !== false && !(this.#isStrict && isSuspect(value, kind, this.#plan)))) return null;
     // Test runners rewrite imported names.
     const source = String(this.#fn)
       .replace(/\(0,\s*__vi\w+\.(\w+)\)|__vi\w+\.(\w+)/g, "$1$2")
       .replace(/\s+/g, " ");
     return { kind, message: `${kind} returned ${textOf(value)}${source.length > 200 ? "" : `: ${source}`}` };
   }
+
+  #isPredicate(): boolean {
+    const reached = this.#runtime.outerScopes.flatMap(({ reachable }) => [...reachable.references.keys()]);
+    const functions = reached.filter((value) => typeof value === "function");
+    return returnsValue(this.#fn, (name) => functions.filter((fn) => fn.name === name));
+  }
 }
 
 const textOf = (value: unknown): string => (value === "" ? '""' : inspect(value));
 
-/** A condition that only asserts returns `undefined` in every state. */
-const isSuspect = (value: unknown, results: ReadonlySet<unknown>): boolean =>
-  value === undefined ? results.has(true) : typeof value !== "boolean";
+/** A condition that only asserts returns `undefined` in every state, and its text returns no value. */
+const isSuspect = (value: unknown, kind: ConditionName, { results, predicates }: SearchPlan): boolean =>
+  value === undefined ? results[kind].has(true) || predicates.has(kind) : typeof value !== "boolean";
 
 /** Correct code may fail `atUntil` if a fault leaves it no time. That is suspected in the last quarter of a run. */
 export function lateFaultWarnings({ violation, steps }: Counterexample, { until }: Settings): readonly string[] {
@@ -57,11 +67,15 @@ export function lateFaultWarnings({ violation, steps }: Counterexample, { until 
 }
 
 /** The warnings for a search without `strict`. */
-export const conditionWarnings = ({ results }: SearchPlan): readonly string[] =>
-  Object.entries(results).flatMap(([kind, values]) =>
-    [...values]
-      .filter((value) => isSuspect(value, values))
-      .map((value) => (value === undefined ? "true in some states and undefined in others" : textOf(value)))
+export const conditionWarnings = (plan: SearchPlan): readonly string[] =>
+  conditionNames.flatMap((kind) =>
+    [...plan.results[kind]]
+      .filter((value) => isSuspect(value, kind, plan))
+      .map((value) =>
+        value === undefined && plan.results[kind].has(true)
+          ? "true in some states and undefined in others"
+          : textOf(value),
+      )
       .map(
         (what) =>
           `\`${kind}\` returned ${what}, which passes, because only false fails; return a boolean, or set \`strict: true\``,

@@ -4,7 +4,7 @@
  */
 
 import type { CoveredBound } from "../outcome/outcome.ts";
-import type { Settings } from "./options.ts";
+import type { ConditionName, Settings } from "./options.ts";
 
 export class SearchPlan {
   /** Whether the orders of independent requests are merged. `later` waits until a service has many states. */
@@ -15,6 +15,8 @@ export class SearchPlan {
   isClockRead: boolean;
   /** The booleans and falsy values that each condition has returned. */
   readonly results = { always: new Set<unknown>(), atEnd: new Set<unknown>(), atUntil: new Set<unknown>() };
+  /** The conditions that have returned `undefined`, although their text returns a value. */
+  readonly predicates = new Set<ConditionName>();
   /** What `Date.now()` returns at the start. */
   startTime = 0;
   /**

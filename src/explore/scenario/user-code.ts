@@ -11,8 +11,9 @@ import {
   preloadNativeImports,
   preloadRequiredFiles,
 } from "../sharing/dynamic-imports.ts";
-import { OuterClasses } from "../sharing/outer-classes.ts";
+import { ambiguousClasses, OuterClasses } from "../sharing/outer-classes.ts";
 import { SharedState } from "../sharing/shared-state.ts";
+import { UnwatchedState } from "../sharing/unwatched-state.ts";
 import { AtomicCalls, StoreScope } from "../stores/index.ts";
 import type { Settings } from "./options.ts";
 
@@ -23,6 +24,9 @@ export interface CodeSource {
   readonly scenario: ScenarioSource | undefined;
   loadTools(): Promise<ModuleTools>;
 }
+
+/** The kinds of omission that concern shared state and classes. */
+export type Doubt = "sampledState" | "sampledCopies" | "builtInState" | "largeGlobal" | "ambiguousClass";
 
 export class UserCode {
   readonly runtime: Runtime;
@@ -68,6 +72,20 @@ export class UserCode {
   /** What a verdict assumes about stand-ins and files. */
   get assumptions(): readonly string[] {
     return [...(this.modules?.graph.standIns.assumptions ?? []), ...this.runtime.disk.assumptions];
+  }
+
+  /** The names of the variables and classes for which the search has relied on a guess. */
+  get doubts(): readonly (readonly [Doubt, subject: string])[] {
+    const graph = this.modules?.graph;
+    const { builtIns, largeGlobals } = new UnwatchedState(this.runtime, graph?.ownTexts ?? []);
+    const all: Record<Doubt, readonly string[]> = {
+      sampledState: this.sharedState.sampled,
+      sampledCopies: this.#scenario?.unwatched ?? [],
+      builtInState: builtIns,
+      largeGlobal: largeGlobals,
+      ambiguousClass: ambiguousClasses(this.runtime, graph?.compiledRecords ?? [], this.classes?.tested),
+    };
+    return Object.entries(all).flatMap(([kind, names]) => names.map((name) => [kind as Doubt, name] as const));
   }
 
   /** A warning for each key of `standIns` that no import has matched. */

@@ -2,7 +2,7 @@
 
 import type { ExploreOutcome, Omission } from "../outcome/outcome.ts";
 import { type Failure, messageOf, sourceOf } from "../outcome/violations.ts";
-import type { HttpHosts } from "../runtime/index.ts";
+import { errorSite, type HttpHosts } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { UserCode } from "../scenario/user-code.ts";
 import type { CheckedSystem } from "../system/checked-system.ts";
@@ -34,6 +34,7 @@ export class ActivitySummary {
   readonly #spinning = new Set<string>();
   readonly #drawing = new Set<string>();
   readonly #suspectErrors = new Map<string, unknown>();
+  readonly #caughtAssertions = new Map<string, unknown>();
   /** For each function that has run, whether it has never read anything. */
   readonly #isBlind = new Map<string, boolean>();
   readonly #drawingServers = new Set<string>();
@@ -66,6 +67,7 @@ export class ActivitySummary {
     this.#leaseStore ??= system.deadlines.limitedStore;
     for (const [kind, isMade] of Object.entries(system.made)) if (isMade) this.#made.add(kind);
     for (const [method, error] of system.suspectErrors) this.#suspectErrors.set(method, error);
+    for (const [owner, error] of system.caughtAssertions) this.#caughtAssertions.set(owner, error);
     for (const { name, table, hasDrawn, hasReadClock, hasSpun } of system.nodes) {
       this.nodeStates += table.statistics.states;
       this.#hasReadClock ||= hasReadClock;
@@ -178,8 +180,11 @@ export class ActivitySummary {
   }
 
   omissions(code: UserCode): Omission[] {
-    const { runtime, servers } = code;
+    const { runtime, servers, doubts } = code;
     const sites = [...this.#uncounted, ...uncomparedEffects(code, this.#settings, this.#usedStores)];
+    for (const [kind, subject] of doubts) sites.push({ kind, owner: "the nodes", subject });
+    for (const [owner, error] of this.#caughtAssertions)
+      sites.push({ kind: "caughtAssertion", owner, subject: messageOf(error), ...sourceOf(errorSite(error)) });
     for (const { who, signal, site } of runtime.signalListeners.values())
       sites.push({ kind: "signal", owner: who, subject: signal, ...sourceOf(site) });
     for (const { node, site } of runtime.clockTests.repeated.values())

@@ -6,6 +6,7 @@ import { relative } from "node:path";
 import type { ServerOmission } from "../databases/index.ts";
 import type { Omission, SourceLine } from "../outcome/outcome.ts";
 import type { Settings } from "../scenario/options.ts";
+import type { Doubt } from "../scenario/user-code.ts";
 import type { ServerSearch } from "../servers/index.ts";
 import { maxRepeats } from "../system/effects.ts";
 import { formatCount } from "./findings.ts";
@@ -15,7 +16,16 @@ type UncomparedEffect = "fileWrite" | "standInCall" | "storeWithoutData" | "harm
 
 /** A place at which the code touches something that the search leaves out. */
 export interface OmissionSite {
-  readonly kind: ServerOmission | UncomparedEffect | "signal" | "clockInStep" | "longLease" | "longOutage" | "downtime";
+  readonly kind:
+    | ServerOmission
+    | Doubt
+    | "caughtAssertion"
+    | UncomparedEffect
+    | "signal"
+    | "clockInStep"
+    | "longLease"
+    | "longOutage"
+    | "downtime";
   /** The store, or a description of the code, such as `node shop`. */
   readonly owner: string;
   /** The statement, the signal or the node. */
@@ -41,6 +51,18 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `no signal is sent, although ${owner} listens for ${subject}; to test the listener, return it as a method and call that from another node`,
   clockInStep: (_, subject) =>
     `the clock never jumps within a step, although ${subject} reads it twice in one; if something can expire between the readings, read it only once`,
+  sampledState: (_, subject) =>
+    `the nodes share ${subject}, which was compared after only some steps, so a change that is undone can be missed; get the code with \`load\` to give each node its own`,
+  sampledCopies: (_, subject) =>
+    `a store or a condition uses ${subject}, which a node may change, and only some runs were checked for that; keep it in a store, or freeze it if it is constant`,
+  builtInState: (_, subject) =>
+    `the nodes share ${subject}, which is not watched and which a crash does not reset; keep it in a variable of a module`,
+  largeGlobal: (_, subject) =>
+    `the nodes share the global ${subject}, which is too large to watch completely; create it inside the node, or keep it in a store`,
+  ambiguousClass: (_, subject) =>
+    `several classes are named ${subject}, and \`instanceof\` can confuse their copies; if the code tests for one, rename it`,
+  caughtAssertion: (owner, subject) =>
+    `${owner} throws ${subject}, which only reaches the caller; if it must fail the search, use \`node:assert\` or \`expect\``,
   severalRows: (owner, subject) =>
     `in ${owner}, ${subject} or a concurrent request writes several rows at once, which can hide a deadlock; \`postgres({ overlap: "rows" })\` pauses after each row`,
   oldSnapshot: (owner, subject) =>

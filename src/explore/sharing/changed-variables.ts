@@ -57,11 +57,7 @@ export class ChangedVariables {
   constructor(inspector: Inspector, reachable: Reachable, roots: readonly unknown[], changes: Iterable<Change>) {
     this.#inspector = inspector;
     this.#reachable = reachable;
-    const targets = new Map<unknown, unknown[]>();
-    for (const [target, references] of reachable.references)
-      for (const { holder } of references) cached(targets, holder, () => []).push(target);
-    this.#reached = new Set(roots.filter((root) => root !== undefined));
-    for (const holder of this.#reached) for (const target of targets.get(holder) ?? []) this.#reached.add(target);
+    this.#reached = reachable.reachedFrom(roots);
     this.#functions = [...reachable.variables.keys()].filter((fn) => this.#reached.has(fn));
     const conditions = [...reachable.variables.keys()].filter((fn) => !this.#reached.has(fn));
     this.#flow = new ValueFlow({

@@ -2,12 +2,22 @@
  * The classes that stores and conditions use. A node has its own copy of each class, so the two must be connected for
  * `instanceof` to hold.
  */
+import path from "node:path";
 import { cached } from "../../base/support/index.ts";
-import { PropertyPatches } from "../../instrumentation/interception/index.ts";
-import { factsOf } from "../../instrumentation/javascript/index.ts";
-import { classNameOf, keyOfClass, type OuterScope, prototypeOf } from "../runtime/index.ts";
+import { PropertyPatches, packageOf, shortPath } from "../../instrumentation/interception/index.ts";
+import { factsOf, sourceOf } from "../../instrumentation/javascript/index.ts";
+import {
+  classNameOf,
+  copiedClasses,
+  keyOfClass,
+  type OuterScope,
+  prototypeOf,
+  type Runtime,
+} from "../runtime/index.ts";
 
 export class OuterClasses {
+  /** The names of the classes for which `instanceof` has accepted a copy. */
+  readonly tested = new Set<string>();
   readonly #classes: { readonly name: string; readonly prototype: object }[];
   readonly #chosen = new Map<string, object | undefined>();
   readonly #patches = new PropertyPatches();
@@ -17,11 +27,16 @@ export class OuterClasses {
     const functions = new Set(scopes.flatMap(({ reachable }) => [...reachable.variables.keys()]));
     this.#classes = [...functions].filter((fn) => fn.prototype && isConstructor(fn));
     const own = new Set<unknown>(this.#classes.map(({ prototype }) => prototype));
+    const { tested } = this;
     const ordinary = Function.prototype[Symbol.hasInstance];
     function hasInstance(this: { readonly name: string; readonly prototype: object }, value: unknown): boolean {
       if (Object(value) !== value) return false;
       for (let parent = Object.getPrototypeOf(value); parent; parent = Object.getPrototypeOf(parent))
-        if (parent === this.prototype || (!own.has(parent) && isCopyOf(parent, this.prototype))) return true;
+        if (parent === this.prototype) return true;
+        else if (!own.has(parent) && isCopyOf(parent, this.prototype)) {
+          tested.add(this.name);
+          return true;
+        }
       return false;
     }
     for (const made of this.#classes)
@@ -40,6 +55,31 @@ export class OuterClasses {
   close(): void {
     this.#patches.restore();
   }
+}
+
+/**
+ * The classes that several files declare, and whose copies can be confused. A package's class is copied by its text, so
+ * it counts only if `instanceof` has `tested` that name.
+ * If none of the `loaded` modules declares a class, its copies are matched by their text.
+ */
+export function ambiguousClasses(
+  runtime: Runtime,
+  loaded: readonly { readonly file: string; readonly compiled?: { readonly text: string } }[],
+  tested: ReadonlySet<string> = new Set(),
+): readonly string[] {
+  const functions = runtime.outerScopes.flatMap(({ reachable }) => [...reachable.variables.keys()]);
+  return [...new Set([...copiedClasses, ...tested])].filter((name) => {
+    if (!/^\w{3,}$/.test(name) || name in globalThis) return false;
+    const declaration = new RegExp(`\\bclass ${name} ?(?:extends\\b|\\{)|\\b${name} = class\\b`);
+    const files = loaded.flatMap(({ file, compiled }) => (declaration.test(compiled!.text) ? file : []));
+    const named = [...new Set(functions.filter((fn) => fn.name === name && factsOf(fn).isClass))];
+    const outer = named.filter(
+      (fn) => files.length > 0 || named.some((other) => other !== fn && sourceOf(other) === sourceOf(fn)),
+    );
+    if (files.length + outer.length < 2) return false;
+    for (const fn of outer) files.push(path.resolve(shortPath(runtime.inspector!.fileOf(fn) ?? "")));
+    return new Set(files.filter((file) => tested.has(name) || packageOf(file) === undefined)).size > 1;
+  });
 }
 
 /** A minifier gives classes lower-case names. */

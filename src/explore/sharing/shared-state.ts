@@ -6,6 +6,7 @@
 import type { GlobalKey } from "../../instrumentation/interception/index.ts";
 import type { Change, OuterScope, Runtime } from "../runtime/index.ts";
 import { ChangedVariables } from "./changed-variables.ts";
+import { globalsNamedIn } from "./unwatched-state.ts";
 
 export interface SharedVariables {
   /** The user's variables that have changed, and those of them that are read too. */
@@ -24,32 +25,53 @@ export interface SharedVariables {
 export const sharedWithCheck = (check: string, variable: string): string =>
   `\`${check}\` and a node share the variable \`${variable}\`, which has changed. The search runs the nodes many times, so it cannot show that variable to \`${check}\`. Keep it in a store, or return it from the node, and read it from the argument of the condition`;
 
+interface Watched {
+  /** The code whose reads count. */
+  readonly roots: readonly unknown[];
+  /** What these values reach is compared after every step. */
+  near: readonly unknown[];
+  /** The changes that have been seen, by name. */
+  readonly changes: Map<string, Change[]>;
+}
+
 export class SharedState {
   /** The global variables of which nodes have their own copies. A condition cannot see those copies. */
   readonly nodeGlobals = new Set<GlobalKey>();
   readonly #runtime: Runtime;
-  /** For each scope: the code whose reads count, and the changes that have been seen, by name. */
-  readonly #watched = new Map<
-    OuterScope,
-    { readonly roots: readonly unknown[]; readonly changes: Map<string, Change[]> }
-  >();
+  readonly #watched = new Map<OuterScope, Watched>();
+  #moduleCount = 0;
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
   }
 
-  watch(scope: OuterScope, roots: readonly unknown[]): void {
+  watch(scope: OuterScope, added: readonly unknown[]): void {
     const known = this.#watched.get(scope);
-    this.#watched.set(scope, { roots: [...(known?.roots ?? []), ...roots], changes: known?.changes ?? new Map() });
+    const roots = [...(known?.roots ?? []), ...added];
+    this.#watched.set(scope, { roots, near: roots, changes: known?.changes ?? new Map() });
+    this.#moduleCount = 0;
+  }
+
+  /** Lets each sample cover the global variables that the user's loaded modules name. */
+  noteModules(graph: { readonly size: number; readonly ownTexts: readonly string[] }): void {
+    if (graph.size === this.#moduleCount || this.#watched.size === 0) return;
+    this.#moduleCount = graph.size;
+    const globals = globalsNamedIn(graph.ownTexts);
+    for (const watched of this.#watched.values()) watched.near = [...watched.roots, ...globals];
   }
 
   /** Looks for changes. A sample is cheap enough to take after every step. */
   look(how: "sample" | "find" | "inherited"): void {
-    for (const [scope, { changes }] of this.#watched) {
-      const found = [...scope.changes[how]()];
+    for (const [scope, { near, changes }] of this.#watched) {
+      const found = [...scope.changes[how](near)];
       for (const { name } of found) changes.set(name, []);
       for (const change of found) changes.get(change.name)!.push(change);
     }
+  }
+
+  /** The data that the nodes reach, and that was too large to compare after every step. */
+  get sampled(): readonly string[] {
+    return [...this.#watched.keys()].flatMap(({ changes }) => [...changes.sampled]);
   }
 
   /** Lets later searches in this process find the same changes. */

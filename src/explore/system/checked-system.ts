@@ -38,7 +38,7 @@ export class CheckedSystem {
     const system = new System(settings, options);
     const check = (kind: ConditionName) => {
       const fn = settings[kind];
-      const condition = fn && new Condition(kind, fn, settings.strict, options.plan);
+      const condition = fn && new Condition(kind, fn, settings.strict, options.plan, options.code.runtime);
       return condition && new Observer(kind, fn, system, options, (settled) => condition.failureOf(settled));
     };
     this.system = system;

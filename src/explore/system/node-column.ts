@@ -5,7 +5,7 @@
 
 import { Interner } from "../../base/row-search/index.ts";
 import { cached } from "../../base/support/index.ts";
-import { assertionIn, type Failure, thrownBy } from "../outcome/violations.ts";
+import { assertionIn, type Failure, resemblesAssertion, thrownBy } from "../outcome/violations.ts";
 import {
   abandoned,
   type PendingCall as NodeCall,
@@ -101,6 +101,8 @@ export interface ColumnValue extends Contents {
 
 /** What the columns of one system share. */
 export interface ColumnSetting extends EditSetting {
+  /** See `System.caughtAssertions`. */
+  readonly caughtAssertions: Map<string, unknown>;
   readonly isOrdered: boolean;
   readonly storeCount: number;
   /** The milliseconds that a timeout of 0 takes. */
@@ -335,6 +337,7 @@ export class NodeColumn {
       else if (effect.kind === "reply") {
         edits.push(this.callerEdits.reply(effect.request, setting.answerOf(effect)));
         failure ??= assertionIn(this.name, effect.error);
+        if (resemblesAssertion(effect.error)) setting.caughtAssertions.set(this.name, effect.error);
       } else if (effect.kind === "throw") failure ??= thrownBy(this.name, effect);
     const ended = value.ended.filter((one) => resets.some(({ connection }) => connection === one));
     const isDelayed =

@@ -3,7 +3,7 @@
  * lead. A table that lacks an entry runs the user's code, so all of this must be called inside a turn of the runtime.
  */
 import { Interner } from "../../base/row-search/index.ts";
-import { assertionIn, type Failure, Violations } from "../outcome/violations.ts";
+import { assertionIn, type Failure, resemblesAssertion, Violations } from "../outcome/violations.ts";
 import { encode, type HttpHosts, hasCallback, NodeTable } from "../runtime/index.ts";
 import type { Settings } from "../scenario/options.ts";
 import type { SearchPlan } from "../scenario/search-plan.ts";
@@ -92,6 +92,8 @@ export class System {
   /** The kinds of moves that were made, and the errors of stores that look like bugs. */
   readonly made = { arrive: false, timer: false, crash: false, fail: false, late: false, outage: false, pause: false };
   readonly suspectErrors = new Map<string, unknown>();
+  /** For each store and service, an error of a method that only resembles a failed assertion. */
+  readonly caughtAssertions = new Map<string, unknown>();
   readonly #answers = new Interner<NumberedAnswer>();
   readonly #storeEntries = new Map<StoreStep, StoreEntry>();
   readonly #directory: MemberDirectory;
@@ -130,6 +132,7 @@ export class System {
     for (const [at, store] of objects.entries())
       for (const other of objects.slice(0, at)) store.checkDisjointFrom(other);
     const setting: ColumnSetting = {
+      caughtAssertions: this.caughtAssertions,
       isOrdered: ordered,
       storeCount: stores.size,
       minDelay,
@@ -151,6 +154,7 @@ export class System {
       answerOf: (answer) => this.#answerOf(answer),
     };
     const afterStep = () => {
+      if (code.modules) code.sharedState.noteModules(code.modules.graph);
       code.sharedState.look("sample");
       if (settings.reduce !== false) code.modules?.afterStep(reductions.readsHeap);
       reductions.afterStep(this.nodes);
@@ -428,6 +432,7 @@ export class System {
     const violation = assertion ? this.violations.idOf(assertion) : 0;
     const entry = { ...step, answer: this.#answerOf(step.answer), violation };
     this.#storeEntries.set(step, entry);
+    if (resemblesAssertion(step.error)) this.caughtAssertions.set(store.name, step.error);
     if (/^(?:Type|Reference)Error$/.test(Object(step.error).name))
       this.suspectErrors.set(`${store.name}.${method}`, step.error);
     return entry;

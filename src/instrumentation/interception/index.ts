@@ -2,7 +2,7 @@
 
 export { type CallSite, fileOf, framesAbove, hasFrame, packageOf, shortPath, siteOf, userFrame } from "./call-site.ts";
 export { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
-export { type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
+export { addedProcessKeys, type GlobalKey, isGlobalObject, isPlatformGlobal } from "./global-variables.ts";
 export { arrowsWithHiddenThis, arrowsWithThis, unwatchedFields } from "./hidden-receivers.ts";
 export { Inspector, type Internals } from "./inspector.ts";
 export {

@@ -46,7 +46,7 @@ export function isUserClass(prototype: object): boolean {
 export const mockImplementationOf = (value: object): unknown =>
   Object.hasOwn(value, "_isMockFunction") ? Reflect.get(value, "getMockImplementation")?.call(value) : undefined;
 
-/** Whether a value can have state that no snapshot shows: it is a proxy, a mock, an iterator or a stream. */
+/** Whether a value can have state that no snapshot shows: a proxy, a mock, an iterator, a stream or WebAssembly. */
 export function hidesState(value: unknown): boolean {
   if (builtin("node:util")?.types.isProxy(value)) return true;
   if (typeof value === "function")
@@ -55,5 +55,8 @@ export function hidesState(value: unknown): boolean {
   const tag = valueIn(value, Symbol.toStringTag);
   if (typeof tag !== "string") return isRuntimeObject(value);
   // The `prototype` of a generator function has the tag of a generator.
-  return /Iterator|Stream/.test(tag) || (builtin("node:util")?.types.isGeneratorObject(value) ?? false);
+  return (
+    /Iterator|Stream|^WebAssembly\.(?:Memory|Instance|Global)/.test(tag) ||
+    (builtin("node:util")?.types.isGeneratorObject(value) ?? false)
+  );
 }

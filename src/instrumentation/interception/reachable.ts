@@ -116,6 +116,8 @@ export class Reachable {
   mayImportSources = false;
   /** Whether the traversal ended at one of its limits. */
   readonly isPartial: boolean;
+  /** The global variables that no function names, and whose traversal has exhausted its budget. */
+  readonly cutGlobals = new Set<string>();
   readonly #inspector: Inspector;
   readonly #sources = new Map<unknown, Source>();
   /**
@@ -150,7 +152,7 @@ export class Reachable {
     this.#addRealm(globalThis);
     for (const source of limits.sources ?? []) this.#sources.set(Reflect.get(source.owner, source.key), source);
     for (const [name, root] of Object.entries(roots)) this.#add(root, name);
-    this.isPartial = !this.#visitQueue(limits.maxFunctions ?? 500, maxValues);
+    this.isPartial = this.#visitQueue(limits.maxFunctions ?? 500, maxValues).length > 0;
     this.mayImportSources ||= this.isPartial;
     this.#visitUnnamedGlobals();
     for (const [owner, keys] of this.#sharedProperties)
@@ -164,6 +166,18 @@ export class Reachable {
 
   get realms(): readonly object[] {
     return [...this.#globalKeys.keys()];
+  }
+
+  /** Some of the roots, and all that they reach through the references that `isFollowed` accepts. */
+  reachedFrom(roots: readonly unknown[], isFollowed: (reference: Reference) => boolean = () => true): Set<unknown> {
+    const targets = new Map<unknown, (readonly [target: unknown, Reference])[]>();
+    for (const [target, references] of this.references)
+      for (const reference of references) cached(targets, reference.holder, () => []).push([target, reference]);
+    const reached = new Set<unknown>(roots.filter((root) => root !== undefined));
+    for (const holder of reached)
+      for (const [target, reference] of targets.get(holder) ?? [])
+        if (!reached.has(target) && isFollowed(reference)) reached.add(target);
+    return reached;
   }
 
   /** The references through which the code can use a global variable. */
@@ -224,7 +238,7 @@ export class Reachable {
     });
   }
 
-  /** These may have nothing to do with the code, so their size and the clocks in them are not reported. */
+  /** These may have nothing to do with the code, so the clocks in them are not reported. */
   #visitUnnamedGlobals(): void {
     for (const { properties } of this.#trackGlobals())
       for (const [key, value] of properties)
@@ -237,31 +251,37 @@ export class Reachable {
     const { functions, values } = unnamedGlobalsBudget;
     const [maxFunctions, maxSize] = [this.variables.size + functions, this.#size + values];
     this.#deferred = [];
+    const cut = new Set<object>();
     while (this.#queue.length > 0) {
-      this.#visitQueue(maxFunctions, maxSize);
+      for (const value of this.#visitQueue(maxFunctions, maxSize)) cut.add(value);
       // Only code that has the key can get a weak entry. zod's global registry has the schemas of the whole process.
       for (const { holder, name, entries } of this.#deferred) {
         this.#from = { holder };
         for (const [key, value] of entries) if (this.#seen.has(key) && entries.delete(key)) this.#add(value, name);
       }
     }
+    for (const value of cut) {
+      const [first] = this.references.get(value) ?? [];
+      if (first?.isUnnamed) this.cutGlobals.add(first.variable!);
+      else if (first) cut.add(first.holder);
+    }
     for (const name of [...this.unreplaceable.keys()].slice(clocks)) this.unreplaceable.delete(name);
     for (const holder of [...this.#globalHolders].slice(holders)) this.#globalHolders.delete(holder);
   }
 
-  /** Empties the queue, and returns whether all of it was within the limits. */
-  #visitQueue(maxFunctions: number, maxSize: number): boolean {
-    let isComplete = true;
+  /** Empties the queue, and returns the values that were beyond the limits. */
+  #visitQueue(maxFunctions: number, maxSize: number): readonly object[] {
+    const cut: object[] = [];
     for (const [value, name] of this.#queue) {
       this.#from = { holder: value };
       if (this.#size >= maxSize || (typeof value === "function" && this.variables.size >= maxFunctions))
-        isComplete = false;
+        cut.push(value);
       else if (this.#limits.skips?.(value)) this.#add(mockImplementationOf(value), name);
       else if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
       else this.#visitObject(value, name);
     }
     this.#queue.length = 0;
-    return isComplete;
+    return cut;
   }
 
   #addRealm(realm: typeof globalThis): void {

@@ -5,6 +5,7 @@ export { assignedGlobals, globalObjectNames } from "./assigned-globals.ts";
 export { mayBeReadInBackground } from "./background-uses.ts";
 export { factsOf, isNative, mentions, sourceOf } from "./function-facts.ts";
 export { isOptionalProperty } from "./optional-properties.ts";
+export { returnsValue } from "./returned-values.ts";
 export { type FunctionSyntax, isInFunction, parseFile, type Reference, Syntax } from "./syntax.ts";
 export { type TimeUse, timeUseIn } from "./time-tests.ts";
 export { childrenOf, contains, nameOf, type Range, type SyntaxNode, stringOf, targetsIn } from "./tree.ts";
@@ -12,6 +13,7 @@ export { ValueFlow } from "./value-flow.ts";
 export {
   actsOnOldState,
   changedFieldsIn,
+  mayChange,
   propertyNamed,
   type Use,
   usesIn,

@@ -3,9 +3,9 @@
  * has one of the forms that are listed here, and a text that cannot be analysed reads everything.
  */
 import type { Node } from "@babel/types";
-import { sourceOf } from "./function-facts.ts";
-import { isFunction, type ParsedFunction, parseFunction, type Reference } from "./syntax.ts";
-import { isMember, isObjectOfMember, keyOf, nameOf, type Path, stringOf, targetsIn } from "./tree.ts";
+import { isNative, sourceOf } from "./function-facts.ts";
+import { isFunction, type ParsedFunction, parseFunction, type Reference, type Syntax } from "./syntax.ts";
+import { argumentsOf, isMember, isObjectOfMember, keyOf, nameOf, type Path, stringOf, targetsIn } from "./tree.ts";
 import { destinationOf, ValueFlow } from "./value-flow.ts";
 
 /** Methods of collections, metrics and loggers that are called for their effect on the receiver. */
@@ -60,6 +60,21 @@ export function usesIn(fn: object, select: Selector, flow: ValueFlow = flowWithi
       if (!flowsOnlyInto(path)) return flow.aliasesOf(start).some(readsAll) ? "readAll" : "read";
     }
   });
+}
+
+const changingMethods = [...writingMethods, "pop", "shift", "splice", "sort", "reverse", "fill"];
+
+/** Whether a use of a variable that has this value assigns to it or its parts, or gives it to code that may change it. */
+export function mayChange(use: Path, { assigned }: Syntax, value: unknown): boolean {
+  let path = use;
+  while (isObjectOfMember(path)) path = path.parent;
+  if (assigned.has(path.node)) return true;
+  if (typeof value !== "object" || Object.isFrozen(value)) return false;
+  const { node: parent } = path.parent;
+  if (!argumentsOf(path)) return path === use && ("arguments" in parent || parent.type === "ObjectProperty");
+  const key = keyOf(path.node) ?? "";
+  const method: unknown = path === use.parent && Reflect.get(value!, key);
+  return changingMethods.includes(key) || (typeof method === "function" && !isNative(method));
 }
 
 const receiversIn = (parsed: ParsedFunction | undefined): readonly Reference[] =>

@@ -6,6 +6,9 @@ import { sourceOf } from "../../../instrumentation/javascript/index.ts";
 const keys = new WeakMap<object, string>();
 const prototypes = new Map<string, object>();
 
+/** The names of the classes of which the current search has copied an instance. */
+export const copiedClasses = new Set<string>();
+
 /** Returns `Name@hash`. The hash is that of the source text, so a class that each replay defines again keeps its key. */
 export const keyOfClass = (prototype: object): string =>
   cached(keys, prototype, () => {
@@ -19,6 +22,7 @@ export const keyOfClass = (prototype: object): string =>
 export function classKey(prototype: object): string {
   const key = keyOfClass(prototype);
   prototypes.set(key, prototype);
+  copiedClasses.add(classNameOf(key));
   return key;
 }
 
