@@ -73,6 +73,8 @@ const wordings: Readonly<Record<OmissionSite["kind"], Wording>> = {
     `in ${owner}, ${subject} can get error 40001 sooner and more often than was explored, while a SERIALIZABLE commit is in progress; retry the transaction several times, with a wait`,
   queryLocks: (owner, subject) =>
     `in ${owner}, no request ran while ${subject} was taking its locks; check that it runs in a transaction, and locks rows in a fixed order`,
+  secondIndex: (owner, subject) =>
+    `in ${owner}, ${subject} can get error 23505 from another unique index if a concurrent insert has the same values, which was not explored; retry that error, or use ON CONFLICT DO NOTHING without a target`,
   sessionLock: (owner, subject, { faults }) =>
     faults.outage
       ? undefined

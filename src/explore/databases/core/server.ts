@@ -101,6 +101,7 @@ export interface DataChange {
  *     severalReads  it reads in several statements, between which another transaction could commit
  *     repeatedConflict  it fails the check of SERIALIZABLE, which one slow commit can cause many times
  *     queryLocks    it is a query that locks several rows, tests a lock after its snapshot, or holds its locks only while it runs
+ *     secondIndex   it is an upsert that could collide with a concurrent insert in a unique index that it does not name
  *     tie           it sorts rows that agree in the sorted columns
  *     collation     it sorts text whose order in the C collation is not that of a language
  *     statistics    it reads a statistics view
@@ -113,6 +114,7 @@ export type ServerOmission =
   | "severalReads"
   | "queryLocks"
   | "repeatedConflict"
+  | "secondIndex"
   | "tie"
   | "collation"
   | "statistics"

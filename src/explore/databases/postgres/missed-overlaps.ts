@@ -8,9 +8,12 @@ import { decodeAll, type Message } from "./messages.ts";
 import type { Schema } from "./schema.ts";
 import type { Session } from "./session.ts";
 import { codeOf } from "./sql-text.ts";
+import { hasSecondIndex } from "./upserts.ts";
 
 /** An open transaction that has tried to write or to lock something. */
 interface Writer {
+  /** The oids of the tables to which it has tried to write. */
+  readonly tables: Set<string>;
   /** Whether one of its requests has written several rows, and whether one has written what a query had selected. */
   writesSeveralRows: boolean;
   writesFromQuery: boolean;
@@ -64,11 +67,16 @@ export class MissedOverlaps {
     const missed: ServerOmission[] = [];
     if (triesToWrite || locks) {
       const own = this.#writers.get(session) ?? {
+        tables: new Set<string>(),
         writesSeveralRows: false,
         writesFromQuery: false,
         isOvertaken: false,
       };
       this.#writers.set(session, own);
+      for (const event of events) if (event[0] === "table") own.tables.add(event[1]);
+      const contended = [...own.tables].filter((oid) => others.some(({ tables }) => tables.has(oid)));
+      if (contended.flatMap((oid) => schema.familyOf(oid)).some((one) => hasSecondIndex(`${code};${unnamedCode}`, one)))
+        missed.push("secondIndex");
       own.writesSeveralRows ||= writtenRows > 1;
       own.writesFromQuery ||= writtenRows > 0 && query.test(`${code};${unnamedCode}`);
       // A statement can miss one commit, and yet write after a later one. A pause before its commit cannot show that.

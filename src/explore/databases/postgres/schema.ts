@@ -5,6 +5,7 @@ import type { Backend } from "./backend.ts";
 import type { ServerEvent } from "./instrumentation.ts";
 import { type Sort, type SortedTable, sortsIn } from "./sort-order.ts";
 import { channelsIn, clockKeywordIn, codeOf, codeTextsIn, computesSql, refusalOf, refusalText } from "./sql-text.ts";
+import type { UniqueIndex } from "./upserts.ts";
 
 export interface Table extends SortedTable {
   readonly oid: string;
@@ -19,6 +20,8 @@ export interface Table extends SortedTable {
   /** The columns that are not generated, as SQL. */
   readonly columns: string | null;
   readonly primaryKey: readonly string[];
+  /** Includes partial indexes, those of expressions, and exclusion constraints. */
+  readonly uniqueIndexes: readonly UniqueIndex[];
   /** Whether a default stores the time with more than milliseconds. */
   readonly hasClockDefault: boolean;
   readonly parents: readonly string[];
@@ -45,6 +48,10 @@ const tablesSql = `select json_build_object(
     'textColumns', array(select attname from pg_attribute where attrelid = c.oid and attcollation = '"default"'::regcollation),
     'uniqueKeys', array(select to_json(array(select attname from pg_attribute where attrelid = indrelid and attnum = any (indkey)))
       from pg_index where indrelid = c.oid and indisunique and indpred is null and indexprs is null),
+    'uniqueIndexes', array(select json_build_object('freshColumns', array(select attname from pg_attribute
+        left join pg_attrdef on adrelid = attrelid and adnum = attnum where attrelid = indrelid and attnum = any (indkey)
+        and (attidentity <> '' or pg_get_expr(adbin, adrelid) ~ 'nextval|random|uuid_generate_v[14]|uuidv[47]')))
+      from pg_index where indrelid = c.oid and (indisunique or indisexclusion)),
     'hasClockDefault', exists (select from pg_attribute
       left join pg_attrdef d on adrelid = attrelid and adnum = attnum
       join pg_depend on classid = case when d.oid is null then 'pg_type'::regclass else 'pg_attrdef'::regclass end
